@@ -93,7 +93,7 @@ public final class EnvironmentReader {
         });
     }
 
-    /** Returns the name of the installation, which all its lead replicas and agents share. */
+    /** Returns the name of this QONNECT installation, which all of its processes must agree on. */
     public String systemId() {
         return dnsLabel("QONNECT_SYSTEM_ID").orElse("qonnect");
     }

@@ -8,7 +8,10 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 
-/** Reads files of settings and credentials, also as Notepad and PowerShell save them. */
+/**
+ * Reads settings and credentials files that may begin with a UTF-8 or UTF-16 byte order mark, as files saved by Notepad
+ * and PowerShell do.
+ */
 public final class TextFileReader {
     private static final List<Charset> MARKED =
             List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE);

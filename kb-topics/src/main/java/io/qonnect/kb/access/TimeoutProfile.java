@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The set of time limits that all processes of an installation share. Each process defines its own values for each of
- * the two profiles.
+ * Selects one of two sets of timeouts for an installation, by the variable {@code QONNECT_PROFILE}. Each process
+ * defines its own values for both sets, and picks between them with {@link #choose}.
  */
 public enum TimeoutProfile {
     /** For clusters that are connected over a wide area. */
@@ -25,7 +25,7 @@ public enum TimeoutProfile {
         return name.equals("fast") ? FAST : DEFAULT;
     }
 
-    /** Returns whichever of the two values belongs to this profile. */
+    /** Returns {@code fast} if this is {@link #FAST}, and {@code byDefault} otherwise. */
     public <T> T choose(T byDefault, T fast) {
         return this == FAST ? fast : byDefault;
     }

@@ -3,9 +3,9 @@ package io.qonnect.kb.application;
 import io.qonnect.kb.name.AppKey;
 
 /**
- * A valid application.
+ * An application that has passed validation: a set of components, each of which is placed in a cluster.
  *
- * @param key its key
+ * @param key its namespace and name
  * @param spec its specification, with defaults filled in
  */
 public record Application(AppKey key, ApplicationSpec spec) {

@@ -40,13 +40,16 @@ public record ApplicationSpec(
                 others, qos, tolerationSeconds, fencing, minImprovementPercent, cooldownSeconds, converted);
     }
 
-    /** Returns a copy with notes on its conversion from another document format. */
+    /** Returns a copy that records the document format from which it was converted; null = it was not converted. */
     public ApplicationSpec convertedBy(@Nullable FormatConversion conversion) {
         return new ApplicationSpec(
                 components, qos, tolerationSeconds, fencing, minImprovementPercent, cooldownSeconds, conversion);
     }
 
-    /** Whether a component must never run twice, in the same or in different clusters. */
+    /**
+     * Whether the application uses {@link Fencing#Strict}: a component's old pods must have stopped before its new pods
+     * start, in the same or in another cluster.
+     */
     @JsonIgnore
     public boolean isExclusive() {
         return fencing == Fencing.Strict;
@@ -56,7 +59,10 @@ public record ApplicationSpec(
         return components.stream().filter(c -> c.name().equals(name)).findFirst();
     }
 
-    /** Returns the addresses outside the application that its components should be close to. */
+    /**
+     * Returns the {@code host:port} of each server outside the application, such as a broker, to which a component
+     * should have a short round-trip time.
+     */
     public Set<String> addresses() {
         return components.stream()
                 .flatMap(component -> component.addresses().stream())

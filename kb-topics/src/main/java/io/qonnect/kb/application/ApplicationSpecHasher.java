@@ -8,7 +8,7 @@ import java.util.List;
 
 /** Computes the {@link JsonHash} of a normalised specification. Equal hashes mean equal specifications. */
 public final class ApplicationSpecHasher {
-    /** The hash of every {@link Wish} that records the deletion of an application. */
+    /** The value used instead of a hash for a deleted application, which has no specification to hash. */
     public static final String DELETED = "deleted";
 
     private static final List<String> DERIVED = List.of("largestPod", "requestOnce", "shared");

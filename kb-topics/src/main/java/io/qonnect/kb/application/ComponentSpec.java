@@ -8,7 +8,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A component, which is the part of an application that is placed as a unit.
+ * A component: a group of an application's Kubernetes objects that are placed in a cluster, and moved, together.
  *
  * @param name unique in the application; a DNS label
  * @param tiers the tiers in which the component may run, in order of preference: all clusters of an earlier tier come
@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param request what one replica requests, summed over its containers as the Kubernetes scheduler does. The sum covers
  *     all workloads and all pods of a Job
  * @param largestPod maximum request of a single pod, for each resource; null = equal to {@code request}
- * @param requestOnce the part of {@code request} that does not grow with the replicas: the request of Jobs and CronJobs
- *     beside a replicated workload, or the whole request if the workloads have different replicas; null = none
+ * @param requestOnce the share of {@code request} that is not multiplied by {@code replicas}, such as the request of a
+ *     Job beside a Deployment. It equals {@code request} if the workloads have different replica counts; null = none
  * @param affinity the clusters in which the component may run
  * @param connectivity the components that this component calls
  * @param manifests the Kubernetes objects, ready to apply: without status, and in the application's namespace
@@ -29,8 +29,9 @@ import org.jspecify.annotations.Nullable;
  * @param shared objects that this component uses but other components list, see {@link SharedObjectFinder}
  * @param foreignServices the Services of other applications that the component calls
  * @param addresses the addresses outside the application that the component should be close to
- * @param entry the settings of a component that is an entry point for users; null = an ordinary component
- * @param serviceLevel the service level that the component's users must get; null = not specified
+ * @param entry set if the component only holds the Ingresses, routes or load balancers through which users reach the
+ *     application; null = an ordinary component
+ * @param serviceLevel limits on the latency and error rate that the component's users see; null = none
  */
 public record ComponentSpec(
         String name,
@@ -59,7 +60,9 @@ public record ComponentSpec(
         addresses = addresses == null ? List.of() : List.copyOf(addresses);
     }
 
-    /** Creates an ordinary component that uses only its own objects and its own application's Services. */
+    /**
+     * Creates a component without shared objects, calls outside its application, entry point settings or service level.
+     */
     public ComponentSpec(
             String name,
             List<Tier> tiers,
@@ -207,8 +210,8 @@ public record ComponentSpec(
     }
 
     /**
-     * Whether the component's workloads have different replica counts. If so, each manifest keeps its own count, and
-     * {@code request} covers the pods of all replicas.
+     * Whether the component's workloads have different replica counts, such as 2 and 3. No single count can then be
+     * multiplied, so {@code request} and {@code requestOnce} both hold the total of all pods.
      */
     public boolean hasOwnReplicas() {
         return request.equals(requestOnce);
@@ -219,7 +222,7 @@ public record ComponentSpec(
         return requestOnce == null ? request : request.minus(requestOnce);
     }
 
-    /** Returns the request of all replicas, including Jobs beside them. */
+    /** Returns the resources that all pods request together: those of all replicas, plus those of Jobs and CronJobs. */
     public Resources totalRequest() {
         Resources all = perReplica().times(replicas);
         return requestOnce == null ? all : all.plus(requestOnce);

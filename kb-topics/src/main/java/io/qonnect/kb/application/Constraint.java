@@ -5,8 +5,8 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A limit on a metric value of a cluster. A limit is not traded off against objectives, and unknown and stale values
- * violate it.
+ * A limit that an application sets on a metric of the clusters it runs in, such as a latency below 20 ms. A good score
+ * cannot make up for a violated limit. An unknown or stale value counts as a violation.
  *
  * @param metric the id of a metric
  * @param op how the cluster's value is compared with {@code value}

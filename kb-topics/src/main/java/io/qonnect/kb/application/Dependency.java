@@ -4,13 +4,14 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A connection from a calling component (the consumer) to the one that it calls (the provider). The consumer's
- * manifests may contain {@code ${<target>.host}}, {@code ${<target>.port}} and {@code ${<target>.address}} (host:port)
- * in any text value; they are replaced by the provider's current endpoint.
+ * Declares that a component calls a Service of another component in the same application.
  *
- * @param target the provider: another component of the same application
- * @param service name of the provider's Service object
- * @param port the provider's port as its Service says, 1 to 65535
+ * <p>Any string in the caller's manifests may contain {@code ${<target>.host}}, {@code ${<target>.port}} or
+ * {@code ${<target>.address}} (host:port). These placeholders are replaced by the current endpoint of the target.
+ *
+ * @param target name of the called component
+ * @param service name of the called Service
+ * @param port the called port of that Service, 1 to 65535
  * @param maxLatency limit for the round trip between the clusters of both components; null = none
  */
 public record Dependency(

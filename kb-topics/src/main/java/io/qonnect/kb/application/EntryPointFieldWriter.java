@@ -6,15 +6,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Writes entry points (Ingresses, routes, load balancers) back into an application document in the form that the user
- * wrote: as a field of the original component, with the entry point's objects among that component's manifests.
+ * Reverses {@link EntryPointSplitter} when an application is written as a document. Ingresses, routes and load
+ * balancers that became a separate component go back into the component in which the user wrote them.
  */
 public final class EntryPointFieldWriter {
     private EntryPointFieldWriter() {}
 
     /**
-     * Writes a component's entry point, if there is one, into the component's node of a document. Call this after
-     * writing the component's manifests.
+     * Adds the field {@code entry}, and any split-off Ingresses, routes and load balancers, to {@code at}, the
+     * component's node in a document. Does nothing if the component has no entry point settings. Call this after
+     * writing the component's own manifests.
      */
     public static void write(ObjectNode at, ApplicationSpec spec, ComponentSpec component) {
         Optional<ComponentSpec> split = EntryPointSplitter.entryPointOf(spec, component.name());

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record EntryPointSpec(
         Policy policy, @Nullable String of, @Nullable Integer overlapSeconds) {
-    /** The behaviour of an entry point when the pods behind it move. */
+    /** Whether Ingresses, routes and load balancers move along when the pods behind them move to another cluster. */
     public enum Policy {
         /** The entry point keeps its cluster and its address, and routes calls to the pods wherever they run. */
         Stays,
@@ -23,7 +23,7 @@ public record EntryPointSpec(
         Follows
     }
 
-    /** Returns the name of the separate component that holds the entry point of the given component. */
+    /** Returns the name of the generated component that takes this component's Ingresses, routes and load balancers. */
     public static String nameFor(String component) {
         return component + "-entry";
     }

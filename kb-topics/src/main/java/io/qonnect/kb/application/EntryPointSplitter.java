@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Splits the entry point off a component, and finds it again. */
+/**
+ * Moves a component's entry point (its Ingresses, routes and load balancers) into a separate component, so that the
+ * entry point and the pods can be in different clusters.
+ */
 public final class EntryPointSplitter {
     private EntryPointSplitter() {}
 
@@ -39,7 +42,8 @@ public final class EntryPointSplitter {
     }
 
     /**
-     * Returns the entry point objects among these manifests, plus all objects that they need directly or indirectly.
+     * Returns the Ingresses, routes and load balancers among the manifests, plus the objects that they need directly or
+     * indirectly, such as a TLS Secret, its Certificate and that Certificate's Issuer.
      */
     public static List<JsonNode> entryPointObjects(List<JsonNode> manifests) {
         List<JsonNode> taken = new ArrayList<>(
@@ -55,14 +59,16 @@ public final class EntryPointSplitter {
     }
 
     /**
-     * Whether the application reader created the component by splitting off an entry point, so that no document names
-     * it.
+     * Whether {@link #of} generated this component to hold the Ingresses, routes and load balancers of another one.
+     * Such a component does not appear in the user's document.
      */
     public static boolean isSplitOff(ComponentSpec component) {
         return component.entry() != null && component.entry().of() != null;
     }
 
-    /** Returns the entry point that was split off a component; empty = none was. */
+    /**
+     * Returns the generated component that holds the named component's Ingresses, routes and load balancers, if any.
+     */
     public static Optional<ComponentSpec> entryPointOf(ApplicationSpec spec, String component) {
         return spec.component(EntryPointSpec.nameFor(component)).filter(EntryPointSplitter::isSplitOff);
     }

@@ -1,9 +1,12 @@
 package io.qonnect.kb.application;
 
-/** Whether the old copy of a component must have stopped before a new copy may start ({@code failover.fencing}). */
+/**
+ * Whether a component that moves must have stopped in its old cluster before it starts in the new one
+ * ({@code failover.fencing}).
+ */
 public enum Fencing {
-    /** No condition. The new copy serves before the old one stops, so both run for a while. */
+    /** The component starts in the new cluster before it stops in the old one, so it runs in both for a while. */
     None,
-    /** The old copy must have stopped. Components never run twice, at the price of an interruption. */
+    /** The component stops in the old cluster first. It never runs twice, but is unavailable during the move. */
     Strict
 }

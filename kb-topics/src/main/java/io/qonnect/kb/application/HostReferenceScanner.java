@@ -28,7 +28,10 @@ public final class HostReferenceScanner {
     private static final Pattern DOMAIN = Pattern.compile("\\.svc(\\.cluster\\.local)?\\.?$");
     private static final Set<String> RUN_FIELDS = Set.of("command", "args", "env");
 
-    /** The names found in a position that only a host name can have, with the cluster's DNS suffix removed. */
+    /**
+     * Names that their context marks as hosts, such as {@code db} in {@code http://db}, in {@code user@db}, or as the
+     * value of {@code DB_HOST}. A suffix {@code .svc} or {@code .svc.cluster.local} is removed.
+     */
     private final Set<String> hosts = new HashSet<>();
     /** The texts of the form {@code NAME:NUMBER}. Such a text may be a host with its port, or an image with its tag. */
     private final Set<String> withPort = new HashSet<>();
@@ -43,7 +46,10 @@ public final class HostReferenceScanner {
         }
     }
 
-    /** Whether a Service is mentioned by manifests of its own namespace. */
+    /**
+     * Whether the scanned manifests mention the Service as {@code NAME} or {@code NAME.NAMESPACE}. Use this only for a
+     * Service in the same namespace as the manifests.
+     */
     public boolean mentions(JsonNode service) {
         return has(service.at("/metadata/name").asText(), service) || mentionsWithNamespace(service);
     }
@@ -59,7 +65,10 @@ public final class HostReferenceScanner {
                 service);
     }
 
-    /** Returns the possible namespaces of the hosts; an empty string means the manifests' own namespace. */
+    /**
+     * Returns what follows the first dot of each host found, which may be a namespace: {@code shop} for
+     * {@code db.shop:5432}. A host without a dot yields the empty string, meaning the manifests' own namespace.
+     */
     public Set<String> namespaces() {
         return Stream.concat(hosts.stream(), withPort.stream())
                 .map(host -> host.replaceFirst("^[^.:]*\\.?", "").replaceFirst(":.*", ""))

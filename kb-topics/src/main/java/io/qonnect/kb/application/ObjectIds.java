@@ -50,7 +50,10 @@ public final class ObjectIds {
         return ids;
     }
 
-    /** Returns the volume claims that an object creates; empty unless the object is a StatefulSet. */
+    /**
+     * Returns an id for each volume claim template of a StatefulSet, such as {@code PersistentVolumeClaim/data-db-*}.
+     * Returns an empty list for other kinds.
+     */
     public static List<String> claimsOf(JsonNode manifest) {
         List<String> claims = new ArrayList<>();
         if (kind(of(manifest)).equals("StatefulSet")) {

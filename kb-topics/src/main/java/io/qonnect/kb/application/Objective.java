@@ -9,7 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * An optimisation goal that an application can weight: either a built-in objective or any metric.
+ * A criterion for ranking clusters, to which an application gives a weight. It is either built in, such as
+ * {@code cost}, or any cluster metric, such as {@code water.usage}.
  *
  * @param name the name of a built-in objective, which has no dot, or the id of a metric, which always has a dot
  */
@@ -61,7 +62,10 @@ public record Objective(@JsonValue String name) implements Comparable<Objective>
                 : Optional.ofNullable(byName().get(name));
     }
 
-    /** Whether the objective is the metric of the same name, as opposed to a built-in objective. */
+    /**
+     * Whether the name is a metric id, such as {@code water.usage}. Built-in objectives such as {@code cost} have no
+     * dot.
+     */
     public boolean isMetric() {
         return name.contains(".");
     }

@@ -7,7 +7,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The quality of service that an application requests.
+ * How an application wants clusters to be ranked: the weights of criteria such as cost and energy, and limits on
+ * cluster metrics. This is unrelated to the QoS classes of pods.
  *
  * @param weights at least 0 each, sum above 0; normalised to sum 1 when the application is accepted; an objective that
  *     is absent weighs 0

@@ -8,7 +8,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The service level that the users of a component must get.
+ * Limits on the latency and error rate that a component's users see. A component that keeps exceeding a limit is tried
+ * in another cluster.
  *
  * @param limits the highest allowed value of each metric of {@link ServiceReading}, by metric
  * @param windowSeconds for how long a limit must be missed before the component moves

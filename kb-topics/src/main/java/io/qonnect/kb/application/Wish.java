@@ -7,12 +7,12 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Record of the topic {@code applications}: the accepted specification of an application, or its deletion. For each
- * key, readers keep the record with the highest generation.
+ * One accepted version of an application, or its deletion, as stored in the topic {@code applications}. This is the
+ * desired state. For each application, readers keep the record with the highest generation.
  *
  * @param application the application's key
- * @param generation offset in {@code specs} of the accepted record
- * @param hash hash of the normalised specification; two wishes with equal hashes are the same wish
+ * @param generation the version number, which is the offset of the user's record in the topic {@code specs}
+ * @param hash hash of the normalised specification; equal hashes mean that the specification did not change
  * @param deleted true = the user deleted the application. The record is kept for ever, not replaced by a tombstone
  * @param spec null if and only if the application is deleted
  * @param orphan whether the deletion leaves the objects running
@@ -53,12 +53,15 @@ public record Wish(
         }
     }
 
-    /** Returns a copy with an author and a time, which are no part of the hash. */
+    /** Returns a copy that records who published this version, and when. The specification's hash stays the same. */
     public Wish published(@Nullable String by, @Nullable Instant time) {
         return new Wish(application, generation, hash, deleted, spec, orphan, by, time, owner);
     }
 
-    /** Returns a copy with an owner, which is no part of the hash; null = none. */
+    /**
+     * Returns a copy that only {@code writer} may replace without an explicit takeover; null = anybody may replace it.
+     * The specification's hash stays the same.
+     */
     public Wish ownedBy(@Nullable String writer) {
         return new Wish(application, generation, hash, deleted, spec, orphan, author, at, writer);
     }

@@ -13,7 +13,10 @@ public final class CamelManifestInspector {
     private static final Pattern KAMELET_URI =
             Pattern.compile("^kamelet:(?://)?([a-z0-9][-a-z0-9.]*)(?:/[^?]*)?(?:\\?(.*))?$");
 
-    /** The reserved names for the two ends of a Kamelet's own route. */
+    /**
+     * Names that refer to no Kamelet: {@code kamelet:source} and {@code kamelet:sink} are the ends of a Kamelet's own
+     * route.
+     */
     private static final Set<String> RESERVED = Set.of("source", "sink");
 
     private CamelManifestInspector() {}

@@ -27,7 +27,9 @@ public final class CamelServiceGenerator {
             Pattern.compile("platform-http:|webhook-source|\"rest\":|\\brest\\(|<rest[ >]"
                     + "|\\b(from|source)\\W{1,12}(uri\\W{1,12})?(rest|netty-http|undertow|jetty|servlet):");
 
-    /** Traits that need the operator's Service. */
+    /**
+     * Camel K traits that rely on the Service created by its operator. If one is enabled, no Service is generated here.
+     */
     private static final List<String> NEED_OWN_SERVICE =
             List.of("ingress", "route", "gateway", "knative-service", "prometheus", "3scale");
 

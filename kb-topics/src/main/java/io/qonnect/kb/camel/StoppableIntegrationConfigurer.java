@@ -5,8 +5,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.regex.Pattern;
 
 /**
- * Runs an exclusive Camel K integration (limited to one cluster at a time) as a Deployment, so that the cluster's
- * watchdog can scale it to zero.
+ * Makes Camel K run an integration as a plain Deployment, which stops when it is scaled to zero. An integration that
+ * must never run in two clusters needs this, so that it can be stopped when its cluster is cut off.
  */
 public final class StoppableIntegrationConfigurer {
     private static final Pattern CRON_URI = Pattern.compile("\\bcron:|cron-source");

@@ -8,7 +8,10 @@ import io.qonnect.kb.record.ChangeHeaders;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The rule that an application with an owner is changed only by that owner, or by a writer who takes it over. */
+/**
+ * Keeps writers from overwriting an application that has an owner, such as a cluster that manages it as an Application
+ * resource. Any other writer must explicitly take the application over.
+ */
 public final class ApplicationOwnershipCheck {
 
     private ApplicationOwnershipCheck() {}

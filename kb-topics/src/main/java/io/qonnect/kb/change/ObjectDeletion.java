@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param object the object, as {@link ObjectIds} names it
  * @param component the component that lists it now
- * @param kept whether its resource policy leaves it in the cluster
+ * @param kept whether the object stays in the cluster, because it has {@code helm.sh/resource-policy: keep}
  */
 public record ObjectDeletion(
         String object,
@@ -42,7 +42,7 @@ public record ObjectDeletion(
             for (JsonNode manifest : component.manifests()) {
                 all.add(new ObjectDeletion(
                         ObjectIds.of(manifest), component.name(), HelmResourcePolicy.keeps(manifest)));
-                // the volume claims of a StatefulSet are deleted only together with their component
+                // claims created by a StatefulSet outlive it, and are deleted only when the whole component is removed
                 List<String> claims = ends ? ObjectIds.claimsOf(manifest) : List.of();
                 for (int i = 0; i < claims.size(); i++) {
                     JsonNode template =

@@ -79,9 +79,9 @@ public record ObjectReplacement(String kind, String name, String fields, Strateg
     }
 
     /**
-     * Whether old and new pods of a workload must not run at the same time. This is true for components that must never
-     * run twice, and for pods that share a claim. A StatefulSet with claims is exempt, because it already ends each pod
-     * before starting the replacement.
+     * Whether the old pods of a recreated workload must end before its new pods start. This is required if the
+     * component must never run twice, or if old and new pods could write to the same volume. The second reason does not
+     * apply to a StatefulSet, which already ends each pod before it starts the replacement.
      *
      * @param exclusive whether the component never runs twice
      * @param claims whether the component uses volume claims

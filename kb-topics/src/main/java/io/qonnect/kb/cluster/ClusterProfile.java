@@ -10,7 +10,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Record of the topic {@code cluster-profiles}: the declared values and the smoothed measurements of one cluster.
+ * What is known about one cluster for ranking it: its readiness, its capacity, and metrics such as price and power.
+ * This is the record type of the topic {@code cluster-profiles}.
  *
  * @param cluster name of the cluster
  * @param registered whether the cluster is in {@code clusters}; false = the cluster was removed, and nothing may be
@@ -90,8 +91,8 @@ public record ClusterProfile(
     }
 
     /**
-     * Returns the profile at the given time, with each metric set to the value, if any, that its source published in
-     * advance for that time.
+     * Returns a copy whose metrics have the values scheduled for the given time, such as day-ahead electricity prices.
+     * Metrics without a published schedule are unchanged.
      */
     public ClusterProfile at(Instant time) {
         if (facts.values().stream().allMatch(fact -> fact.course() == null)) {

@@ -144,7 +144,9 @@ public record ClusterRegistration(
         return with(true, true, forgotten, true);
     }
 
-    /** Returns this registration with the cluster marked as permanently gone. */
+    /**
+     * Returns this registration with the cluster marked as permanently gone, so that its components count as stopped.
+     */
     public ClusterRegistration asForgotten() {
         return with(true, true, true, forced);
     }

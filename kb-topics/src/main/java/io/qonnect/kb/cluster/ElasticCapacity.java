@@ -38,8 +38,8 @@ public record ElasticCapacity(long cpuMillis, long memoryBytes, long nodeCpuMill
     }
 
     /**
-     * Returns the capacity that may still be added after subtracting the existing nodes. A node needs both CPU and
-     * memory, so the result is empty if either is used up.
+     * Returns the capacity that an autoscaler may still add, given that this is the limit for all nodes together. A
+     * node needs both CPU and memory, so the result is {@link #NONE} if the existing nodes use up either.
      */
     public ElasticCapacity minus(Resources existing) {
         long cpu = cpuMillis - existing.cpuMillis();

@@ -7,17 +7,17 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The value of one metric of a cluster.
+ * The value of one metric of a cluster, such as its node price, with the value's origin and freshness.
  *
  * @param value a finite number in {@link #unit}; null when Unknown; the last known value when Stale
  * @param unit the base unit of the metric
  * @param state whether the value is reliable
- * @param source {@code declared}, {@code measured}, {@code label}, or the name of an external source that publishes
- *     values (readings)
+ * @param source {@code declared} by an operator, {@code measured}, a node {@code label}, or the name of a producer to
+ *     the topic {@code readings}, such as a price feed
  * @param observedAt when the value was observed; null when declared or unknown
  * @param problem why the given value is invalid; null = there is no problem
- * @param course the recent and expected values; null = the value does not come from readings
- * @param hidden the reading that this value overrides; null = there is none
+ * @param course the recent and expected values; null = the value does not come from the topic {@code readings}
+ * @param hidden the value from the topic {@code readings} that this value overrides; null = there is none
  */
 public record Fact(
         @Nullable Double value,
@@ -28,7 +28,10 @@ public record Fact(
         @Nullable String problem,
         @Nullable ValueTrend course,
         @Nullable Fact hidden) {
-    /** The values of {@code source} that do not name an external publisher of metric values. */
+    /**
+     * The built-in values of {@code source}. Any other value names a producer to the topic {@code readings}, such as a
+     * price feed, so producers must not use these names.
+     */
     public static final Set<String> OTHER_SOURCES = Set.of("declared", "measured", "label", "none");
 
     public Fact {
@@ -40,7 +43,7 @@ public record Fact(
         }
     }
 
-    /** Creates a fact that neither comes from an external source nor overrides such a source's value. */
+    /** Creates a metric value that has no recent or forecast values, and overrides no other value. */
     public Fact(
             @Nullable Double value,
             String unit,
@@ -51,16 +54,19 @@ public record Fact(
         this(value, unit, state, source, observedAt, problem, null, null);
     }
 
-    /** Whether the fact comes from an external source, such as a price feed, even if it has no value yet. */
+    /**
+     * Whether the source is a producer to the topic {@code readings}, such as a price feed. The value may still be
+     * unknown.
+     */
     @JsonIgnore
     public boolean isReading() {
         return !OTHER_SOURCES.contains(source);
     }
 
     /**
-     * Returns the fact with the value that its source published in advance for the given time. Prices change at the
-     * same moment in all clusters, but the updated profiles arrive one by one. This method lets callers compare all
-     * clusters at the same point in time.
+     * Returns a copy with the value that the source scheduled for the given time, or this object if there is none.
+     * Prices change at the same moment in all clusters, but the clusters' records are updated one by one. This method
+     * lets callers compare all clusters at the same point in time.
      */
     public Fact at(Instant time) {
         if (course == null
@@ -86,12 +92,17 @@ public record Fact(
                 hidden);
     }
 
-    /** Returns this fact with the externally published value that it overrides. */
+    /**
+     * Returns a copy that remembers the value it takes precedence over, such as a feed's price behind a declared price.
+     */
     public Fact withOverriddenReading(@Nullable Fact reading) {
         return new Fact(value, unit, state, source, observedAt, problem, course, reading);
     }
 
-    /** Returns the fact in another unit. The factor is above 0. */
+    /**
+     * Returns a copy in the unit {@code to}, with the value and its trend multiplied by {@code factor}, which must be
+     * positive.
+     */
     public Fact converted(double factor, String to) {
         return new Fact(
                 value == null ? null : value * factor,

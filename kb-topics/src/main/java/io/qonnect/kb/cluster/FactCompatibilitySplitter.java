@@ -6,10 +6,11 @@ import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Selects the metric values of a cluster's registration or profile that older versions of QONNECT cannot handle, and
- * that are therefore written to the separate field {@value #FIELD}. Older versions refuse a whole record that has a
- * negative value, and assume that every price is in euros. They ignore the separate field, and preserve it when they
- * rewrite a registration.
+ * Keeps cluster records readable by earlier QONNECT releases, by writing negative values and node prices in currencies
+ * other than euros to the separate JSON field {@value #FIELD}.
+ *
+ * <p>Earlier releases refuse a whole record that has a negative value, and take every price for euros. They ignore the
+ * separate field, and preserve it when they rewrite a registration.
  */
 public final class FactCompatibilitySplitter {
 
@@ -40,8 +41,9 @@ public final class FactCompatibilitySplitter {
     }
 
     /**
-     * Merges the metric values that all versions of QONNECT read with the extended ones of {@value #FIELD}. If a metric
-     * is in both, the value in {@code facts} wins, because an older tool must have written it after the extended value.
+     * Merges the metric values of a record's JSON fields {@code facts} and {@value #FIELD}. If a metric is in both,
+     * {@code facts} wins: this release writes each metric once, so an earlier release must have set that value
+     * afterwards.
      */
     static <T> Map<String, T> merged(@Nullable Map<String, T> facts, @Nullable Map<String, T> more) {
         Map<String, T> all = new TreeMap<>(more == null ? Map.of() : more);

@@ -13,10 +13,7 @@ import java.util.stream.Collectors;
  * values are better.
  */
 public enum Metric {
-    /**
-     * Mean electrical power of one node, in W. The node label of the QONNECT research paper's testbed is in kWh per
-     * hour, so its value is multiplied by 1000.
-     */
+    /** Mean electrical power of one node, in W. A value given in kWh per hour is multiplied by 1000. */
     POWER("power.node", "W", false, "power energy"),
     /** Mean price of one node, in any currency per hour. */
     COST("cost.node", "EUR/h", false, "price cost"),
@@ -53,7 +50,7 @@ public enum Metric {
     /**
      * Creates a metric.
      *
-     * @param shortNames separated by spaces
+     * @param shortNames aliases that users may type instead of the id, separated by spaces
      */
     Metric(String id, String unit, boolean higherIsBetter, String shortNames) {
         this.id = id;
@@ -97,8 +94,8 @@ public enum Metric {
     }
 
     /**
-     * Whether this metric describes a cluster's nodes, which all metrics do except the electricity price and the
-     * exchange rate. Every version of QONNECT validates the declared values of node metrics.
+     * Whether this metric describes a cluster's nodes. Only the values of these metrics are parsed when a cluster
+     * registration is validated.
      */
     public boolean isNodeMetric() {
         return this != ENERGY_PRICE && this != EXCHANGE_RATE;

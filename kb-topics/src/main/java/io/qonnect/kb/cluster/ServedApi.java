@@ -26,8 +26,8 @@ public record ServedApi(
     public static final String KEDA = "KEDA";
 
     /**
-     * The item in {@code operators} that shows that the cluster's watchdog process can stop Camel K integrations when
-     * the agent is silent.
+     * Listed in {@code operators} if the cluster's watchdog can stop Camel K integrations. The watchdog is the process
+     * that stops components which must never run twice when the cluster is cut off.
      */
     public static final String CAMEL_K_WATCHDOG = "watchdog for Camel K";
 
@@ -39,7 +39,7 @@ public record ServedApi(
         kinds = Collections.unmodifiableMap(sorted);
     }
 
-    /** Creates the API of a cluster whose operators are unknown. */
+    /** Creates an instance that does not say whether Camel K, KEDA or any Kamelets are installed. */
     public ServedApi(String version, Map<String, List<String>> kinds) {
         this(version, kinds, null, null);
     }

@@ -2,7 +2,7 @@ package io.qonnect.kb.cluster;
 
 import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
 
-/** The position of a cluster in the continuum from cloud to edge. */
+/** Where a cluster stands: in a data centre (cloud), close to devices and users (edge), or in between (fog). */
 public enum Tier {
     cloud,
     fog,

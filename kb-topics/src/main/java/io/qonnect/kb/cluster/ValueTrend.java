@@ -7,7 +7,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The recent and expected values of a cluster metric that an external source publishes.
+ * The recent and expected values of a cluster metric that changes over time, such as an electricity price from a feed.
  *
  * @param until end of the time for which the source declares a value valid
  * @param recent the range used to evaluate a move: the values of the last minute, or of a longer time if the value

@@ -11,23 +11,23 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Record of the topic {@code commands.<cluster>}: what the cluster must do with one component. A command is derived
- * entirely from one decision and the application version that the decision refers to.
+ * Tells a cluster's agent to run or stop one component, as a record of the topic {@code commands.<cluster>}. A command
+ * is derived entirely from one placement decision and the application version that the decision refers to.
  *
  * @param component key of the component
  * @param stamp identifies the decision that last changed the component in this cluster
  * @param generation the application version that the command is rendered from
  * @param action run or stop
  * @param replicas the replicas of each workload in this cluster, or their sum if the workloads have different counts
- * @param heard the newest report of the cluster that the lead had read when it decided; null = the component is not
- *     exclusive (limited to one cluster at a time). The agent starts an exclusive component only if that report is
- *     newer than the last gap in the agent's acknowledged heartbeats
+ * @param heard the cluster's newest report that the leader had read when it decided; null = the component may run in
+ *     two clusters at once. If set, the agent starts the component only if that report is newer than the last gap in
+ *     its acknowledged heartbeats. During such a gap, the component may have been started elsewhere
  * @param objects the objects to apply, in order, with the addresses of called components filled in; empty for a stop
  * @param forGood true = the component was removed from the application; false = the component moved and may come back
  * @param adopt whether existing objects of the same names, created by others, are taken over
- * @param shared objects that the component uses but other components list. These objects are not in {@code objects},
- *     because an older agent would wait for ever for an object that belongs to another component
- * @param keep objects that the component no longer lists but that must not be removed yet, as {@link ObjectIds} names
+ * @param shared objects of other components that this one uses, such as a ConfigMap. They are not in {@code objects},
+ *     because an agent of an earlier release would wait for ever for an object that belongs to another component
+ * @param keep objects that the component no longer lists but that must not be removed yet, as {@code ObjectIds} names
  *     them. An object that is also in {@code objects} is applied only while it still belongs to the component
  * @param images images that other clusters have built for the component's objects. The agent uses the images that fit
  *     its cluster
@@ -45,7 +45,7 @@ public record Command(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<JsonNode> shared,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> keep,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<BuiltImage> images) {
-    /** Creates a command with no shared objects, kept objects or images. */
+    /** Creates a command whose lists {@code shared}, {@code keep} and {@code images} are empty. */
     public Command(
             ComponentKey component,
             Stamp stamp,
@@ -91,14 +91,14 @@ public record Command(
     }
 
     /**
-     * Label with value {@code true} on the workloads of components that must never run in two clusters. The cluster's
-     * watchdog stops them when the agent is silent.
+     * Label with the value {@code true} on workloads that must never run in two clusters. A watchdog process in the
+     * cluster stops these workloads when the agent's heartbeats cease, so that they can safely start elsewhere.
      */
     public static final String EXCLUSIVE = "qonnect.io/exclusive";
 
     /**
-     * Annotation of a Job that identifies the requested version of the Job. The value is the hash of the manifest
-     * before addresses were filled in.
+     * Annotation of a Job with the hash of its manifest, which shows whether the user has changed the Job. The hash is
+     * taken before address placeholders are filled in, so it stays the same when a called component moves.
      */
     public static final String MANIFEST_HASH_ANNOTATION = "qonnect.io/wished";
 
@@ -126,7 +126,7 @@ public record Command(
         images = images == null ? List.of() : List.copyOf(images);
     }
 
-    /** Returns the command with other objects. */
+    /** Returns a copy with new values for {@link #objects}, {@link #shared} and {@link #keep}, in that order. */
     public Command withObjects(List<JsonNode> own, List<JsonNode> ofOthers, List<String> kept) {
         return new Command(
                 component, stamp, generation, action, replicas, heard, own, forGood, adopt, ofOthers, kept, images);

@@ -30,14 +30,14 @@ public record ClusterChoice(
         why = List.copyOf(why);
     }
 
-    /** Creates a choice for a component that still has to run, unlike one whose Jobs are all complete. */
+    /** Creates a choice for a component that has not run to completion, made without regard to round-trip times. */
     public ClusterChoice(String component, String cluster, @Nullable String previous, double total, List<String> why) {
         this(component, cluster, previous, total, why, null, false);
     }
 
     /**
-     * Returns this choice with the id of the manifests whose Jobs are all complete; null = the component still has to
-     * run.
+     * Returns a copy that records that all Jobs of the component have completed, so that they are not run again.
+     * {@code manifests} identifies the version of the manifests that completed; null = the component still has to run.
      */
     public ClusterChoice withDone(@Nullable String manifests) {
         return new ClusterChoice(component, cluster, previous, total, why, manifests, byDistance);

@@ -3,7 +3,7 @@ package io.qonnect.kb.decision;
 import io.qonnect.kb.cluster.Resources;
 
 /**
- * The size of a component in a cluster.
+ * The replica count and total resource request of a component in one cluster.
  *
  * @param replicas how many replicas
  * @param request what they all request together

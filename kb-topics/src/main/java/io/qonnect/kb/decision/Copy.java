@@ -9,27 +9,27 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One deployment of a component in one cluster; a moving component has two. There is at most one per component and
- * cluster.
+ * The deployment of one component in one cluster, as the leader decided it. A component has at most one copy in each
+ * cluster. While it moves, it has one in the old cluster and one in the new.
  *
  * @param component name of the component
  * @param cluster name of the cluster
  * @param state state of the copy
- * @param stamp the stamp of the last decision that changed the copy's generation, cluster, replicas or bindings, or
- *     that started or stopped the copy; later decisions keep this stamp
+ * @param stamp identifies the decision that last changed this copy's command, for example by starting or stopping it,
+ *     or by changing its generation, replicas or bindings
  * @param generation the application version that the copy's command is rendered from
  * @param replicas replicas in this cluster
  * @param request the total request of all replicas
- * @param bindings endpoints of the components (providers) that the copy calls, ordered by provider
- * @param wasAvailable whether the copy was Available before it got its current stamp. Only then does a provider's move
- *     wait for this consumer to be Available again
+ * @param bindings endpoints of the components that the copy calls, ordered by component name
+ * @param wasAvailable whether the copy was Available before its command last changed. If so, the move of a component
+ *     that it calls waits until this copy is Available again
  * @param reason why the copy is in this state, in one sentence
  * @param graceSeconds how long the pods may take to end after the watchdog stops them; null = the copy is not known to
  *     be exclusive (limited to one cluster at a time), so only the agent stops it
- * @param heard the newest report of the cluster when the copy got its stamp; null = the copy is not exclusive
+ * @param heard the cluster's newest report when the command last changed; null = the component may run in two clusters
  * @param forGood true = retired because the component was removed; false = the component moved away and may come back
- * @param had the copy's size before its current stamp, which applies until the cluster has received the new command;
- *     null = unchanged
+ * @param had the copy's size before its command last changed, which applies until the cluster has received the new
+ *     command; null = unchanged
  * @param claims whether the copy has volume claims, according to its application version
  * @param stray whether the copy was found running although its component no longer exists. Such a copy is only stopped,
  *     and its data is kept
@@ -73,7 +73,10 @@ public record Copy(
         return new ComponentSize(replicas, request);
     }
 
-    /** Returns the names of the CronJobs that must stay suspended in this copy. */
+    /**
+     * Returns the names of the component's CronJobs that must stay suspended in this cluster, so that no run starts
+     * twice during a move.
+     */
     public List<String> suspended() {
         return schedules == null ? List.of() : schedules.suspended();
     }

@@ -6,15 +6,16 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The objects that a component has in a cluster, either deployed or as volume claims left behind. A lead knows only the
- * newest application version, so it needs this record to find the objects that a new version hands over to another
- * component. Objects are named as {@code ObjectIds} defines.
+ * The ids of the Kubernetes objects that a component has in a cluster, including volume claims left behind.
+ *
+ * <p>A new application version may move an object to another component. The leader knows only the newest version, so it
+ * needs this record to see which component had the object before. Ids have the format of {@code ObjectIds}.
  *
  * @param component the component
  * @param cluster the cluster
- * @param listed objects that the copy's generation lists; sorted
- * @param held objects that the copy's generation no longer lists, and that stay unchanged until their new component has
- *     taken them over; sorted
+ * @param listed objects in the component's manifests, in the version that this cluster runs; sorted
+ * @param held objects that have left those manifests, and that stay unchanged until their new component has taken them
+ *     over; sorted
  * @param inherited listed objects that the copy took over from another component in this cluster; sorted
  * @param orphaned whether the copy was retired by a deletion that leaves its objects running
  */
@@ -31,14 +32,15 @@ public record CopyObjects(
         inherited = inherited == null ? List.of() : inherited.stream().sorted().toList();
     }
 
-    /** Creates the record of a copy that has inherited no objects from another component. */
+    /** Creates the record for a component that has taken over no objects from another component. */
     public CopyObjects(String component, String cluster, List<String> listed, List<String> held, boolean orphaned) {
         this(component, cluster, listed, held, List.of(), orphaned);
     }
 
     /**
-     * Returns this record with other objects. An object counts as inherited from another component only while it is in
-     * {@code nowListed}.
+     * Returns this record with {@link #listed} and {@link #held} replaced, and {@link #orphaned} cleared.
+     * {@code moreInherited} adds to the objects taken over from other components. Of those, only the ones in
+     * {@code nowListed} are kept.
      */
     public CopyObjects with(List<String> nowListed, List<String> nowHeld, Collection<String> moreInherited) {
         List<String> stillInherited = nowListed.stream()
@@ -48,7 +50,7 @@ public record CopyObjects(
     }
 
     /**
-     * Returns the record of a copy whose objects are unknown, because a lead of an older version decided on the copy.
+     * Returns an empty record, for decisions of earlier QONNECT releases, which did not record a component's objects.
      */
     public static CopyObjects unknown(String component, String cluster) {
         return new CopyObjects(component, cluster, List.of(), List.of(), false);

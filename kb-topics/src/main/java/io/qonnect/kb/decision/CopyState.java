@@ -3,30 +3,34 @@ package io.qonnect.kb.decision;
 import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
 
 /**
- * State of a component in one cluster (a {@link Copy}), with the states that can follow. An exclusive copy that its
- * cluster's watchdog has stopped returns to Preparing from any state.
+ * The lifecycle state of a component in one cluster (a {@link Copy}). Each constant names the states that can follow.
+ * In addition, any state returns to Preparing if the cluster's watchdog stopped the component to keep it from running
+ * twice.
  */
 public enum CopyState {
     /**
-     * The copy runs, and receives calls only while no copy is Serving. Next: Serving, Draining if another copy serves
-     * instead, or Retired.
+     * The component is starting in this cluster. It gets calls only if no other cluster serves it. Next: Serving,
+     * Retired, or Draining if another cluster serves instead.
      */
     Preparing,
-    /** The copy runs and receives calls. Next: Draining, Stranded or Retired. */
+    /** The component runs in this cluster and receives calls. Next: Draining, Stranded or Retired. */
     Serving,
     /**
-     * The copy's cluster is Lost; the command is unchanged. Next: Retired, or, when the cluster returns, Serving or
-     * Preparing, depending on the copy's health.
+     * The cluster has stopped reporting and counts as lost, but has not been told to stop the component. Next: Retired.
+     * If the cluster returns first: Serving or Preparing, depending on the component's health.
      */
     Stranded,
-    /** The copy runs and receives no new calls. Next: Retired, or Serving again. */
+    /** The component still runs in this cluster, but gets no new calls. Next: Retired, or Serving again. */
     Draining,
-    /** The copy is being stopped. It is forgotten once it is gone, or becomes Preparing again. */
+    /**
+     * The component is being removed from this cluster. Once it is gone, decisions no longer list it there. Next:
+     * Preparing, if the cluster is chosen again.
+     */
     Retired,
     @JsonEnumDefaultValue
     UNKNOWN;
 
-    /** Whether the cluster must run a copy in this state. */
+    /** Whether the cluster must keep the component running in this state. */
     public boolean runs() {
         return this == Preparing || this == Serving || this == Stranded || this == Draining;
     }

@@ -11,8 +11,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of a component's CronJobs in one cluster (a {@link Copy}). A move passes their schedule on to the next
- * cluster.
+ * Tells one cluster which of a component's CronJobs to suspend, and from what time to continue the others, so that a
+ * move between clusters does not repeat a scheduled run.
  *
  * @param suspended names of the CronJobs that must start no run in this copy, in alphabetical order
  * @param lastRuns for CronJobs that this copy took over, the time up to which other copies have started the runs; a

@@ -13,12 +13,14 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Record of the topic {@code decisions}: either a marker record (barrier) that starts or confirms a leader's term, or
- * the complete state of one application. All copies of an application change atomically in one record. Only
- * {@link DecisionLogReducer} determines whether a record is effective.
+ * A record of the topic {@code decisions}, in which the leader states where all components of one application run. Each
+ * record holds the application's complete state, so changes are atomic. A {@link Kind#Barrier} record is the exception:
+ * it names no application, and only starts or confirms a leader's term.
+ *
+ * <p>A former leader may still write records. Use {@link DecisionLogReducer} to determine which records count.
  *
  * @param kind kind of the record
- * @param epoch number of the term
+ * @param epoch number of the leader's term, which grows with every change of leader
  * @param seq position in the term, without gaps; 0 is the term's first barrier
  * @param term random id of the term
  * @param systemId the id of the installation, taken from the settings and never from etcd
@@ -27,8 +29,8 @@ import org.jspecify.annotations.Nullable;
  * @param application null if and only if the record is a barrier
  * @param generation the generation of the newest application version that the decision takes into account
  * @param deleted whether that version is a deletion
- * @param copies all copies of the application, ordered by component, then cluster; a copy that is no longer listed is
- *     forgotten
+ * @param copies the deployments of the components in clusters, ordered by component, then cluster; one that is no
+ *     longer listed is forgotten
  * @param pending components that fit no cluster
  * @param trigger what made the lead decide; null for a barrier
  * @param cited the inputs that the decision was based on; null for a barrier
@@ -67,15 +69,21 @@ public record Decision(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, TrialMove> trials) {
     /** Kinds of decision records. */
     public enum Kind {
-        /** A marker for the start of a leader's term, or proof that the leader can still write. */
+        /**
+         * A record without an application. A new leader writes one first, which makes readers ignore later records of
+         * former leaders. Further ones confirm that the leader can still write.
+         */
         Barrier,
         /** The state of the application has changed. */
         Change,
-        /** Repetition of the last decision, with unchanged content, so that the older log can be trimmed. */
+        /**
+         * An unchanged repetition of an application's last decision, so that older records can be deleted from the
+         * topic.
+         */
         Refresh,
         /**
-         * A kind that only a newer version knows. If a record of this kind takes effect, it makes
-         * {@link DecisionLogReducer#isBehind} true.
+         * A kind added by a newer QONNECT release. This release cannot apply such a record, so its view of the
+         * placements may be incomplete; see {@link DecisionLogReducer#isBehind}.
          */
         @JsonEnumDefaultValue
         UNKNOWN
@@ -107,13 +115,14 @@ public record Decision(
         return new DecisionBuilder(Kind.Barrier, stamp, term, systemId, at, lead).build();
     }
 
-    /** Starts a decision that changes an application. */
+    /** Returns a builder for a record that changes the placement state of an application. */
     public static DecisionBuilder change(Stamp stamp, String term, String systemId, Instant at, String lead) {
         return new DecisionBuilder(Kind.Change, stamp, term, systemId, at, lead);
     }
 
     /**
-     * Returns a repetition of this decision as a later record, in this or another leader's term. It changes nothing.
+     * Returns this decision with a new epoch, sequence number, term, time and writer. Appending the result changes no
+     * placement, and allows the original record to be deleted from the topic.
      */
     public Decision refreshed(Stamp stamp, String ofTerm, Instant when, String by) {
         return new DecisionBuilder(Kind.Refresh, stamp, ofTerm, systemId, when, by)
@@ -144,7 +153,7 @@ public record Decision(
         return new Stamp(epoch, seq);
     }
 
-    /** The copy of a component in a cluster; null = it has none there. */
+    /** Returns the deployment of a component in a cluster; null = the component is not deployed there. */
     public @Nullable Copy copy(String component, String cluster) {
         for (Copy copy : copies) {
             if (copy.cluster().equals(cluster) && copy.component().equals(component)) {
@@ -162,7 +171,7 @@ public record Decision(
                 .orElseGet(() -> CopyObjects.unknown(component, cluster));
     }
 
-    /** The copies of a component, ordered by cluster. */
+    /** Returns the deployments of a component, one for each cluster that has it, ordered by cluster. */
     public List<Copy> copiesOf(String component) {
         return copies.stream().filter(c -> c.component().equals(component)).toList();
     }

@@ -9,15 +9,16 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reduces the {@code decisions} topic to the newest effective decision of every application. This is the only class
- * that determines which records are effective. Pass it every record in log order, from the start of the log. Not thread
- * safe.
+ * Replays the topic {@code decisions} to find the current decision of every application, ignoring duplicates and late
+ * writes of former leaders. No other class determines which records take effect. Pass it every record in order, from
+ * the start of the topic. Not thread safe.
  *
- * <p>A record is effective if its epoch (the number of a leader's term) is not below the highest epoch seen so far, and
- * its seq directly follows the last seq of that epoch. A higher epoch must begin with a marker record (barrier) at seq
- * 0. Within an epoch, only records with the term id of the epoch's first barrier count. A trimmed log may begin at a
- * later barrier of a term; the reducer then adopts that barrier's epoch and seq. A model checker verifies these rules,
- * as docs/verification.md describes.
+ * <p>Each leader's term has a number, the epoch. Records below the highest accepted epoch are ignored. A higher epoch
+ * must begin with a {@link Decision.Kind#Barrier} record with sequence number 0. Each further record of the epoch must
+ * have the next sequence number, and the same term id as that first record.
+ *
+ * <p>Old records may have been deleted, so the first Barrier record in the topic may have any sequence number. A model
+ * checker verifies these rules, as docs/verification.md describes.
  */
 public final class DecisionLogReducer {
     /** Whether a record of the decision log takes effect, or why it is ignored. */
@@ -30,7 +31,7 @@ public final class DecisionLogReducer {
         StaleEpoch,
         /** An earlier record of the leader's term is missing, such as the marker that starts the term. */
         Gap,
-        /** Another leader's term with the same epoch number came first. */
+        /** Two leaders used the same epoch number, and this record is from the one whose first record came later. */
         ForeignTerm,
         /** Another installation wrote the record: its system id differs from the first one in the log. */
         ForeignSystem,
@@ -49,7 +50,10 @@ public final class DecisionLogReducer {
     private long nextOffset;
     private boolean behind;
 
-    /** Processes the record at an offset; offsets must grow. */
+    /**
+     * Applies a record if it is the next one of the current leader, or starts the term of a newer leader. Returns
+     * whether the record took effect, or why it was ignored. Offsets must increase from call to call.
+     */
     public Verdict accept(long offset, Decision decision) {
         if (offset < nextOffset) {
             throw new IllegalArgumentException("offset " + offset + " was folded already; next is " + nextOffset);
@@ -117,21 +121,21 @@ public final class DecisionLogReducer {
     }
 
     /**
-     * Returns the newest effective decision of an application. Empty if there is no decision, or if the application is
-     * deleted and nothing of it is left.
+     * Returns the current placement decision of an application. Returns empty if it has none, or if the application is
+     * deleted and nothing of it is left in any cluster.
      */
     public Optional<Decision> decision(AppKey application) {
         return Optional.ofNullable(newest.get(application));
     }
 
-    /** The newest effective decisions, by application; a live view. */
+    /** Returns a live, read-only view of the current placement decision of each application. */
     public Map<AppKey, Decision> decisions() {
         return Collections.unmodifiableMap(newest);
     }
 
     /**
-     * Whether an effective record has a kind that only newer versions know. Later records are still processed, but the
-     * state is incomplete, and no decisions may be based on it.
+     * Whether a leader of a newer QONNECT release wrote a kind of record that this release cannot apply. Later records
+     * are still processed, but the state is incomplete, and no decisions may be based on it.
      */
     public boolean isBehind() {
         return behind;

@@ -6,9 +6,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Computes when a component that must never run twice (an exclusive one) has certainly stopped in an unreachable
- * cluster: after the timeout of the cluster's watchdog, the pods' grace period, and a margin for detecting and
- * stopping. This assumes that kubelets reach their API server and that clocks run at the same rate.
+ * Computes how long failover must wait for a component that must never run twice. A watchdog process in the unreachable
+ * cluster stops the component, so the wait is the watchdog's timeout, plus the pods' grace period, plus a margin. This
+ * assumes that kubelets reach their API server and that clocks run at the same rate.
  */
 public final class FencingDelayCalculator {
     /** Margin for detecting that a cluster's agent is silent, and for stopping the pods. */

@@ -11,15 +11,15 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The state of a trial move, which tests whether a component that missed its service level does better in another
- * cluster.
+ * The state of a trial: a component that exceeded its limits on latency or error rate (its service level) is moved, to
+ * test whether it does better in another cluster.
  *
  * @param phase how far the trial has come
  * @param from the cluster in which the level was missed
  * @param missed for each metric that missed its limit, the median of its measurements in that cluster during the window
  * @param steps what happened, in order; for display only
- * @param slow clusters to which the component does not move for a better score for a while, with the wall-clock time at
- *     which each was found slow
+ * @param slow clusters in which the component was found slow, each with the wall-clock time of that finding. For a
+ *     while, a better score does not move the component to them
  */
 public record TrialMove(
         Phase phase,
@@ -31,14 +31,15 @@ public record TrialMove(
     /** The phases of a move that tests whether another cluster improves a component's service level. */
     public enum Phase {
         /**
-         * The component has moved, and the lead waits for a full time window of service-level measurements in the new
-         * cluster.
+         * The component has moved. Its latency and error rate are being measured for the period
+         * {@code serviceLevel.window}.
          */
         Trying,
         /** The component's service level is clearly better in the new cluster. */
         Improved,
         /**
-         * The service-level measurements in the new cluster covered no whole time window. The component stays there.
+         * The new cluster cannot be judged, because its measurements did not cover a full period. The component stays
+         * there.
          */
         Unmeasured,
         /** The component's service level was no better in the new cluster, so the placement is not the cause. */
@@ -54,7 +55,10 @@ public record TrialMove(
         @JsonEnumDefaultValue
         UNKNOWN;
 
-        /** Whether missing the service level for a whole window moves the component in this phase. */
+        /**
+         * Whether a move to another cluster may start in this phase, if the component keeps exceeding its limits on
+         * latency or error rate.
+         */
         @JsonIgnore
         public boolean isArmed() {
             return this == CannotMove || this == Over;

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The fields of Kubernetes' own kinds, as {@code kubernetes/schema.txt} has them. */
+/** The field names and types of Kubernetes' built-in kinds, loaded from the resource {@code kubernetes/schema.txt}. */
 final class KubernetesSchema {
     /** The type of an object for which only the metadata has a known schema. */
     static final ValueType OTHERS = ValueType.parse("Others");

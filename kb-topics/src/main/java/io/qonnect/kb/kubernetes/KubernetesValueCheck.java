@@ -29,7 +29,10 @@ final class KubernetesValueCheck {
         this.checks = checks;
     }
 
-    /** Checks a field of an object of the named type. */
+    /**
+     * Checks the field {@code at} if it has a rule. {@code type} is the schema type of its parent, such as
+     * {@code V1Container}.
+     */
     void check(String type, LocatedValue at) {
         switch (type + "." + at.key()) {
             case "V1ObjectMeta.labels",
@@ -100,7 +103,11 @@ final class KubernetesValueCheck {
         }
     }
 
-    /** Whether a value is a text that reaches the cluster as it is, without a placeholder being filled. */
+    /**
+     * Whether a value is a string that can be validated now. A string with a placeholder such as
+     * <code>${db.host}</code> cannot, because its final text is unknown. Also false once the limit on reported problems
+     * is reached.
+     */
     private boolean isLiteralText(LocatedValue at) {
         return at.value().isTextual()
                 && !at.value().textValue().contains("${")

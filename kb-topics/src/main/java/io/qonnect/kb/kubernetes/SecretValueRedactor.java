@@ -35,7 +35,7 @@ public final class SecretValueRedactor {
                 .toList();
     }
 
-    /** Returns the values of the Secrets among some objects. */
+    /** Creates a redactor for the values of all Secrets among the objects. */
     public static SecretValueRedactor of(Collection<? extends JsonNode> objects) {
         Set<String> forms = new HashSet<>();
         for (JsonNode object : objects) {

@@ -51,8 +51,8 @@ public record AddressRange(String text, String bits) {
     }
 
     /**
-     * Returns the ranges that admit everybody: those of each IP family whose addresses are all covered, by one range
-     * such as {@code 0.0.0.0/0} or by several together.
+     * Returns the CIDR ranges of each IP family that the given ranges cover completely. For example, {@code 0.0.0.0/1}
+     * and {@code 128.0.0.0/1} together cover all of IPv4, so as a source filter they would admit everybody.
      */
     public static List<String> coveringAFamily(Collection<String> texts) {
         return texts.stream()

@@ -7,7 +7,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Declared properties of the connections between a cluster and the others.
+ * How other clusters reach the pods of a cluster, as declared by its operator.
  *
  * @param driver the declared driver; null = {@link #effectiveDriver} chooses one
  * @param network name of the cluster's pod network: pods of clusters with the same network name reach each other by
@@ -44,8 +44,9 @@ public record Connectivity(
     }
 
     /**
-     * Returns the declared driver. If none is declared, returns {@code service} for a cluster that other clusters can
-     * reach, and {@code values} otherwise.
+     * Returns the mechanism that routes this cluster's cross-cluster calls. If none is declared, it is
+     * {@link Driver#SERVICE} when {@code network} or {@code expose} makes the pods reachable, and otherwise
+     * {@link Driver#VALUES}.
      */
     public Driver effectiveDriver() {
         if (driver != null) {

@@ -11,7 +11,10 @@ import java.util.Map;
  * it.
  */
 public enum Driver {
-    /** Placeholders in manifests are replaced by addresses. No objects are written. */
+    /**
+     * Writes no routing objects. Callers get addresses through placeholders such as <code>${db.host}</code> in their
+     * manifests.
+     */
     VALUES("values"),
     /** Services with EndpointSlices that point to the cluster where the called component serves. */
     SERVICE("service", LinkObjectKind.ENDPOINT_SLICE),

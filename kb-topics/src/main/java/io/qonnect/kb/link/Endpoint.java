@@ -48,7 +48,10 @@ public record Endpoint(
         return address.contains(":") ? "IPv6" : "IPv4";
     }
 
-    /** Returns the port at this address for a port of the Service; null = the endpoint has none. */
+    /**
+     * Returns the port to connect to at this address in order to reach a Service port; null = there is none. The lookup
+     * tries the Service port's number before its name, so that it still works after a rename.
+     */
     public @Nullable Integer portFor(ExportedPort port) {
         return portsByNumber.getOrDefault(port.number(), ports.get(port.name()));
     }

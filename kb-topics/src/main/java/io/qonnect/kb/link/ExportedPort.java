@@ -7,11 +7,11 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * A port of the Service of a called component (the provider). The export, a second Service that exposes it to other
- * clusters, may have another name and another number for the port, so an annotation of the export maps each of its
- * ports to the provider's port.
+ * The original name and number of a Service port that is exposed to other clusters. Those clusters call a second,
+ * generated Service (the export), whose ports may have other names and numbers. An annotation of the export maps its
+ * ports back to the original ones.
  *
- * @param name the name in the provider's Service; empty = it has none
+ * @param name the name in the original Service; empty = it has none
  * @param number the number that callers use, with the protocol, such as {@code 80/TCP}
  */
 public record ExportedPort(String name, String number) {
@@ -45,7 +45,10 @@ public record ExportedPort(String name, String number) {
         return ports;
     }
 
-    /** Writes the annotation that {@link #read} reads. */
+    /**
+     * Annotates {@code export}, the Service that other clusters call, with the original port behind each of its port
+     * names.
+     */
     public static void write(Map<String, ExportedPort> ports, ObjectNode export) {
         export.withObject("/metadata/annotations")
                 .put(

@@ -6,8 +6,8 @@ package io.qonnect.kb.link;
  */
 public final class LinkLabels {
     /**
-     * The only label in the selector of a Service that stands in for one in another cluster; no pod has this label.
-     * Without any selector, Kubernetes would keep the Service's last endpoints.
+     * A selector label that matches no pod, for a Service that forwards calls to another cluster. Removing the selector
+     * would not do, because Kubernetes would then keep the Service's last local endpoints.
      */
     public static final String STANDS_IN_FOR = "qonnect.io/stands-in-for";
 

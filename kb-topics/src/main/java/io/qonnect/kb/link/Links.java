@@ -7,8 +7,9 @@ import io.qonnect.kb.name.Stamp;
 import java.util.List;
 
 /**
- * Record of the topic {@code commands.<cluster>} with the key {@code links:<ns>/<name>}: the objects that connect the
- * components of an application in this cluster with those in others. A tombstone removes all of them.
+ * The Services, EndpointSlices and mesh objects that one cluster needs to route an application's calls from and to
+ * other clusters. This is a record of the topic {@code commands.<cluster>} with the key {@code links:<ns>/<name>}. A
+ * tombstone removes all of the objects.
  *
  * @param application key of the application
  * @param stamp identifies the decision that the objects follow. Endpoints change without a decision, so several records
@@ -27,7 +28,10 @@ public record Links(
     /** The prefix of the record key, which is followed by the application's key. */
     public static final String KEY = "links:";
 
-    /** Label of the Services whose endpoints the agent reports. Its value is the name of the original Service. */
+    /**
+     * Label of a generated Service that exposes the pods of an application's Service to other clusters. Its value is
+     * the name of the original Service. The agent reports the endpoints of the Services with this label.
+     */
     public static final String EXPORT = "qonnect.io/export";
 
     /**
@@ -45,7 +49,7 @@ public record Links(
         guests = guests == null ? List.of() : List.copyOf(guests);
     }
 
-    /** Creates cross-cluster links that no other application uses. */
+    /** Creates the record for a cluster from which no other application calls this application's Services. */
     public Links(AppKey application, Stamp stamp, List<Route> routes, List<JsonNode> objects) {
         this(application, stamp, routes, objects, List.of());
     }

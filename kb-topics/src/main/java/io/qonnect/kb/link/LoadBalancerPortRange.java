@@ -15,7 +15,7 @@ public final class LoadBalancerPortRange {
 
     private LoadBalancerPortRange() {}
 
-    /** Returns the port at a position of the range, which wraps around. */
+    /** Maps any number to a port from 20000 to 29999, wrapping around at the end of the range. */
     public static int at(long position) {
         return FIRST + Math.floorMod(position, COUNT);
     }

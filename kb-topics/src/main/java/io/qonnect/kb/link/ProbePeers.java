@@ -41,13 +41,17 @@ public record ProbePeers(
         }
 
         /**
-         * Returns the peer for an address that an application names. The address is used in place of a cluster's name.
+         * Returns the probe target for a {@code host:port} that an application calls, such as its broker. The field
+         * {@code cluster} holds that address instead of a cluster name.
          */
         public static Peer at(String address) {
             return new Peer(address, "a direct connection", HostAndPort.host(address), HostAndPort.port(address), true);
         }
 
-        /** Whether this peer is an address that an application names, rather than a cluster. */
+        /**
+         * Whether this target is a server that an application calls, rather than another cluster. For such a target,
+         * {@code cluster} holds a {@code host:port}.
+         */
         public boolean namedByApplication() {
             return HostAndPort.is(cluster);
         }

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param pods the addresses of the ready pods
  * @param exposed the nodes of these pods with the node ports, or the load balancer; empty when no pod is ready
- * @param closed the load balancers in this cluster's links that have not yet accepted a connection from this cluster
+ * @param closed addresses of load balancers in other clusters that have not yet accepted a connection from this cluster
  * @param importedFrom the clusters in the Service's ServiceImport, by their ids in the cluster set; null = unknown
  * @param exportRefusal the message with which the cluster set refuses this cluster's ServiceExport; null = none
  */

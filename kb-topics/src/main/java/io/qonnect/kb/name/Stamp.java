@@ -1,8 +1,8 @@
 package io.qonnect.kb.name;
 
 /**
- * Position of a decision among all decisions that took effect, ordered by epoch, then seq. Every decision, placement,
- * command, applied object and report has a stamp.
+ * Identifies and orders placement decisions, by leader epoch and then by sequence number. Commands, applied objects and
+ * reports carry the stamp of the decision that caused them, so that outdated ones can be recognised.
  *
  * @param epoch number of the leader's term; grows with every term, at least 0
  * @param seq position within the term, gapless, at least 0

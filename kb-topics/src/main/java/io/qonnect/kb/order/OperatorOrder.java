@@ -21,9 +21,9 @@ public record OperatorOrder(
     /** Kinds of orders. */
     public enum Kind {
         /**
-         * An order with an application retries the components of that application that failed repeatedly. An order
-         * without an application confirms that the silent clusters are really lost, so that the lead resumes the
-         * failovers it stopped when many clusters went silent at once.
+         * Resumes work that the leader has stopped. If the request names an application, its repeatedly failed
+         * components are retried. Otherwise, the request resumes the failovers that were paused because many clusters
+         * stopped reporting at once.
          */
         Resume,
         /**

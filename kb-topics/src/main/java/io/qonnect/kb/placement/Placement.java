@@ -34,7 +34,7 @@ public record Placement(
         copies = copies == null ? List.of() : List.copyOf(copies);
     }
 
-    /** Creates the placement of a component that has no measured move. */
+    /** Creates a record without {@code moveSeconds}, the duration of the component's last move between clusters. */
     public Placement(
             ComponentKey component,
             Stamp stamp,

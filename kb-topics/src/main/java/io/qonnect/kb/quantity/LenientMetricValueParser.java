@@ -55,8 +55,9 @@ public final class LenientMetricValueParser {
     }
 
     /**
-     * Returns a declared value in the form in which it is stored. The text is unchanged if every QONNECT version can
-     * parse it; otherwise the value is converted to its base unit.
+     * Returns the text to store in a cluster registration for a metric value that an operator typed. Spellings that
+     * earlier QONNECT releases cannot parse are rewritten in the base unit: {@code 312 g/kWh} becomes
+     * {@code 312 gCO2eq/kWh}.
      */
     public static ParsedQuantity<String> toStoredForm(String metric, String text) {
         boolean exact = Metric.byId(metric)

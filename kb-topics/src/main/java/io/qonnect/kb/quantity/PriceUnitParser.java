@@ -34,7 +34,11 @@ public final class PriceUnitParser {
         return slash < 0 ? unit : unit.substring(0, slash);
     }
 
-    /** Converts a price to its base unit; empty = the currency or the unit after the slash is unknown. */
+    /**
+     * Converts a price to whole currency units per {@code base}: {@code 12 ct/kWh} becomes {@code 0.12 EUR/kWh}.
+     * {@code per} gives the size, in base units, of each unit allowed after the slash. Returns empty for an unknown
+     * currency or unit.
+     */
     static Optional<Amount> price(BigDecimal number, String unit, Map<String, Double> per, String base) {
         String[] parts = unit.split("/", -1);
         Double size = parts.length == 2 ? per.get(parts[1]) : null;

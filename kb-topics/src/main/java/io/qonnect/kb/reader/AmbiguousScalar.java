@@ -25,7 +25,10 @@ public final class AmbiguousScalar extends TextNode {
         this.text = text;
     }
 
-    /** Whether the word is accepted where a string is required. */
+    /**
+     * Whether YAML 1.2 reads the word as a string, so that a string field accepts it: true for {@code yes}, false for
+     * {@code 0400}.
+     */
     public boolean isText() {
         return text;
     }

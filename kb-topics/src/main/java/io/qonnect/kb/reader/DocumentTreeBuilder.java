@@ -70,7 +70,7 @@ final class DocumentTreeBuilder {
         return values > 0 && open.isEmpty();
     }
 
-    /** Whether the next value is part of a manifest. */
+    /** Whether the next value is inside a Kubernetes manifest, where kubectl's more lenient YAML rules apply. */
     boolean isInManifest() {
         List<String> path = new ArrayList<>(ManifestSection.DEPTH);
         Iterator<ParserStackFrame> frames = open.descendingIterator();
@@ -132,12 +132,17 @@ final class DocumentTreeBuilder {
         }
     }
 
-    /** Registers the anchor of a key; does nothing if the key has none. */
+    /**
+     * Remembers a mapping key under its YAML anchor, so that later aliases can refer to it. Does nothing without an
+     * anchor.
+     */
     void anchorKey(@Nullable String anchor, String key, int line, int column) {
         anchors.add(anchor, NODES.textNode(key), new SourcePosition(line, column));
     }
 
-    /** Handles a merge key: the fields of its value are merged into the enclosing object. */
+    /**
+     * Notes a YAML merge key ({@code <<}), so that the fields of the next value are copied into the enclosing object.
+     */
     void mergeKey(int line, int column) {
         open.element().mergeNext(new SourcePosition(line, column));
     }
@@ -167,7 +172,6 @@ final class DocumentTreeBuilder {
         into.merge(List.of());
     }
 
-    /** Adds a scalar value. */
     void scalar(JsonNode value, int line, int column, @Nullable String anchor) {
         SourcePosition position = value(value, line, column);
         anchors.add(anchor, value, position);

@@ -75,8 +75,9 @@ final class KubectlScalarResolver {
     }
 
     /**
-     * Returns the value of a plain scalar in a manifest; empty if the scalar is a number that is not finite or does not
-     * fit into 64 bits.
+     * Resolves an unquoted scalar like {@link #resolve}, but returns an {@link AmbiguousScalar} for words such as
+     * {@code yes} and {@code 0400}, which YAML 1.2 reads differently. The type of the field later decides their
+     * meaning.
      */
     static Optional<JsonNode> inManifest(String word) {
         Optional<JsonNode> value = resolve(word);

@@ -14,7 +14,10 @@ import org.jspecify.annotations.Nullable;
 
 /** A parsed value with its path, line and column. */
 public final class LocatedValue {
-    /** Codes of the problems that a single character, such as a non-breaking space, can cause. */
+    /**
+     * Codes of errors that a lookalike space, such as a non-breaking one, can cause. If the value contains such a
+     * character, {@link #problem} suggests replacing it instead of the usual fix.
+     */
     private static final Set<String> VALUE_ERROR_CODES =
             Set.of(ErrorCodes.TYPE, ErrorCodes.VALUE, ErrorCodes.NAME, "UNIT", "QUANTITY");
 
@@ -76,8 +79,8 @@ public final class LocatedValue {
     }
 
     /**
-     * Whether this value is part of a Secret's content, so that messages must not quote it. Fields that only describe
-     * the Secret do not count.
+     * Whether this value is part of a Secret's content, so that messages must not quote it. Returns false for
+     * descriptive fields such as {@code metadata} and {@code type}.
      */
     public boolean isSecret() {
         if (parent == null) {

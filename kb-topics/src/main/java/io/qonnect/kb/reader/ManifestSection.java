@@ -14,12 +14,12 @@ enum ManifestSection {
     EVERYWHERE,
 
     /**
-     * The document is an application. Manifests are under {@code manifests} of a component, or under the tiers if the
-     * document has the format of the QONNECT research paper.
+     * The document is an application. Its manifests are under {@code spec.components[].manifests}, or in the research
+     * paper's format under {@code cloud_svc}, {@code fog_svc} and {@code edge_svc}.
      */
     OF_APPLICATION;
 
-    /** Number of leading path keys that determine whether a position is in the document's manifests. */
+    /** Length of the path {@code spec.components[i].manifests}. {@link #has} needs no deeper path elements. */
     static final int DEPTH = 4;
 
     private static final List<String> MANIFESTS = List.of("spec", "components", "", "manifests");

@@ -62,14 +62,14 @@ final class ParserStackFrame {
         return merged.remove(name) ? null : place.fields().get(name);
     }
 
-    /** Handles a merge key: the fields of the next value will be merged into this object. */
+    /** Notes a YAML merge key ({@code <<}), so that the fields of the next value are copied into this object. */
     void mergeNext(SourcePosition at) {
         key = "<<";
         keyPosition = at;
         merges = true;
     }
 
-    /** Whether the next value is to be merged. */
+    /** Whether the next value belongs to a YAML merge key ({@code <<}). */
     boolean merges() {
         return merges;
     }

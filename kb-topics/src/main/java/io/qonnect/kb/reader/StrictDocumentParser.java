@@ -25,7 +25,10 @@ public final class StrictDocumentParser {
 
     private StrictDocumentParser() {}
 
-    /** Reads a text of exactly one document that has no manifests. */
+    /**
+     * Parses exactly one JSON or strict YAML 1.2 document. Anchors, aliases and merge keys are rejected everywhere in
+     * it.
+     */
     public static ReadResult<LocatedValue> read(byte[] bytes) {
         ReadResult<List<LocatedValue>> all = read(bytes, 1, ManifestSection.NOWHERE);
         return all.then(documents -> ReadResult.ok(documents.get(0)));

@@ -5,8 +5,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Values of a metric that an external source published to the topic {@code readings}, after validation by
- * {@link ReadingParser}, in the base unit of its metric.
+ * A validated record of the topic {@code readings}: values of one metric, each with the period in which it holds. An
+ * example is a day of hourly electricity prices from a feed. The values are in the metric's base unit.
  *
  * @param source the name that the producer gives itself
  * @param intervals in order, without overlaps; empty = the source has a problem, or withdraws its values
@@ -22,7 +22,7 @@ public record Reading(
         boolean measured,
         @Nullable String problem) {
 
-    /** The CloudEvents type of readings. */
+    /** The CloudEvents type of the records in the topic {@code readings}. */
     public static final String TYPE = "io.qonnect.reading.v1";
 
     /** A value with the time range in which it is valid; {@code until} is exclusive. */
@@ -32,7 +32,10 @@ public record Reading(
         intervals = List.copyOf(intervals);
     }
 
-    /** Whether the source withdraws all its values for this subject and metric. */
+    /**
+     * Whether the producer retracts its earlier values of this metric for the subject. A record with
+     * {@code withdrawn: true} does so, and is the only kind that has neither values nor a problem.
+     */
     public boolean isWithdrawal() {
         return intervals.isEmpty() && problem == null;
     }

@@ -19,15 +19,18 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the values of one published {@link Reading} of a metric, with the times for which they hold. */
+/**
+ * Parses the field {@code value} or {@code values} of a record in the topic {@code readings} into metric values, each
+ * with the period in which it holds.
+ */
 final class ReadingIntervalParser {
 
     private static final int MAX_INTERVALS = 700;
     private static final Duration DEFAULT_VALIDITY = Duration.ofHours(1);
 
     /**
-     * Maximum time between now and a value's interval. A timestamp given in milliseconds instead of seconds is far
-     * beyond this limit.
+     * How far in the past or future a value's period may lie. This also catches Unix times that were given in
+     * milliseconds instead of seconds.
      */
     private static final Duration MAX_TIME_FROM_NOW = Duration.ofDays(8);
 

@@ -47,9 +47,9 @@ public final class ReadingParser {
     private ReadingParser() {}
 
     /**
-     * Returns the reading, or every problem that it has.
+     * Parses and validates a record of metric values, and returns either the values or all errors.
      *
-     * @param arrival when the broker took the record
+     * @param arrival when the broker appended the record; a value without {@code from} holds from this time
      */
     public static ReadResult<Reading> read(byte[] bytes, Instant arrival) {
         return StrictDocumentParser.read(bytes).then(document -> {

@@ -29,7 +29,7 @@ public record ReadingSubject(
         return new ReadingSubject(name, null, null);
     }
 
-    /** Whether this subject includes a cluster. */
+    /** Whether the published values apply to the given cluster, by its name or by its labels. */
     public boolean matches(ClusterProfile profile) {
         if (selector == null) {
             return component == null && profile.cluster().equals(cluster);
@@ -47,7 +47,10 @@ public record ReadingSubject(
         return profile.labels().getOrDefault(label, own);
     }
 
-    /** Returns how specific the subject is. Of two published values for a cluster, the more specific one wins. */
+    /**
+     * Returns the precedence among values published for the same cluster; the higher one wins. Naming the cluster beats
+     * any selector, and a selector with more labels beats one with fewer.
+     */
     public int specificity() {
         return selector == null ? Integer.MAX_VALUE : selector.size();
     }

@@ -5,8 +5,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Metadata of a change, sent as CloudEvents extension headers. Headers are used because a deletion has no value and
- * because older readers ignore unknown headers.
+ * Kafka record headers that say who makes a change, and under which conditions it may be accepted. These are
+ * CloudEvents extension headers rather than fields, because a tombstone has no value and earlier releases ignore
+ * unknown headers.
  *
  * @param author who makes the change, as {@link Author#of} returns it; null = unknown
  * @param expected the application version that a record of the topic {@code specs} replaces; null = whichever is
@@ -42,7 +43,8 @@ public record ChangeHeaders(
     }
 
     /**
-     * Returns a copy that expects another application version; null = the change replaces whichever version is current.
+     * Returns a copy that lets the change succeed only if the application is at the given version, like HTTP's
+     * {@code If-Match}; null = at any version.
      */
     public ChangeHeaders expecting(@Nullable ExpectedGeneration generation) {
         return new ChangeHeaders(author, generation, owner, takeOver);

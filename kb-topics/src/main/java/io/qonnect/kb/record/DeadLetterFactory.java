@@ -26,7 +26,10 @@ public final class DeadLetterFactory {
         return of(topic, partition, offset, key, value, problems.get(0).code(), sentences);
     }
 
-    /** Creates a dead letter from a code and sentences. */
+    /**
+     * Creates the dead letter for a refused record from an error code and error messages. The record's value is
+     * truncated, or left out if it may contain a Secret.
+     */
     public static DeadLetter of(
             String topic,
             int partition,

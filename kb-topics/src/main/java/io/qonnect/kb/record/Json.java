@@ -101,8 +101,8 @@ public final class Json {
     }
 
     /**
-     * Returns the first fields of a JSON object as text, without decoding the rest. Fewer fields are returned if one of
-     * them is not a scalar, and none if the JSON up to there is malformed.
+     * Returns up to {@code count} leading fields of a JSON object as text, without parsing the rest. Stops at the first
+     * field that is an object or array. Returns an empty map if it meets malformed JSON.
      */
     public static Map<String, String> leadingFields(byte[] bytes, int count) {
         Map<String, String> fields = new HashMap<>();

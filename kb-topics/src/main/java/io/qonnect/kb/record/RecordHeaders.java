@@ -23,8 +23,8 @@ public final class RecordHeaders {
     private static final String TRACESTATE = "tracestate";
 
     /**
-     * The {@code tracestate} that marks a trace for which no span was recorded. The first process that records spans
-     * starts a new trace instead of continuing the marked trace.
+     * The {@code tracestate} of a trace id made up by {@link #newTrace}. Its parent span does not exist, so the first
+     * process that records spans starts a new trace instead of continuing this one.
      */
     private static final String UNRECORDED = "qonnect=unrecorded";
 

@@ -7,8 +7,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The CronJobs and the unfinished Jobs of a component in one cluster (a copy), which a move must neither repeat nor cut
- * short.
+ * The CronJobs and unfinished Jobs of a component in one cluster. The agent reports them so that a move to another
+ * cluster neither repeats nor interrupts a run.
  *
  * @param schedules the CronJobs of the copy, ordered by name
  * @param runs the unfinished Jobs, ordered by name
@@ -57,7 +57,7 @@ public record BatchJobStatus(
         return schedules.stream().filter(s -> s.name().equals(name)).findFirst().orElse(null);
     }
 
-    /** Whether the component starts no more Jobs in this cluster, and only finishes those that have begun. */
+    /** Whether all CronJobs are suspended, while a Job that a CronJob started is still unfinished. */
     @JsonIgnore
     public boolean isFinishing() {
         return runs.stream().anyMatch(run -> run.cronJob() != null)

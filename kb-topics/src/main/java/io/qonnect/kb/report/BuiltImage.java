@@ -5,7 +5,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * An image that the operator of one cluster has built for an object, and that other clusters may run without a build.
+ * A container image that a Kubernetes operator, such as Camel K's, has built in one cluster. Other clusters can run it
+ * instead of building it again.
  *
  * @param object kind and name of the object, as {@link io.qonnect.kb.application.ObjectIds} writes them
  * @param source hash of the manifests from which the image was built

@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Observed state of a component's deployment (copy) in this cluster.
+ * The state of one component in a cluster, as that cluster's agent observes it.
  *
  * @param component key of the component
  * @param stamp identifies the newest decision that the agent has acted on; all other fields refer to it
@@ -93,7 +93,7 @@ public record ComponentReport(
                 List.of());
     }
 
-    /** Returns this report, marked as completed. */
+    /** Returns a copy that says that the component consists only of Jobs, all of which have completed. */
     public ComponentReport complete() {
         return new ComponentReport(
                 component,
@@ -135,7 +135,10 @@ public record ComponentReport(
                 images);
     }
 
-    /** Returns this report with the start deadline paused. */
+    /**
+     * Returns a copy that says that the current wait, such as for an image pull, does not count towards the component's
+     * time limit for starting.
+     */
     public ComponentReport withDeadlinePaused() {
         return new ComponentReport(
                 component,
@@ -224,7 +227,10 @@ public record ComponentReport(
                 images);
     }
 
-    /** Returns this report with another condition, and without a reason. */
+    /**
+     * Returns a copy with another condition, and with the reason, message and deadline pause cleared. {@code asleep}
+     * means that an autoscaler has scaled the component to zero.
+     */
     public ComponentReport withCondition(CopyCondition other, boolean asleep) {
         return new ComponentReport(
                 component,
@@ -245,7 +251,6 @@ public record ComponentReport(
                 images);
     }
 
-    /** Returns this report with these images. */
     public ComponentReport withImages(List<BuiltImage> built) {
         return new ComponentReport(
                 component,

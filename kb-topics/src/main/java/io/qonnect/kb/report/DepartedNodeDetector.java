@@ -7,9 +7,9 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Finds nodes that were removed while no agent was running, because an agent reports the removal only of nodes that it
- * has seen. An agent reports all existing nodes before its first heartbeat. So when that heartbeat arrives, any node
- * that only earlier agents have reported is gone. Not thread safe.
+ * Finds nodes that were removed while the cluster's agent was down, and whose removal was therefore never reported. A
+ * restarted agent reports all existing nodes before its first heartbeat. So when that heartbeat arrives, any node that
+ * it has not reported is gone. Not thread safe.
  */
 public final class DepartedNodeDetector {
     /**
@@ -21,8 +21,9 @@ public final class DepartedNodeDetector {
     private final Set<String> agents = new LinkedHashSet<>();
 
     /**
-     * Returns the nodes that a heartbeat shows to be gone. An agent's heartbeats are ignored until the agent has
-     * reported a node. After that, only its first heartbeat can return nodes.
+     * Returns the nodes that are gone, because the agent process that sent this heartbeat has not reported them. The
+     * check runs once per process, at the first heartbeat after it has reported a node. Other calls return an empty
+     * list.
      *
      * @param incarnation id of the agent process that sent the heartbeat
      * @param nodes the known nodes, by name

@@ -14,10 +14,10 @@ import org.jspecify.annotations.Nullable;
  *     expected soon
  * @param fenceMillis time after the last acknowledged heartbeat at which the cluster's watchdog stops components that
  *     must never run twice; null = the agent sees no watchdog
- * @param missingKinds kinds that this agent was asked to apply and that the API server does not serve, as {@code Widget
- *     of example.org/v1}; null = not reported
- * @param takesLinks whether the agent reads cross-cluster routes and probe targets from its command topic; older agents
- *     are sent none
+ * @param missingKinds kinds that this agent was asked to apply and that the API server does not serve, as
+ *     {@code Widget of example.org/v1}; null = not reported
+ * @param takesLinks whether the agent reads cross-cluster routes and probe targets from its command topic; false for
+ *     agents of earlier releases, which are not sent such records
  * @param version version of the agent; null = too old to report it
  */
 public record Heartbeat(
@@ -38,7 +38,7 @@ public record Heartbeat(
         this(intervalMillis, apiServerReachable, stopping, fenceMillis, missingKinds, false, null);
     }
 
-    /** Creates a heartbeat that does not report missing kinds. */
+    /** Creates a heartbeat that does not say which Kubernetes kinds the cluster's API server lacks. */
     public Heartbeat(long intervalMillis, boolean apiServerReachable, boolean stopping, @Nullable Long fenceMillis) {
         this(intervalMillis, apiServerReachable, stopping, fenceMillis, null);
     }

@@ -4,8 +4,9 @@ import io.qonnect.kb.cluster.ServedApi;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Record of the topic {@code reports.<cluster>}. Exactly one of its bodies is set. The cluster is identified by the
- * topic's name, never by the record's content.
+ * An agent's observation of its cluster, as a record of the topic {@code reports.<cluster>}. Exactly one of the bodies
+ * {@code heartbeat}, {@code component}, {@code node}, {@code links} and {@code network} is set. The cluster is
+ * identified by the topic's name, never by the record's content.
  *
  * @param incarnation random id of the agent process that wrote the report
  * @param sequence increasing position among all records of that incarnation, across all keys; records that could not be

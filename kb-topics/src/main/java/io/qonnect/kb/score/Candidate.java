@@ -5,13 +5,13 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * A feasible cluster for a component.
+ * A cluster that meets all requirements of a component, with its score.
  *
  * @param cluster name of the cluster
  * @param total 0 (worst) to 1 (best)
  * @param tierRank position of the cluster's tier in the component's ordered tiers, from 0; 0 if any tier is allowed
- * @param terms the score's terms, given only for the best and the current clusters and the runners-up, to limit the
- *     record's size
+ * @param terms the score's breakdown by objective, such as cost. To limit the record's size, it is given only for the
+ *     best cluster, the runners-up and the component's current clusters
  * @param broken number of Preferred limits that the cluster violates
  */
 public record Candidate(
@@ -21,8 +21,8 @@ public record Candidate(
         List<ScoreTerm> terms,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) int broken) {
     /**
-     * Orders candidates by the criteria that take precedence over scores: lower tier rank first, then fewer broken
-     * limits.
+     * Orders clusters by what matters more than their scores. Clusters in the tier (cloud, fog, edge) that the
+     * component prefers come first. Within a tier, those that violate fewer Preferred limits come first.
      */
     public static final Comparator<Candidate> RANK =
             Comparator.comparingInt(Candidate::tierRank).thenComparingInt(Candidate::broken);

@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param reasons number of rejected clusters by {@link ClusterRejection#code()}
  * @param rejections selected rejections: those of the component's current clusters, then those of the clusters closest
  *     to being feasible; at most 8
- * @param offers the only moves for a better score that may be made; null = the lead evaluates moves from the terms
+ * @param offers the only moves for a better score that may be made; null = the leader works them out from the
+ *     candidates' scores
  */
 public record ComponentScores(
         String component,

@@ -4,9 +4,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The moves of a component to better-scoring clusters that are worth making. The scoring stage evaluates these moves
- * when the lead lacks the data to do so: only that stage knows past and forecast metric values, and whether the values
- * of equally scored clusters have changed.
+ * The clusters that score so much better than a component's current one that a move is worthwhile.
+ *
+ * <p>The Kafka Streams stage that scores clusters computes this list when the leader lacks the data to do so. Only that
+ * stage knows past and forecast metric values, and whether the values of equally scored clusters have changed.
  *
  * @param from the component's current cluster; empty = it has none or several
  * @param worthwhile the moves, best first
@@ -17,7 +18,7 @@ public record Offers(
 
     public static final Offers NONE = new Offers("", List.of(), null);
 
-    /** A move to a cluster, with its gain in per cent. */
+    /** A proposed target cluster, and by how many per cent it is better than the component's current cluster. */
     public record Offer(String cluster, double percent) {}
 
     public Offers {

@@ -7,8 +7,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Record of the topic {@code rescore}: asks the scoring stage for the next candidate clusters, because no listed
- * candidate can take a component.
+ * Asks for an application's clusters to be ranked again without those that are full. A {@link ScoreSheet} lists only
+ * the best clusters, so the leader writes this record to the topic {@code rescore} when none of them can take a
+ * component.
  *
  * @param application key of the application
  * @param generation the application version to score

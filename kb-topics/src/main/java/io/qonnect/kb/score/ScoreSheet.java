@@ -6,9 +6,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Record of the topic {@code score-sheets}: the scores of every cluster for one version of an application, computed
- * from one state of the cluster profiles. Readers drop a sheet whose (generation, profileOffset) is below that of their
- * current sheet.
+ * The ranking of clusters for each component of one application version, as a record of the topic {@code score-sheets}.
+ * Readers drop a record that was computed from older inputs than the one they have; see {@link #isOlderThan}.
  *
  * @param application key of the application
  * @param generation the application version that was scored
@@ -32,7 +31,10 @@ public record ScoreSheet(
         return components.stream().filter(c -> c.component().equals(name)).findFirst();
     }
 
-    /** Whether these scores were computed from older inputs than the other's, and must be dropped. */
+    /**
+     * Whether these scores are for an older application version than {@code other}, or for the same version but from
+     * older cluster data.
+     */
     public boolean isOlderThan(ScoreSheet other) {
         return generation != other.generation ? generation < other.generation : profileOffset < other.profileOffset;
     }

@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One objective's part in a cluster's score.
+ * The contribution of one criterion, such as cost or energy, to a cluster's total score.
  *
  * @param objective the objective
  * @param raw the value compared; null when unknown
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param observedAt null when declared or unknown
  * @param parts the values that a composite raw value was made of, by {@link io.qonnect.kb.cluster.Metric#id()}; empty
  *     for an objective of one metric
- * @param negligible threshold below which values count as negligible; 0 = the value is above the threshold
+ * @param negligible if the value is too close to zero to matter, the threshold that it is below; otherwise 0
  */
 public record ScoreTerm(
         Objective objective,
@@ -38,7 +38,10 @@ public record ScoreTerm(
         Map<String, Double> parts,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) double negligible) {
 
-    /** Creates a score term whose value is large enough to matter in comparisons. */
+    /**
+     * Creates a contribution with {@code negligible} = 0, for a value that is far enough from zero to be compared as it
+     * is.
+     */
     public ScoreTerm(
             Objective objective,
             @Nullable Double raw,

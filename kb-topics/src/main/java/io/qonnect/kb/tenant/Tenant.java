@@ -54,7 +54,7 @@ public record Tenant(
                 .anyMatch(own -> own.startsWith("*.") ? name.endsWith(own.substring(1)) : name.equals(own));
     }
 
-    /** Returns the clusters of the tenant that a placement allows. */
+    /** Returns the tenant's clusters that the affinity names, or all of the tenant's clusters if it names none. */
     List<String> clustersFor(ClusterAffinity affinity) {
         return affinity.clusterNames().isEmpty()
                 ? clusters
@@ -62,8 +62,8 @@ public record Tenant(
     }
 
     /**
-     * Returns an application as it is accepted, with every component limited to the tenant's clusters. Scoring, the
-     * lead and dry runs therefore need not know of tenants.
+     * Returns the application with each component's cluster affinity narrowed to the clusters that the tenant may use.
+     * Scoring and placement then respect this limit without knowing about tenants.
      */
     public Application restrictToClusters(Application application) {
         ApplicationSpec spec = application.spec();

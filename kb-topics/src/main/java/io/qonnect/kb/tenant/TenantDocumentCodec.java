@@ -53,7 +53,7 @@ public final class TenantDocumentCodec {
         return head(namespace).put("deleted", true);
     }
 
-    /** Returns the document of a tenant. */
+    /** Returns the document that sets the tenant's limits when it is published to the topic {@code specs}. */
     public static ObjectNode of(Tenant tenant) {
         ObjectNode document = head(tenant.namespace());
         ObjectNode spec = document.putObject("spec");

@@ -35,7 +35,10 @@ final class TrafficDiversionCheck {
     private static final Pattern HOST_ANNOTATION =
             Pattern.compile("external-dns.*/(internal-)?hostname|.*/server-alias");
 
-    /** Annotations with configuration of the shared ingress controller. */
+    /**
+     * Matches annotations such as nginx's {@code server-snippet}. Tenants must not use them, because they inject
+     * configuration into an ingress controller that all namespaces share.
+     */
     private static final Pattern SNIPPET = Pattern.compile(".*/.*-snippets?");
 
     /**

@@ -10,15 +10,18 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Determines the partition count of the topics that are partitioned by application. A new federation uses the
- * configured count. An existing federation keeps the count that its topics have, because a different count would move
- * keys to other partitions.
+ * Determines the partition count of the topics that are partitioned by application. A new installation uses the
+ * configured count. An existing one keeps the count that its topics have, because a different count would move keys to
+ * other partitions.
  */
 public final class ApplicationTopicPartitionCount {
     private static final String VARIABLE = "QONNECT_PARTITIONS";
     public static final int DEFAULT = 12;
 
-    /** Maximum partition count. The count is limited because every cluster profile is written to every partition. */
+    /**
+     * Maximum partition count. Each update of a cluster's metrics is written to every partition of the topic
+     * {@code cluster-profiles}, so the write load grows with the count.
+     */
     private static final int MAX = 256;
 
     /**
@@ -30,14 +33,14 @@ public final class ApplicationTopicPartitionCount {
 
     private ApplicationTopicPartitionCount() {}
 
-    /** Returns the partition count that the environment sets for a new federation. */
+    /** Returns the value of {@code QONNECT_PARTITIONS}, which applies only when the topics are first created. */
     public static int configured(EnvironmentReader environment) {
         return (int) environment.number(VARIABLE, 1, MAX, DEFAULT);
     }
 
     /**
      * Returns the partition count that more than half of the {@link #TOPICS} have; empty = there is no majority, as in
-     * a new federation. A majority is required because a broker may have auto-created a single topic with its default
+     * a new installation. A majority is required because a broker may have auto-created a single topic with its default
      * count.
      *
      * @param existing the partition count of each existing topic

@@ -23,7 +23,7 @@ public record StreamsInstanceId(String name, String version) {
                 : Optional.empty();
     }
 
-    /** Returns the value for the configuration of Kafka Streams. */
+    /** Returns the value to configure as {@code group.instance.id}. */
     public String text() {
         return name + "-v" + version;
     }

@@ -9,7 +9,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Compares the actual configuration of topics and brokers with the definitions in {@link Topics}. */
 public final class TopicCheck {
-    /** Prefix of a finding's location when it concerns a broker. Not all broker settings can be changed at run time. */
+    /**
+     * Prefix of {@link TopicFinding#where} for a wrong broker setting, as in {@code broker 1}. Unlike a topic setting,
+     * a broker setting may need a restart to change.
+     */
     public static final String BROKER = "broker ";
 
     /** Settings that only save disk space and start-up time. Everything works without them. */

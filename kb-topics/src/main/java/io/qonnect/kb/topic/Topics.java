@@ -45,7 +45,8 @@ public final class Topics {
     public static final String TENANTS = "qonnect.tenants.v1";
 
     /**
-     * Consumer group of Assess, the Kafka Streams stage that builds cluster profiles, and the prefix of its own topics.
+     * Consumer group of the Kafka Streams application that aggregates each cluster's reports and metrics into the topic
+     * {@code cluster-profiles}. Also the prefix of that application's internal topics.
      */
     public static final String ASSESS_GROUP = "qonnect-assess";
 
@@ -94,7 +95,7 @@ public final class Topics {
         return matcher.matches() ? Optional.of(matcher.group(1)) : Optional.empty();
     }
 
-    /** The clusters to which any of the topics belongs, in order. */
+    /** Returns the sorted names of the clusters that have a report or command topic among the given topics. */
     public static Set<String> clustersOf(Collection<String> topics) {
         Set<String> clusters = new TreeSet<>();
         for (String topic : topics) {
@@ -103,7 +104,7 @@ public final class Topics {
         return clusters;
     }
 
-    /** Returns {@link #shared()} for a federation with the given number of {@link ApplicationTopicPartitionCount}. */
+    /** Returns {@link #shared()}, with the given partition count for the topics that are partitioned by application. */
     public static List<TopicSpec> shared(int applicationPartitions) {
         return ApplicationTopicPartitionCount.applyTo(shared(), applicationPartitions);
     }
@@ -239,8 +240,9 @@ public final class Topics {
     }
 
     /**
-     * Returns the settings of the topic of published metric values. Its consumer keeps processed values in its own
-     * state, so a size limit may safely delete records during a flood.
+     * Returns the settings of the topic {@code readings}, to which anybody may publish metric values. Its size is
+     * capped against floods. Deleting processed records is safe, because the consumer keeps their values in its own
+     * state.
      */
     private static Map<String, String> readings() {
         Map<String, String> config = withRetention(Duration.ofDays(8), ReadingParser.MAX_BYTES);
@@ -248,7 +250,7 @@ public final class Topics {
         return config;
     }
 
-    /** Returns the settings of a topic without retention limits, which only the lead trims. */
+    /** Returns the settings of a topic whose records never expire. QONNECT's leader deletes obsolete records itself. */
     private static Map<String, String> retainedForever(int maxBytes) {
         return config(maxBytes, Map.of("cleanup.policy", "delete", "retention.ms", "-1", "retention.bytes", "-1"));
     }

@@ -1,6 +1,9 @@
 package io.qonnect.kb.access.etcd;
 
-/** The etcd keys of an installation, derived from its system id. Leads write them; the command line reads them. */
+/**
+ * The etcd keys by which the replicas of the lead, the process that places components, elect their leader. Each key
+ * contains the installation's name ({@code systemId}), so that installations can share an etcd.
+ */
 public final class LeaderElectionKeys {
     private LeaderElectionKeys() {}
 
@@ -13,8 +16,8 @@ public final class LeaderElectionKeys {
     }
 
     /**
-     * Returns the key of the epoch base, a number that is added to create revisions so that epochs (the numbers of
-     * leader terms) keep rising when etcd is replaced. A missing key means 0.
+     * Returns the key of a number that is added to the create revision of the {@link #leader} key to get the leader
+     * epoch. A new etcd restarts its revisions, and this number keeps the epochs rising. A missing key means 0.
      */
     public static String base(String systemId) {
         return of(systemId) + "base";

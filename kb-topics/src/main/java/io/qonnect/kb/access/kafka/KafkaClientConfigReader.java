@@ -32,7 +32,10 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
  * groups and timeouts.
  */
 public final class KafkaClientConfigReader {
-    /** Valid setting names. Anything else may be a line of a private key and must not be logged. */
+    /**
+     * Matches well-formed setting names. Other names are never quoted in messages, because they may be lines of a
+     * private key that was pasted into the file without line continuations.
+     */
     private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9]*([._-][a-z0-9]+)*");
 
     private static final List<String> FAMILIES = List.of("security.", "ssl.", "sasl.");

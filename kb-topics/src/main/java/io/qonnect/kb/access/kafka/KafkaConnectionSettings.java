@@ -10,13 +10,14 @@ import java.util.TreeSet;
  * Bootstrap servers and security settings that all Kafka clients of a process share.
  *
  * @param bootstrapServers {@code host:port}, several separated by commas
- * @param security settings of a {@link KafkaClientConfigReader}; empty = plain text without credentials. They may hold passwords
+ * @param security the settings that {@link KafkaClientConfigReader} has read, which may include passwords; empty =
+ *     plain text without credentials
  */
 public record KafkaConnectionSettings(String bootstrapServers, Map<String, String> security) {
     /** Environment variable with the bootstrap servers. */
     public static final String SERVERS = "QONNECT_BOOTSTRAP_SERVERS";
 
-    /** Environment variable with the path of the {@link KafkaClientConfigReader}. */
+    /** Environment variable with the path of a properties file of Kafka client security settings. */
     public static final String FILE = "QONNECT_KAFKA_CONFIG";
 
     static final Duration NO_TIMEOUT = Duration.ofDays(10_000);

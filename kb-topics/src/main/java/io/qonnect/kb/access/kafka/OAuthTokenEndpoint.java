@@ -10,7 +10,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import javax.net.ssl.SSLException;
 
-/** The OAuth token endpoint that a {@link KafkaClientConfigReader} names. */
+/** Allows Kafka's clients to use the OAuth token server in their settings, and checks whether that server is up. */
 final class OAuthTokenEndpoint {
     private static final String URL = "sasl.oauthbearer.token.endpoint.url";
 

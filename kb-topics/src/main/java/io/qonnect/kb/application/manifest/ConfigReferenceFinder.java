@@ -36,7 +36,11 @@ public final class ConfigReferenceFinder {
         return ids(Stream.concat(environment(template), volumes(template, name -> true)));
     }
 
-    /** Returns whether {@link #CONFIG_HASH} of a template covers a ConfigMap or Secret. */
+    /**
+     * Whether {@code manifest} is included in the pod template's {@link #CONFIG_HASH}, so that changing it restarts the
+     * pods. A ConfigMap or Secret is included if the pods read it into environment variables. If they only mount it as
+     * a volume, it is included only if it is immutable.
+     */
     public static boolean isHashed(JsonNode manifest, JsonNode template) {
         String kind = manifest.path("kind").asText();
         if (!kind.equals(CONFIG_MAP) && !kind.equals(SECRET)) {

@@ -16,7 +16,10 @@ public final class EntryPointObjectFinder {
 
     private EntryPointObjectFinder() {}
 
-    /** Whether an object receives calls from outside its cluster. The routes of a mesh do not. */
+    /**
+     * Whether an object receives traffic from outside its cluster, as an Ingress, a Gateway or a NodePort Service does.
+     * Returns false for a route that only directs traffic within a service mesh.
+     */
     public static boolean isEntryPoint(JsonNode object) {
         JsonNode spec = object.path("spec");
         String kind = kind(object);
@@ -72,9 +75,9 @@ public final class EntryPointObjectFinder {
     }
 
     /**
-     * Whether {@code object} must be in the same cluster as the entry point object {@code user}. This is true for a
-     * Secret with a certificate or passwords, for the cert-manager Certificate and Issuer that fill such a Secret, and
-     * for the settings of a controller.
+     * Whether {@code user}, such as an Ingress, needs {@code object} in the same cluster. It needs the Secrets that it
+     * names, the cert-manager Certificates and Issuers behind them, and controller settings such as a Traefik
+     * Middleware.
      */
     public static boolean isNeededBy(JsonNode object, JsonNode user) {
         String name = name(object);

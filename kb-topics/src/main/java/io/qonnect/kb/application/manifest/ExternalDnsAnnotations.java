@@ -43,8 +43,8 @@ public final class ExternalDnsAnnotations {
     }
 
     /**
-     * Returns how long DNS may still send users to the entry point objects among these manifests after the objects were
-     * hidden.
+     * Returns how long DNS may still point to the Ingresses, routes and load balancers among the manifests after
+     * {@link #hide}: their longest TTL, plus the time that external-dns needs to notice the change.
      */
     public static Duration propagationTime(List<JsonNode> manifests) {
         return manifests.stream()

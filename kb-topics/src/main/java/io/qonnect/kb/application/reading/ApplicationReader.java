@@ -56,7 +56,7 @@ public final class ApplicationReader {
         return read(StrictDocumentParser.inspect(bytes));
     }
 
-    /** Reads a document that was parsed before. */
+    /** Validates an already parsed document, and returns the normalised application or all of its problems. */
     public static ReadResult<Application> read(DocumentParseResult inspected) {
         LocatedValue document = inspected.orNull();
         if (document == null) {
@@ -219,8 +219,8 @@ public final class ApplicationReader {
                         "rescheduling",
                         "deletionPolicy"),
                 UnimplementedFields.SPEC);
-        // the deletion policy matters only where the application is a Kubernetes resource, so it is not part of the
-        // normalised specification
+        // only validate deletionPolicy, without storing it: it matters only when an Application custom resource is
+        // deleted
         at.field("deletionPolicy")
                 .ifPresent(policy -> checks.oneOf(policy, new TreeMap<>(Map.of("Delete", false, "Orphan", true))));
         Optional<ClusterAffinity> placement = at.field("placement").map(p -> new PlacementReader(checks).placement(p));
@@ -320,7 +320,10 @@ public final class ApplicationReader {
         }
     }
 
-    /** An object with the tiers in which it may be placed. */
+    /**
+     * The position of a manifest in the document, and the tiers (cloud, fog, edge) that its component may run in; empty
+     * = any. Used to find objects of the same name that could end up in one cluster.
+     */
     private record ObjectTiers(List<Tier> tiers, LocatedValue at) {
         /**
          * Whether this object and an object with the given tiers could be placed in the same cluster. Each cluster has

@@ -16,8 +16,8 @@ final class ApplicationSizeLimits {
     private static final int MAX_COMMAND_BYTES = 3 * 1024 * 1024;
 
     /**
-     * The limit on components. The record of cluster scores takes up to 8 KiB for each component, and that of a
-     * placement decision up to 4 KiB.
+     * Maximum number of components in an application. Each one adds up to 8 KiB to the application's Kafka record of
+     * cluster scores, and up to 4 KiB to the record of its placement decision.
      */
     private static final int MAX_COMPONENTS = 256;
 
@@ -34,8 +34,8 @@ final class ApplicationSizeLimits {
     private static final int MAX_ADDRESSES = 16;
 
     /**
-     * The maximum length of a placeholder's value. A host name has at most 253 characters, and a colon and port add up
-     * to six more.
+     * Maximum length of the text that replaces a placeholder such as <code>${db.address}</code>: a host name of up to
+     * 253 characters, a colon and a port.
      */
     private static final int MAX_VALUE_BYTES = 260;
 

@@ -80,7 +80,10 @@ final class ComponentReader {
                 objects);
     }
 
-    /** Reads whether objects created by others are taken over; empty = not given. */
+    /**
+     * Reads the flag {@code adopt}, which lets QONNECT take over existing Kubernetes objects of the same names that
+     * others created. Returns empty if the flag is absent.
+     */
     static Optional<Boolean> adopt(LocatedValue parent, ValueChecks checks) {
         return parent.field("adopt").map(at -> {
             if (!at.value().isBoolean()) {

@@ -31,9 +31,11 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Reads the connections of a component, resolves the Service and port of each provider (called component), and checks
- * placeholders. Cycles are allowed: all components start together, and a consumer gets its provider's address as soon
- * as the provider is placed in a cluster.
+ * Reads a component's field {@code connectivity}, which lists what it calls. Finds the Service and port of each called
+ * component, and checks placeholders such as <code>${db.host}</code> against the list.
+ *
+ * <p>Cycles are allowed: all components start together, and a caller gets an address as soon as the called component is
+ * placed in a cluster.
  */
 final class ConnectivityReader {
     private static final String APPLICATION = "application";
@@ -78,7 +80,10 @@ final class ConnectivityReader {
         return List.copyOf(dependencies.values());
     }
 
-    /** Returns the Services of other applications that a component names. Those applications may be published later. */
+    /**
+     * Returns the Services of other applications that the calling component ({@code consumer}) lists under
+     * {@code connectivity}. Their existence is not checked, because those applications may be published later.
+     */
     List<CrossAppServiceRef> foreignServices(UnresolvedComponent consumer) {
         Set<CrossAppServiceRef> services = new LinkedHashSet<>();
         for (LocatedValue item :
@@ -95,7 +100,10 @@ final class ConnectivityReader {
         return List.copyOf(services);
     }
 
-    /** Returns the addresses outside the application that a component names. */
+    /**
+     * Returns the {@code host:port} addresses, such as a broker's, that the calling component ({@code consumer}) lists
+     * under {@code connectivity}.
+     */
     List<ExternalEndpoint> addresses(UnresolvedComponent consumer) {
         Map<String, ExternalEndpoint> addresses = new LinkedHashMap<>();
         for (LocatedValue item :

@@ -21,7 +21,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Reads the field {@code entry} of components, and makes a component of each entry point. */
+/**
+ * Reads a component's field {@code entry}, which says whether its Ingresses, routes and load balancers (its entry
+ * point) move with its pods. These objects then become a separate component, so that they can be placed separately.
+ */
 final class EntryPointReader {
     private static final Map<String, EntryPointSpec.Policy> POLICIES =
             new TreeMap<>(Map.of("Stays", EntryPointSpec.Policy.Stays, "Follows", EntryPointSpec.Policy.Follows));
@@ -33,8 +36,9 @@ final class EntryPointReader {
     }
 
     /**
-     * Returns the components with their entry points split off. {@code drafts} and {@code components} must list the
-     * same components in the same order.
+     * Returns the components, after splitting in two each one that has pods and the field {@code entry}; see
+     * {@link EntryPointSplitter}. {@code drafts} and {@code components} must list the same components in the same
+     * order.
      */
     List<ComponentSpec> split(List<UnresolvedComponent> drafts, List<ComponentSpec> components) {
         List<ComponentSpec> all = new ArrayList<>();
@@ -50,8 +54,8 @@ final class EntryPointReader {
     }
 
     /**
-     * Returns the location at which a component sets its entry point's policy to Follows; empty = the policy is not
-     * Follows.
+     * Returns the value {@code Follows} in a component's field {@code entry}, with its position for error messages.
+     * That policy makes Ingresses and load balancers move with the pods. Returns empty for any other policy.
      */
     static Optional<LocatedValue> followsPolicy(UnresolvedComponent component) {
         return component
@@ -117,8 +121,8 @@ final class EntryPointReader {
     }
 
     /**
-     * Refuses an entry point that routes to the Service of an integration, because that Service exists only where Camel
-     * K creates it.
+     * Rejects an Ingress or route whose backend is a Service created by the Camel K operator. Such a Service exists
+     * only in the integration's cluster, and the Ingress or route may be placed in another.
      */
     private void checkBackends(LocatedValue at, ComponentSpec component, List<UnresolvedComponent> drafts) {
         Set<String> backends = EntryPointObjectFinder.backends(component.manifests());
@@ -135,7 +139,10 @@ final class EntryPointReader {
                                 + integration.name())));
     }
 
-    /** Checks a component that consists only of an entry point and has no pods. */
+    /**
+     * Checks the field {@code entry} of a component without pods. {@code Follows} is rejected, because there are no
+     * pods to follow. {@code cluster} is rejected, because the component's own {@code placement} selects its cluster.
+     */
     private void checkWithoutPods(LocatedValue at, EntryPointSpec.Policy policy) {
         if (policy == EntryPointSpec.Policy.Follows) {
             checks.add(at.problem(
@@ -151,7 +158,10 @@ final class EntryPointReader {
                         "Name the cluster under placement.clusterAffinity.clusterNames")));
     }
 
-    /** Refuses placeholders in the entry point, which calls no component and so has no values for them. */
+    /**
+     * Rejects placeholders such as <code>${db.host}</code> in the objects that {@link EntryPointSplitter} moves to a
+     * separate component. That component has no {@code connectivity}, so its placeholders would never be filled.
+     */
     private void checkPlaceholders(LocatedValue at, ComponentSpec component) {
         List<String> targets =
                 component.connectivity().stream().map(Dependency::target).toList();

@@ -43,12 +43,18 @@ public final class PaperFormatConverter {
                 .isPresent();
     }
 
-    /** Returns the document fields that hold the objects of a tier, or name a file with those objects. */
+    /**
+     * Returns {@code cloud_svc}, {@code fog_svc} and {@code edge_svc}: the fields that hold manifests or name their
+     * file.
+     */
     public static List<String> tierFields() {
         return PaperFormatTier.TIERS.stream().map(PaperFormatTier::fieldOf).toList();
     }
 
-    /** Converts a document of this format, valid or not. */
+    /**
+     * Reads a document in the research paper's format. {@link #document} then returns it in the current format, and
+     * {@link #problems} returns its errors.
+     */
     static PaperFormatConverter convert(LocatedValue root) {
         PaperFormatConverter form = new PaperFormatConverter(root);
         List<String> fields = new ArrayList<>(List.of("apiVersion", "kind", "metadata"));
@@ -187,7 +193,7 @@ public final class PaperFormatConverter {
         return path.startsWith(from) ? to + path.substring(from.length()) : path;
     }
 
-    /** Returns the notes about the conversion. */
+    /** Returns notes that tell the user what each field and placeholder of the original document was converted to. */
     FormatConversion conversion() {
         List<String> notes = new ArrayList<>();
         Set<String> addresses = new LinkedHashSet<>();

@@ -33,7 +33,7 @@ final class PaperFormatTier {
     private final List<Address> addresses = new ArrayList<>();
 
     /**
-     * A place in the document that refers to the address of a tier's cluster.
+     * One occurrence of a placeholder for a cluster's address, such as {@code [FOG_CLUSTER_IP]}.
      *
      * @param at the text value that contains the placeholder
      * @param text the placeholder
@@ -51,7 +51,10 @@ final class PaperFormatTier {
         this.items.forEach(this::collect);
     }
 
-    /** Reads a list of objects, or a text of several documents. */
+    /**
+     * Reads the manifests in a field such as {@code cloud_svc}, which holds a list of objects or a string of YAML
+     * documents. A file name is rejected, because files must be inlined before the application is published.
+     */
     static PaperFormatTier read(Tier tier, LocatedValue at, ValueChecks checks) {
         if (!at.value().isTextual()) {
             return new PaperFormatTier(tier, at, checks.items(at));
@@ -145,8 +148,8 @@ final class PaperFormatTier {
     }
 
     /**
-     * Returns the tier's first Service in order of name. The choice does not matter, because a consumer of the tier
-     * uses only the address of the tier's cluster.
+     * Returns the alphabetically first Service among these manifests that has a port. Any Service will do, because in
+     * the research paper's format callers use only the address of the cluster.
      */
     Optional<Endpoint> service() {
         return items.stream()

@@ -21,7 +21,10 @@ final class PlacementReader {
         this.checks = checks;
     }
 
-    /** Reads one tier, a list of tiers in order of preference, or {@code any}. */
+    /**
+     * Reads the field {@code tier}: {@code cloud}, {@code fog} or {@code edge}, or a list of them in order of
+     * preference. Returns an empty list for {@code any}.
+     */
     List<Tier> tiers(LocatedValue at) {
         if ("any".equals(at.value().textValue())) {
             return List.of();

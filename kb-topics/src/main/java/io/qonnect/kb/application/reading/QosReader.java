@@ -28,10 +28,7 @@ import java.util.TreeMap;
 final class QosReader {
     private static final double ROUNDING = 1e-9;
 
-    /**
-     * The objectives that the QONNECT research paper defines. They have equal default weights and are always listed,
-     * even with weight 0.
-     */
+    /** The ranking criteria that normalised weights always contain, with weight 0 if the user's weights omit them. */
     private static final List<Objective> DEFAULT_OBJECTIVES =
             List.of(Objective.energy, Objective.cost, Objective.performance);
 
@@ -186,7 +183,10 @@ final class QosReader {
                 metric.get(), o, l.value(), text, preferred, l.unit().equals(usual) ? null : l.unit())));
     }
 
-    /** Reads the field {@code enforcement} of a limit. The default is Required. */
+    /**
+     * Whether a limit has {@code enforcement: Preferred}, so that clusters that violate it remain eligible. The
+     * default, {@code Required}, excludes such clusters.
+     */
     boolean isPreferred(LocatedValue at) {
         return at.field("enforcement").flatMap(e -> checks.oneOf(e, PREFERRED)).orElse(false);
     }

@@ -14,22 +14,22 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/** Reads the {@code serviceLevel} of a component. */
+/**
+ * Reads a component's field {@code serviceLevel}: limits on its latency and error rate, and how long they may be
+ * exceeded before the component moves.
+ */
 final class ServiceLevelReader {
     private static final String WINDOW = "window";
     private static final List<String> FIELDS = List.of("latencyP95", "errorRate", WINDOW);
     private static final Duration DEFAULT_WINDOW = Duration.ofMinutes(5);
 
     /**
-     * The shortest allowed time window for judging a service level. A window needs several measurements, which reach
-     * the lead at most every 5 s.
+     * Minimum of {@code window}, the time for which a limit must be exceeded before the component moves. It must span
+     * several measurements, which arrive at least 5 s apart.
      */
     private static final Duration MIN_WINDOW = Duration.ofSeconds(10);
 
-    /**
-     * The longest allowed time window for judging a service level. The lead keeps all measurements of a window in
-     * memory.
-     */
+    /** Maximum of {@code window}. It bounds memory use, because the leader keeps all measurements of that period. */
     private static final Duration MAX_WINDOW = Duration.ofHours(6);
 
     private final ValueChecks checks;

@@ -18,7 +18,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/** Reads the field {@code connectivity} of a registration. Fields of a newer version are ignored. */
+/**
+ * Reads the field {@code connectivity} of a cluster registration, which says how other clusters reach its pods. Unknown
+ * fields are ignored, because a newer release may have written them, unless they look like misspellings.
+ */
 final class ClusterConnectivityReader {
     private static final List<String> FIELDS = List.of("driver", "network", "expose", "distances", "loadBalancer");
     private static final List<String> BALANCER_FIELDS = List.of("annotations", "class", "sourceRanges");

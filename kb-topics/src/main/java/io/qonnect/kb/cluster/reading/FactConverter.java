@@ -11,8 +11,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Turns the metric values that operators declare into {@link Fact}s, and converts the prices among the facts of a
- * cluster.
+ * Parses the metric values that operators declare for a cluster, and converts a cluster's prices to another currency.
  */
 public final class FactConverter {
     /** The {@link Fact#source} of a value that an operator has declared. */
@@ -31,7 +30,11 @@ public final class FactConverter {
                         "declared " + metric + " " + parsed.problem()));
     }
 
-    /** Converts the prices in place with the cluster's exchange rate. A stale rate is used too. */
+    /**
+     * Converts the node and electricity prices in the map by the exchange rate in the same map, even if that rate is
+     * stale. For example, {@code 0.92 EUR/USD} turns prices in dollars into euros and leaves other currencies
+     * unchanged.
+     */
     public static void convert(Map<String, Fact> facts) {
         Fact rate = facts.get(Metric.EXCHANGE_RATE.id());
         Double factor = rate == null ? null : rate.value();

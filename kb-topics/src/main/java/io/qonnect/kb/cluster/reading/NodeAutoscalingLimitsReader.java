@@ -13,7 +13,9 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the field {@code elastic} of a registration: how far the nodes of the cluster may grow. */
+/**
+ * Reads the field {@code elastic} of a cluster registration: the CPU and memory up to which its autoscaler adds nodes.
+ */
 public final class NodeAutoscalingLimitsReader {
     private static final String MAX_CPU = "maxCpu";
     private static final String MAX_MEMORY = "maxMemory";
@@ -28,8 +30,8 @@ public final class NodeAutoscalingLimitsReader {
     }
 
     /**
-     * Returns the maximum total capacity of a cluster's nodes; empty if the cluster is not declared elastic, or is
-     * declared with amounts that {@link ClusterReader} refuses.
+     * Returns the total capacity up to which a cluster's autoscaler may add nodes. Returns empty if the registration
+     * declares no such limits, or if they cannot be parsed.
      */
     public static Optional<ElasticCapacity> maxCapacity(@Nullable ClusterRegistration registration) {
         NodeAutoscalingLimits limits = registration == null ? null : registration.elastic();

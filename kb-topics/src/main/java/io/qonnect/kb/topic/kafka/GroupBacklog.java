@@ -13,7 +13,7 @@ import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * How far the consumer group of a Streams application has read in one partition.
+ * The lag of a Kafka Streams application's consumer group in one partition.
  *
  * @param next offset of the next record that the group reads
  * @param waiting number of records from there to the end

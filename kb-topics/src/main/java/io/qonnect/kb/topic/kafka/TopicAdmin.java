@@ -84,9 +84,9 @@ public final class TopicAdmin {
     }
 
     /**
-     * Returns the replication factor for new topics: the number of brokers, at most three. If the factor configured for
-     * Kafka's offsets topic is higher, some brokers are still starting, and that factor is used instead. Kafka then
-     * refuses the topic until there are enough brokers, which is better than a topic that keeps too few replicas.
+     * Returns the replication factor for new topics: the larger of the broker count and
+     * {@code offsets.topic.replication.factor}, but at most three. The setting accounts for brokers that are still
+     * starting. Kafka then refuses the topic until they are up, instead of creating it with too few replicas.
      */
     private short replicationOfNew() {
         List<String> ids = brokers().stream().map(Node::idString).toList();
@@ -120,7 +120,10 @@ public final class TopicAdmin {
         return partitions;
     }
 
-    /** Returns the definitions with the number of {@link ApplicationTopicPartitionCount} that the federation already has. */
+    /**
+     * Returns the definitions, adjusted so that the topics partitioned by application get the partition count that most
+     * of them already have in Kafka.
+     */
     private static Collection<TopicSpec> withPartitionsInUse(
             Collection<TopicSpec> specs, Map<String, TopicDescription> existing) {
         Optional<Integer> inUse = ApplicationTopicPartitionCount.inUse(partitions(existing));
@@ -140,8 +143,8 @@ public final class TopicAdmin {
     }
 
     /**
-     * Returns the topic-level overrides that differ from the defaults. They show which settings this Kafka accepts.
-     * Empty if Kafka does not return them.
+     * Returns the settings of a topic that override the broker's defaults. A hosted Kafka may reject some settings, and
+     * these are known to be accepted. Returns an empty map if Kafka does not describe the topic's settings.
      *
      * @throws IllegalStateException if the thread is interrupted
      */

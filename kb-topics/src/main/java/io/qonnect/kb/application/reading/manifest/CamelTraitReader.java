@@ -35,7 +35,10 @@ public final class CamelTraitReader {
                         .forEach(checks::isObject));
     }
 
-    /** Returns the trait {@code container}. */
+    /**
+     * Returns the Camel K trait {@code container}, which sets the resources and privileges of the integration's
+     * container.
+     */
     public static Optional<LocatedValue> container(LocatedValue integration) {
         return trait(integration, "container");
     }

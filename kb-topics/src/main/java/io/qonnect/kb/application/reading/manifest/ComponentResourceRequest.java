@@ -23,8 +23,8 @@ public record ComponentResourceRequest(
     private static final int MAX_PODS = 1000;
 
     /**
-     * Returns the resources that the pods of these objects request. Their replicas must be known. {@code pod} gives the
-     * request of one pod of an object.
+     * Adds up the resource requests of a component's objects. The workloads must already have their final
+     * {@code spec.replicas}. The function {@code pod} returns the request of a single pod of an object.
      */
     public static ComponentResourceRequest of(List<Manifest> objects, Function<Manifest, Resources> pod) {
         Resources all = Resources.ZERO;

@@ -10,8 +10,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles Helm hooks, which {@code helm template} prints among the other objects. Hooks for deletion, rollback or tests
- * are left out: applying them could do harm, such as a Job that drops a database.
+ * Decides which Helm hooks in the output of {@code helm template} are applied. Install and upgrade hooks are applied
+ * like any other object. Hooks for deletion, rollback or tests are left out: such a hook may drop a database.
  */
 public final class HelmHooks {
     private static final String ANNOTATION = "helm.sh/hook";
@@ -24,8 +24,8 @@ public final class HelmHooks {
     private final List<String> applied = new ArrayList<>();
 
     /**
-     * Whether an object must be left out, as a Helm hook that is not for installing. Also records every hook for
-     * {@link #withNotes}.
+     * Whether the object is a Helm hook that runs at neither install nor upgrade, and so must be left out. Also
+     * remembers every hook, so that {@link #withNotes} can tell the user about it.
      */
     boolean shouldSkip(LocatedValue object) {
         String events = object.value()
@@ -52,8 +52,8 @@ public final class HelmHooks {
     }
 
     /**
-     * Adds notes about the skipped and applied Helm hooks to those of an earlier format conversion; null = nothing was
-     * converted.
+     * Returns the notes in {@code other}, if any, plus notes that tell the user which Helm hooks were skipped or
+     * applied. Returns null if {@code other} is null and there were no hooks.
      */
     public @Nullable FormatConversion withNotes(@Nullable FormatConversion other) {
         List<String> notes = new ArrayList<>(other == null ? List.of() : other.notes());

@@ -28,7 +28,7 @@ public enum Kind {
     HorizontalPodAutoscaler("autoscaling/v2"),
     Ingress("networking.k8s.io/v1"),
 
-    /** Camel K: its operator creates a Deployment and a Service for an Integration or Pipe. */
+    /** A reusable Camel K route template. Of Camel K's kinds, only {@link #Integration} and {@link #Pipe} run pods. */
     Kamelet("camel.apache.org/v1"),
     Integration("camel.apache.org/v1", "spec", "template"),
     Pipe("camel.apache.org/v1"),
@@ -65,7 +65,8 @@ public enum Kind {
     }
 
     /**
-     * Returns the kind by apiVersion and name. Every kind in a group outside Kubernetes is custom, whatever its name.
+     * Looks up a kind. An unlisted third-party kind is {@link #Custom}, even if it has a built-in name, as Knative's
+     * Service does. Returns empty for a kind that applications must not contain, such as Namespace.
      */
     public static Optional<Kind> of(String apiVersion, String name) {
         Optional<Kind> known = Arrays.stream(values())
@@ -114,14 +115,18 @@ public enum Kind {
         return this == Deployment || this == StatefulSet;
     }
 
-    /** Whether the number of pods is independent of the component's replicas. */
+    /**
+     * Whether the object's own spec, such as a Job's parallelism, sets its pod count instead of the component's
+     * replicas.
+     */
     boolean countsItsOwnPods() {
         return this == Job || this == CronJob || isIntegration();
     }
 
     /**
-     * Whether a cluster's watchdog, which acts when the cluster's agent is silent, can stop all pods that an object of
-     * this kind may start.
+     * Whether this kind is allowed in an application that must never run twice ({@code fencing: Strict}). When a
+     * cluster is cut off, a local watchdog process scales such applications to zero. So a kind is allowed only if it
+     * can be scaled to zero, or is known to start no pods.
      */
     public boolean canBeFenced() {
         return hasReplicas()
@@ -156,7 +161,7 @@ public enum Kind {
         return !isWorkload() && !isThirdParty() && this != PersistentVolumeClaim;
     }
 
-    /** Whether serving pods or their clients depend on objects of this kind. */
+    /** Whether deleting an object of this kind could break pods that are still serving, or cut off their clients. */
     public boolean isNeededToServe() {
         return this == ConfigMap || this == Secret || this == Service || this == ServiceAccount || this == Ingress;
     }

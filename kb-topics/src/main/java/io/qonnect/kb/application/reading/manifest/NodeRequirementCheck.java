@@ -28,7 +28,10 @@ public final class NodeRequirementCheck {
         this.checks = checks;
     }
 
-    /** Checks the pods of a component with the given cluster affinity. */
+    /**
+     * Rejects node requirements, such as a GPU, in the objects' pods. Does nothing if {@code affinity} selects clusters
+     * by name or label, because the user has then said which clusters are suitable.
+     */
     public void check(List<Manifest> objects, ClusterAffinity affinity) {
         if (affinity.clusterNames().isEmpty() && affinity.matchLabels().isEmpty()) {
             objects.stream()

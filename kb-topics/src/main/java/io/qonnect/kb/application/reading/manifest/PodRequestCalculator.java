@@ -79,8 +79,9 @@ public final class PodRequestCalculator {
     }
 
     /**
-     * Reads a requested amount of a resource. If a default applies, it is capped by the resource's limit, because a
-     * request must not exceed the limit.
+     * Reads the property named by {@code request} from Camel K's {@code container} trait. If it is absent, returns the
+     * default {@code otherwise}, capped by the property named by {@code limit}. With {@code millis}, the result is in
+     * thousandths, as for CPU.
      */
     private long amount(
             Optional<LocatedValue> container, String request, String limit, boolean millis, long otherwise) {

@@ -112,7 +112,10 @@ public final class PodSecurityCheck {
         added.items().forEach(capability -> refuseIf(capability, List.of(), isNoneOf(Set.of(BIND))));
     }
 
-    /** Checks the settings that pods and containers share. */
+    /**
+     * Checks the {@code securityContext} fields that both pods and containers have. {@code ownUsers} means that the pod
+     * has its own user namespace ({@code hostUsers: false}), in which running as root is allowed.
+     */
     private void checkContext(LocatedValue at, boolean ownUsers) {
         refuseIf(
                 at,
