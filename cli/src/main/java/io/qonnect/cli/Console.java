@@ -20,7 +20,7 @@ import picocli.CommandLine.ParseResult;
 public record Console(PrintWriter out, PrintWriter err, SuggestedCommandFormatter commands) {
     private static final int NARROWEST = 60;
 
-    /** The options that select a federation. */
+    /** The connection options that are copied into suggested commands, so that those reach the same installation. */
     private static final List<String> CONNECTION = List.of("--context", "--bootstrap-servers", "--kafka-config");
 
     /** Returns the console of a command, after its arguments were parsed. */

@@ -75,7 +75,8 @@ public final class Main {
         CommandLine help = new CommandLine(new CommandLine.HelpCommand());
         help.getCommandSpec().usageMessage().footer("", "Example:", "  qonnect help publish");
         CommandLine line = new CommandLine(new RootCommand());
-        // picocli applies a command's model transformer only in the public constructor of CommandLine
+        // wrap each command in a CommandLine here: otherwise picocli ignores its modelTransformer, which DiffCommand
+        // needs
         RootCommand.subcommands(firstWord).forEach(command -> line.addSubcommand(new CommandLine(command)));
         line.addSubcommand(help);
         addTestbedCommands(line.getCommandSpec());
@@ -93,9 +94,9 @@ public final class Main {
     }
 
     /**
-     * Replaces the placeholders for the testbed's commands with their implementations, which {@code ServiceLoader}
-     * finds. Without the testbed on the class path, a placeholder accepts any arguments and prints how to start the
-     * command.
+     * Replaces each {@link TestbedCommand} placeholder, such as {@code up} or {@code demo}, with its implementation
+     * from the {@code testbed} module. If that module is not on the class path, the placeholder stays, accepts any
+     * arguments, and prints how to start the command.
      */
     private static void addTestbedCommands(CommandSpec program) {
         if (program.subcommands().values().stream()

@@ -53,7 +53,8 @@ public final class Spinner implements AutoCloseable {
     }
 
     /**
-     * Shows {@code what} on a terminal, and prints {@code newText} elsewhere unless that is empty.
+     * Shows progress. On a terminal, {@code what} replaces the text beside the spinner. In a pipe or file,
+     * {@code newText} is printed as a line unless it is empty.
      */
     public synchronized void update(String what, String newText) {
         text = what;

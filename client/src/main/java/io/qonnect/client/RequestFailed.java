@@ -2,7 +2,10 @@ package io.qonnect.client;
 
 import java.util.List;
 
-/** A request to a federation that failed, with sentences for the user. */
+/**
+ * Thrown when a command or API request fails. The message is written for the user, and {@link Kind} says whether
+ * anything may have been changed.
+ */
 public final class RequestFailed extends RuntimeException {
     /**
      * The kind of a failure, which shows whether the federation may have changed. Refused = invalid input; Usage =

@@ -21,7 +21,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A running gateway. It keeps no state of its own, so any number of them can serve one federation. */
+/**
+ * The server for the HTTP API and the web console. All its state comes from Kafka, so any number of replicas can run.
+ */
 public final class Gateway implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Gateway.class);
 
@@ -101,8 +103,9 @@ public final class Gateway implements AutoCloseable {
     }
 
     /**
-     * Reads the credentials for the hub cluster, and opens the port of the webhook. The hub does not have to be
-     * reachable yet.
+     * Prepares the controller and opens the validating webhook for the hub, the Kubernetes cluster whose Application
+     * resources are mirrored to Kafka. Failures are added to {@code problems}. The hub does not have to be reachable
+     * yet.
      */
     private void prepareHub(HubSettings settings, List<String> problems) {
         try {

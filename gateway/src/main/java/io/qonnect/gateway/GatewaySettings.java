@@ -11,7 +11,8 @@ import java.util.Map;
 /**
  * The settings of a gateway, except those of its login.
  *
- * @param startedByUp whether {@code qonnect up} runs the federation on one machine, which changes the findings' advice
+ * @param startedByUp whether {@code qonnect up} started this installation on one machine; health checks then suggest
+ *     {@code qonnect logs} and accept topics without replicas
  */
 record GatewaySettings(InetSocketAddress address, GatewayLimits limits, boolean startedByUp) {
     static final String STARTED_BY = "QONNECT_GATEWAY_STARTED_BY";

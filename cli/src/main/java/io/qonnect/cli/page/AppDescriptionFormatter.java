@@ -43,7 +43,7 @@ public final class AppDescriptionFormatter {
     /**
      * Returns the whole page.
      *
-     * @param commands formats the commands that would end a wait
+     * @param commands formats the commands that are suggested for unblocking the application
      */
     public static String text(FederationView view, AppKey key, SuggestedCommandFormatter commands) {
         AppDescriptionFormatter description = new AppDescriptionFormatter(view, key);

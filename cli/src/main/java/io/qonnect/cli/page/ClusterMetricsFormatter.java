@@ -29,8 +29,8 @@ final class ClusterMetricsFormatter {
     private ClusterMetricsFormatter() {}
 
     /**
-     * Returns the lines of the table. The columns for source, age and upcoming changes are left out if the cluster has
-     * no published metric readings.
+     * Returns the lines of the metrics table. The columns for source, age and upcoming changes are shown only if a
+     * feed, such as a price feed, publishes values for the cluster.
      */
     static List<String> lines(ClusterStatus cluster, Instant now) {
         Map<String, Fact> facts = new TreeMap<>(cluster.facts());

@@ -18,7 +18,7 @@ import java.util.Optional;
 final class FencingSectionFormatter {
     private FencingSectionFormatter() {}
 
-    /** Returns the description as sentences; empty = the application has no strict fencing. */
+    /** Returns the lines of the section, or an empty list unless the application sets {@code fencing: Strict}. */
     static List<String> lines(FederationView view, AppKey application) {
         Optional<ApplicationSpec> spec =
                 Optional.ofNullable(view.wishes().get(application)).flatMap(Wish::wanted);

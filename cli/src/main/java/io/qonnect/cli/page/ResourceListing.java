@@ -87,7 +87,10 @@ public record ResourceListing<T>(
                 .toList();
     }
 
-    /** Returns the lines of an item. */
+    /**
+     * Returns the table rows of an item, each as a list of cells. An item can have several rows, such as a component
+     * that runs in two clusters during a move.
+     */
     public List<List<String>> lines(T item, boolean wide) {
         List<List<String>> cells = columns.stream()
                 .filter(c -> wide || !c.wide())

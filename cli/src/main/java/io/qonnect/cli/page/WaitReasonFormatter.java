@@ -83,7 +83,10 @@ final class WaitReasonFormatter {
         };
     }
 
-    /** Returns the leader's reason why a component copy that is Available still has to wait. */
+    /**
+     * Returns the leader's reason why a component that is already available in its new cluster has not taken over there
+     * yet.
+     */
     private String reason(String component, CopyStatus copy) {
         return view.decisionState()
                 .decision(application)

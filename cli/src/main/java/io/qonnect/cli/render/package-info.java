@@ -1,4 +1,4 @@
-/** Formats values as text: tables, JSON and YAML. */
+/** Terminal output: tables, colours, line wrapping and sparklines. */
 @NullMarked
 package io.qonnect.cli.render;
 

@@ -9,8 +9,9 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares where the placement rules would run a component, given past metric values, with two benchmarks: staying in
- * the best zone, and the optimal plan.
+ * Replays past prices or carbon intensities to show what moving a component between zones, such as electricity price
+ * areas, would have saved. The result is compared with staying in the best single zone, and with the best possible
+ * sequence of moves.
  */
 public final class Backtest {
     private final MetricSeries series;
@@ -109,8 +110,8 @@ public final class Backtest {
     }
 
     /**
-     * Returns the running total of what the placement rules have saved against the best fixed zone, with one element
-     * per step. The total is a sum of the series' values.
+     * Returns, for each time step, how much the simulated placements have saved up to that step, compared with staying
+     * in the best single zone. For example, savings of 2, -1 and 3 give {@code [2, 1, 4]}.
      */
     public double[] savedSoFar() {
         double[] saved = new double[plan.length];

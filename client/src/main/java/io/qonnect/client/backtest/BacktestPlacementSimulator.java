@@ -68,8 +68,8 @@ public final class BacktestPlacementSimulator {
             declared(Metric.MEMORY, NODE.memoryBytes()));
 
     /**
-     * The delay between the start of a step and the evaluation of the rules. A frequently measured value has settled
-     * after this delay.
+     * How long after the start of a time step the simulation chooses a cluster, so that a frequently measured value has
+     * time to settle. Applies only to steps that are longer than this delay.
      */
     private static final Duration DELAY = Duration.ofMinutes(1);
 
@@ -92,8 +92,10 @@ public final class BacktestPlacementSimulator {
     }
 
     /**
-     * Returns the index of the zone in which the component is at each time.
+     * Simulates the placements, and returns for each of the {@code times} the index of the zone that runs the
+     * component.
      *
+     * @param moveTime how long a move between zones takes
      * @param times at least two, in even steps
      * @param values by time and zone, in the given unit
      * @throws IllegalArgumentException when the metric cannot have a value, with a sentence for the user

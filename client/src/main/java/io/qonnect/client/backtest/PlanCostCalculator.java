@@ -5,10 +5,11 @@ import java.util.Arrays;
 import java.util.stream.IntStream;
 
 /**
- * Calculates the cost of a plan for one component of constant size. A plan assigns a zone to each step, and a step
- * costs the value of its zone. A move starts at the beginning of a step, and the old copy keeps running for the
- * duration of the move. The old copy is charged at its zone's value, but never less than 0, so that moving cannot earn
- * money. The first placement is free.
+ * Calculates what it costs to run one component according to a plan, which is an array with a zone index for each time
+ * step. A step costs the metric value, such as the price, of its zone.
+ *
+ * <p>A move costs extra, because the component keeps running in the old zone until the move ends. A negative value in
+ * the old zone counts as 0, so that moving cannot earn money. The first placement has no extra cost.
  */
 final class PlanCostCalculator {
     /** Costs that differ by less than this count as equal, to allow for rounding errors. */
@@ -54,8 +55,8 @@ final class PlanCostCalculator {
     }
 
     /**
-     * Returns the cheapest of all plans, by dynamic programming. Where staying costs the same as moving, the plan
-     * stays.
+     * Returns the zone index for each time step that gives the lowest total cost, found by dynamic programming. If
+     * staying and moving cost the same, the component stays.
      */
     int[] optimum() {
         int zones = series.zones().size();

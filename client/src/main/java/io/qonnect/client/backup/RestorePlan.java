@@ -21,8 +21,8 @@ import java.util.stream.Collectors;
  * @param existing applications that Kafka already has, possibly in a newer version than the backup
  * @param deleted applications that were deleted after the backup, and were not requested by name
  * @param refused applications that this version of QONNECT no longer accepts, with their problems
- * @param rebuilds whether Kafka may have lost its records; if so, the restore registers the clusters and waits for
- *     their reports
+ * @param rebuilds whether to restore clusters and tenants too, and wait for the clusters' reports; false only if
+ *     applications were requested by name and Kafka still has a record of each
  */
 public record RestorePlan(
         Map<AppKey, JsonNode> published,
@@ -31,7 +31,7 @@ public record RestorePlan(
         Map<AppKey, List<String>> refused,
         boolean rebuilds) {
     /**
-     * Makes the plan.
+     * Compares a backup with the applications in Kafka to decide which of them to publish again.
      *
      * @param known the applications in Kafka, deletes included
      * @param named the only applications to restore, even if they were deleted; empty = all that Kafka does not know
@@ -80,7 +80,7 @@ public record RestorePlan(
         }
     }
 
-    /** Returns the number of applications that the plan is about. */
+    /** Returns the number of applications that were considered, whether they are published or skipped. */
     public int size() {
         return published.size() + existing.size() + deleted.size() + refused.size();
     }

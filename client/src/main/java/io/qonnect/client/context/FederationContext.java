@@ -18,10 +18,11 @@ import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A federation on this machine, as {@code qonnect up} recorded it.
+ * The addresses and process ids of a local QONNECT installation, which {@code qonnect up} saves in
+ * {@code context.json}. Users select it by name, like a kubeconfig context.
  *
  * @param name its name
- * @param file the file of the record
+ * @param file the path of {@code context.json}
  * @param content the content of that file
  */
 public record FederationContext(String name, Path file, JsonNode content) {

@@ -1,4 +1,4 @@
-/** The contexts: records of federations that were started on this machine. */
+/** Reads the files in which {@code qonnect up} saves the addresses and process ids of a local installation. */
 @NullMarked
 package io.qonnect.client.context;
 

@@ -28,7 +28,9 @@ final class ApplicationChecks {
 
     private static final Duration STUCK_AFTER = Duration.ofMinutes(5);
 
-    /** Reasons of the leader's events about the availability of a component copy. */
+    /**
+     * The event reasons with which the leader reports that a component became unavailable or available in a cluster.
+     */
     private static final Set<String> AVAILABILITY_EVENTS =
             Set.of(Runbook.COPY_NOT_AVAILABLE.heading(), EventReasons.COPY_SERVING, EventReasons.COPY_RETURNED);
 
@@ -152,10 +154,11 @@ final class ApplicationChecks {
     }
 
     /**
-     * Whether the leader's newest event about a component copy's availability says that the copy has been unavailable
-     * for too long. Returns false if a new spec was accepted after that event and within the last {@code STUCK_AFTER},
-     * because the roll-out may fix the copy. After that time the old event counts again, because the leader does not
-     * repeat the event.
+     * Returns whether the leader has reported the component as unavailable in this cluster, and has not reported a
+     * recovery since.
+     *
+     * <p>If a new spec was accepted after that report, returns false for {@link #STUCK_AFTER}, which gives the roll-out
+     * time to fix the component.
      */
     private static boolean wasReported(FederationSnapshot snapshot, Decision decision, Copy copy) {
         String app = String.valueOf(decision.application());

@@ -17,7 +17,8 @@ import java.util.Optional;
 /** Checks whether the clusters report, and which state the leader has recorded for them. */
 final class ClusterChecks {
     /**
-     * Time without a report after which a cluster is late. Agents report about every second in either timing profile.
+     * How long a Ready cluster may go without a report before {@code doctor} shows a problem. Agents normally report
+     * about once a second.
      */
     private static final Duration LATE_AFTER = Duration.ofSeconds(30);
 

@@ -49,7 +49,8 @@ final class ConnectionChecks {
     }
 
     private List<Finding> check() {
-        // a cluster that does not report has its own finding, and its results are old
+        // skip clusters that are not ready or have never reported: ClusterChecks reports them, and their connection
+        // tests are outdated
         Set<String> silent = ClusterStatus.all(view).stream()
                 .filter(cluster -> cluster.lastReport() == null || cluster.state() == ClusterStatus.State.NotReady)
                 .map(ClusterStatus::cluster)
@@ -75,7 +76,10 @@ final class ConnectionChecks {
         return findings;
     }
 
-    /** Checks that the cluster's agent can route calls between clusters, and returns whether it does. */
+    /**
+     * Returns whether the cluster's agent is recent enough to route Service calls between clusters, and adds a finding
+     * if it is not.
+     */
     private boolean checkAgent(ClusterNetwork network) {
         boolean takes =
                 view.heartbeat(network.cluster()).map(Heartbeat::takesLinks).orElse(false);
@@ -177,8 +181,8 @@ final class ConnectionChecks {
     }
 
     /**
-     * Reports calls without a route. These are only warnings, because the components may never make the calls, or may
-     * have their own route.
+     * Adds a finding for the application's first Service call that cannot reach the called component's cluster. It is
+     * only a warning, because the application may never make the call, or may use a route that QONNECT does not know.
      */
     private void checkCalls(AppKey application) {
         ServiceCallLister.obstacles(view, application).stream()

@@ -41,8 +41,9 @@ public final class ConnectivityHints {
     }
 
     /**
-     * Whether the settings request an internal load balancer. Cloud providers use the word "internal" for this, either
-     * in a value or in a key whose value is true.
+     * Returns whether the settings request an internal load balancer. Cloud providers differ, so this looks for the
+     * word "internal" in the load balancer class, in annotation values, and in the keys of annotations that are set to
+     * "true".
      */
     private static boolean isInternal(LoadBalancerSettings settings) {
         Stream<String> words = settings.annotations().entrySet().stream()

@@ -10,7 +10,7 @@ import io.qonnect.kb.topic.Topics;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Checks whether the decision log is complete and belongs to one installation. */
+/** Checks that the {@code decisions} topic has lost no records, and that only one QONNECT installation writes to it. */
 final class DecisionLogChecks {
     private DecisionLogChecks() {}
 
@@ -28,8 +28,8 @@ final class DecisionLogChecks {
     }
 
     /**
-     * Reports a decision log that has lost its newest records. The log must contain every decision that a placement or
-     * a report refers to.
+     * Adds a problem if the {@code decisions} topic has lost its newest records. The loss shows when an agent's report
+     * or a record in the {@code placements} topic refers to a decision beyond the last one in {@code decisions}.
      */
     private static void checkTruncation(FederationSnapshot snapshot, List<Finding> findings) {
         FederationView.ReferencedStamp cited = snapshot.cited();

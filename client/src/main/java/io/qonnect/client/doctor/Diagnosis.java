@@ -35,7 +35,10 @@ public record Diagnosis(List<Finding> findings) {
         return new Diagnosis(findings);
     }
 
-    /** Runs only the checks of clusters, which need nothing but the records. */
+    /**
+     * Runs only the checks of member clusters. They use the records already read, and need no inspection of the brokers
+     * or etcd.
+     */
     public static List<Finding> ofClusters(FederationSnapshot snapshot) {
         return ClusterChecks.of(snapshot);
     }

@@ -76,8 +76,9 @@ final class EtcdChecks {
     }
 
     /**
-     * Compares the epoch of the present or next leader with the highest epoch in the decision log. An epoch is the base
-     * epoch plus the etcd revision at which the leader key was created.
+     * Adds a problem if etcd gives leaders an epoch that is too low for the {@code decisions} topic, as after a restore
+     * of etcd. Readers would ignore the decisions of such a leader. An epoch is the creation revision of the leader key
+     * plus a base that is stored in etcd.
      */
     private static void epochs(FederationSnapshot.Etcd member, FederationSnapshot snapshot, List<Finding> findings) {
         long highest = snapshot.view().decisionState().epoch();

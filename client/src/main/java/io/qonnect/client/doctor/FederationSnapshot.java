@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param kafka the state of brokers and topics
  * @param etcd the state of each member of etcd; empty = no endpoint is known, and etcd is not checked
  * @param view the content of the topics; empty when Kafka does not answer
- * @param cited the highest decision stamp found in placements and reports. The decision log was read to its end
- *     afterwards, so the log must contain this stamp
+ * @param cited the newest decision that an agent's report or the {@code placements} topic refers to; if the
+ *     {@code decisions} topic ends before this decision, it has lost records
  */
 public record FederationSnapshot(
         SuggestedCommandFormatter commands,
@@ -45,7 +45,7 @@ public record FederationSnapshot(
      * @param fault why Kafka does not answer; null = Kafka answers
      * @param refused whether the fault is that Kafka refuses this client
      * @param topics number of QONNECT's topics
-     * @param findings differences from the topic catalogue
+     * @param findings the topic and broker settings that differ from what QONNECT requires
      * @param specsEnd end offset of the {@code specs} topic; -1 = not known
      * @param decisions offsets of the decision log; null = the log does not exist
      * @param groups consumer groups of the Streams applications; empty = the groups were not inspected

@@ -8,7 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Checks whether Kafka answers, and whether topics and brokers are configured as the topic catalogue requires. */
+/** Checks whether Kafka answers, and whether topics and brokers have the settings that QONNECT requires. */
 final class KafkaChecks {
 
     private static final int MAX_LISTED = 3;

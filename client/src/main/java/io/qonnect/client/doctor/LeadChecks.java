@@ -12,14 +12,17 @@ import java.util.Optional;
 
 /** Checks whether there is a leader, and whether the leader changes too often. */
 final class LeadChecks {
-    /** Number of leader terms within {@link #RECENTLY} that indicates more than a single incident. */
+    /**
+     * The number of leader elections within {@link #RECENTLY} at which {@code doctor} warns that the leader changes too
+     * often.
+     */
     private static final int MANY_TERMS = 4;
 
     private static final Duration RECENTLY = Duration.ofMinutes(10);
 
     /**
-     * Maximum age at which an {@code epoch-floor} event still counts. A process barred from becoming leader repeats the
-     * event every few seconds.
+     * How long an {@code epoch-floor} event is reported as a problem. A replica that is barred from leading repeats the
+     * event every few seconds, so an older event means that the problem is over.
      */
     private static final Duration REPEATED_WITHIN = Duration.ofMinutes(1);
 
@@ -73,8 +76,8 @@ final class LeadChecks {
     }
 
     /**
-     * Reports a process barred from becoming leader. It repeats its {@code epoch-floor} event for as long as
-     * it is barred.
+     * Adds a problem if a recent {@code epoch-floor} event shows that a replica is barred from leading, for example
+     * because etcd was restored and gave it too low an epoch.
      */
     private static void excludedLead(FederationSnapshot snapshot, List<Finding> findings) {
         Optional<Event> last = snapshot.view().lastEvent(EventReasons.EPOCH_FLOOR, EventReasons.LEADER_CHANGED);

@@ -18,8 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Checks whether the sources of metric readings, such as price feeds, still publish them, and whether prices can be
- * compared.
+ * Checks that metric sources, such as price feeds, still publish valid values, and that all prices are in one currency.
  */
 final class MetricReadingChecks {
 
@@ -28,8 +27,8 @@ final class MetricReadingChecks {
     private MetricReadingChecks() {}
 
     /**
-     * Returns the findings about readings and prices. A federation without readings and with a single currency has no
-     * such findings.
+     * Returns the findings about metric sources and currencies. The list is empty if no source publishes values and all
+     * prices are in one currency.
      */
     static List<Finding> of(FederationSnapshot snapshot) {
         Map<String, List<ReportedMetric>> bySource = new TreeMap<>();

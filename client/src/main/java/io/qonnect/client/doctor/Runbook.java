@@ -49,7 +49,10 @@ public enum Runbook {
     UNSCHEDULABLE(EventReasons.UNSCHEDULABLE),
     VERSIONS_DIFFER("Versions differ");
 
-    /** Entries whose heading is a reason in an agent's report on a component. */
+    /**
+     * The entries that {@link #ofComponent} can return. Their headings equal the reason codes that agents report for a
+     * component.
+     */
     private static final Set<Runbook> COMPONENT_RUNBOOKS = EnumSet.of(
             AGENT_FAULT, ALREADY_EXISTS, INVENTORY_UNREADABLE, KIND_NOT_SERVED, NAMESPACE_NOT_ALLOWED, TERMINATING);
 

@@ -47,8 +47,8 @@ final class ScoringChecks {
     }
 
     /**
-     * Checks whether a Streams application keeps up with its input. Finding scores for every accepted application is
-     * not enough, because Streams may not have read the newest application versions yet.
+     * Returns a finding if the consumer group of a Streams application has no members, lags by more than
+     * {@link #BEHIND_AFTER}, or cannot be inspected.
      */
     private static Optional<Finding> group(FederationSnapshot snapshot, FederationSnapshot.Group group) {
         boolean scores = group.id().equals(Topics.SCORE_GROUP);

@@ -14,6 +14,7 @@ import java.util.TreeMap;
  * The state of a federation that a dry run needs. The state is immutable, so a dry run can continue while the
  * underlying view changes.
  *
+ * @param situation the clusters, accepted applications and current placement decisions
  * @param complete false = the decision log has records that only a newer version of QONNECT understands
  */
 public record FederationState(DryRunInput situation, boolean complete) {

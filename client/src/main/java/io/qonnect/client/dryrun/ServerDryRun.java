@@ -39,7 +39,7 @@ public final class ServerDryRun {
      * @param outlook where the components would go, and why
      * @param replacements objects that would be deleted and created again in place, and the consequences; one sentence
      *     each
-     * @param unlinked calls that cannot be routed between clusters; one sentence each
+     * @param unlinked Service calls that QONNECT does not route between clusters; one sentence each
      */
     public record Result(DryRunResult outlook, List<String> replacements, List<String> unlinked) {}
 
@@ -49,7 +49,8 @@ public final class ServerDryRun {
     }
 
     /**
-     * Returns what the application version would change if it were accepted now, including its objects.
+     * Predicts where the components would run if {@code wanted} were published now, and which Kubernetes objects would
+     * be deleted or recreated.
      *
      * @throws RequestFailed when the Intake validator would refuse the application version, or no decision is possible
      */
@@ -83,8 +84,8 @@ public final class ServerDryRun {
     }
 
     /**
-     * Returns a note that names the kinds which only some clusters may serve, because a dry run does not check these
-     * kinds; empty = the application version has no such kinds.
+     * Returns a note that lists the custom resource kinds in the spec, or empty if it has none. The note warns that a
+     * dry run does not check which clusters have their CRDs.
      */
     public static Optional<String> uncheckedKinds(ApplicationSpec wanted) {
         Set<String> kinds = new TreeSet<>();

@@ -1,4 +1,7 @@
-/** Decides on an application version by the rules of the leader, without publishing it. */
+/**
+ * Predicts where an application would be placed, by running the leader's placement code locally without publishing
+ * anything.
+ */
 @NullMarked
 package io.qonnect.client.dryrun;
 

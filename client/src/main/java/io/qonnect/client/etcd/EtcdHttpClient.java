@@ -180,9 +180,9 @@ public final class EtcdHttpClient {
     }
 
     /**
-     * Returns the reason of a failure. Java's HTTP client gives no message for a refused connection. A server that
-     * requires a client certificate may close the connection before its alert can be read, because TLS 1.3 checks the
-     * client's certificate last.
+     * Describes a failed request for the user. If an HTTPS connection was cut off and no client certificate is
+     * configured, the text suggests one: with TLS 1.3, a server that requires a certificate may close the connection
+     * before its alert can be read.
      */
     private String reason(Exception e) {
         String message = e.getMessage();

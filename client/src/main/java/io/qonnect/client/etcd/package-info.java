@@ -1,4 +1,7 @@
-/** Access to etcd through its HTTP gateway: inspects members, and writes the base epoch for {@code adopt-etcd}. */
+/**
+ * Access to etcd through its HTTP API, for health checks and for {@code qonnect adopt-etcd}, which raises the leader
+ * epochs after etcd was replaced.
+ */
 @NullMarked
 package io.qonnect.client.etcd;
 

@@ -10,7 +10,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What applications used and saved in a span of time. All amounts are estimates.
+ * The estimated money, energy and carbon that applications used in a period, and what they saved compared with never
+ * moving.
  *
  * @param baseline a readable description of what the usage is compared with
  * @param since the start that was asked for
@@ -37,9 +38,10 @@ public record Savings(
     /**
      * The usage and savings of one application, of a namespace, or of all applications.
      *
+     * @param baseline what would have been used if each component had stayed in its first cluster
      * @param saved the baseline minus the usage; a loss is negative
-     * @param uncountedSeconds the time between totals that no total covers; for several applications, the longest such
-     *     time
+     * @param uncountedSeconds the total length of the gaps in the usage records; for several applications, the largest
+     *     such total
      */
     public record Line(
             String name,

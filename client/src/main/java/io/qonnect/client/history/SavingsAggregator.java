@@ -23,9 +23,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds up the records of the {@code history} topic, in the order of the topic. Each usage total covers a period of
- * time. The part of that period that lies before the requested start, or that an earlier total has covered, is not
- * counted.
+ * Adds up usage and moves from the {@code history} topic into {@link Savings}. Records must be passed in offset order.
+ *
+ * <p>Each usage total covers a period, and is prorated if that period begins before the requested start or overlaps an
+ * earlier total. For example, a total for 10:00 to 10:05 counts 60% in a report that starts at 10:02.
  */
 public final class SavingsAggregator {
     private final Instant since;
@@ -103,7 +104,12 @@ public final class SavingsAggregator {
                         .addAll(clusters));
     }
 
-    /** Returns the start of a usage total's period, or the end of the earlier totals if they overlap that period. */
+    /**
+     * Returns the time from which a usage total is counted, so that no time is counted twice.
+     *
+     * @param until the end of the total's period
+     * @param covered the time up to which usage is already counted
+     */
     static Instant firstUncovered(HistoryRecord.Total total, Instant until, Instant covered) {
         Instant begins = until.minusMillis(Math.round(total.seconds() * 1000));
         return begins.isAfter(covered) ? begins : covered;

@@ -34,7 +34,10 @@ public final class UsageHistoryAggregator {
 
     private final Map<AppKey, Set<Savings.TimedMove>> moves = new HashMap<>();
 
-    /** The actual and the baseline consumption of one hour or day, with the time at which it begins. */
+    /**
+     * The consumption in the hour or day that begins at {@code at}. The baseline is what would have been used if no
+     * component had moved.
+     */
     public record Period(Instant at, EstimatedConsumption used, EstimatedConsumption baseline) {}
 
     /** Adds a record, in the order of the topic. */

@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Compacts topics while they are first read, as the broker does half an hour later. Only the last record of each key is
- * passed on, so that the thousands of old heartbeats, reports and versions need not be parsed.
+ * Buffers the records of compacted topics, and passes on only the last record of each key. This saves parsing thousands
+ * of superseded records that the broker has not compacted yet. Records of other topics are passed on at once.
  */
 final class CompactingRecordSink implements Consumer<TopicRecord> {
     private record Key(String topic, int partition, String key) {}

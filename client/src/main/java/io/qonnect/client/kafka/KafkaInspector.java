@@ -61,7 +61,8 @@ public final class KafkaInspector {
     }
 
     /**
-     * Compares all topics with the topic catalogue.
+     * Checks the settings of QONNECT's topics and of the brokers, and reads the offsets and consumer group lag that
+     * {@code doctor} needs.
      *
      * @param clusters the clusters whose topics are included
      */

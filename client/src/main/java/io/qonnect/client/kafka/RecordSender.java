@@ -88,9 +88,9 @@ public final class RecordSender implements AutoCloseable {
     }
 
     /**
-     * Sends one record with headers for its author and its expected generation. Kafka confirms the record even if the
-     * generation does not match. The Intake validator refuses such a record afterwards, with a dead letter for its
-     * offset.
+     * Sends one record with the given change headers, and waits for the broker's acknowledgement. The acknowledgement
+     * does not mean that the change is accepted: the Streams process checks the headers later, and writes a dead letter
+     * if the application is not at the expected generation.
      */
     public RecordMetadata send(String topic, String type, String key, byte @Nullable [] value, ChangeHeaders change) {
         ProducerRecord<String, byte[]> record = new ProducerRecord<>(topic, key, value);

@@ -30,7 +30,7 @@ public final class RegistrationWriter {
         return registration;
     }
 
-    /** Serialises a registration; fails with every problem that its readers would find. */
+    /** Serialises a registration, and throws {@link RequestFailed} with all validation errors if it is invalid. */
     public static byte[] bytes(ClusterRegistration registration) {
         byte[] bytes = Json.bytes(registration);
         ReadResult<ClusterRegistration> read = ClusterReader.read(registration.name(), bytes);

@@ -23,7 +23,10 @@ public final class RequiredTopicCreator {
 
     private RequiredTopicCreator() {}
 
-    /** Returns the topics that exist once per installation, with the partitions that the environment asks for. */
+    /**
+     * Returns the topics that do not belong to a single cluster, with the partition count that the environment
+     * variables configure.
+     */
     public static List<TopicSpec> sharedTopics(Map<String, String> environment) {
         List<String> problems = new ArrayList<>();
         int partitions = ApplicationTopicPartitionCount.configured(new EnvironmentReader(environment, problems));

@@ -41,7 +41,10 @@ public final class TopicFollower implements AutoCloseable {
     /** Interval between searches for new topics, such as those of a cluster that has just joined. */
     private static final Duration TOPIC_SEARCH_INTERVAL = Duration.ofSeconds(2);
 
-    /** Short timeout for topic searches while following, since the callers have time limits of their own. */
+    /**
+     * The timeout for listing topics in {@link #pollMore}. It is short, so that an unreachable broker does not hold the
+     * caller far beyond its own deadline.
+     */
     private static final Duration SHORT_TIMEOUT = Duration.ofSeconds(1);
 
     /**

@@ -52,7 +52,8 @@ public final class ApplicationFileReader {
         }
 
         /**
-         * Returns the application with {@code adopt} set: it takes over existing objects that QONNECT did not create.
+         * Returns this application with {@code spec.adopt} set, which lets it take over existing Kubernetes objects
+         * that QONNECT did not create.
          */
         public PreparedApplication adopting() {
             ObjectNode adopting = (document.has("spec")

@@ -24,7 +24,9 @@ public final class ClusterRegistrationEditor {
     private static final String NODE_CPU = "node-cpu";
     private static final String NODE_MEMORY = "node-memory";
 
-    /** Fields that declare a cluster elastic: the limits up to which an autoscaler may add nodes. */
+    /**
+     * The fields for a cluster with a node autoscaler: the maximum total CPU and memory, and the size of an added node.
+     */
     public static final List<String> ELASTIC = List.of(MAX_CPU, MAX_MEMORY, NODE_CPU, NODE_MEMORY);
 
     /** Fields that say how a cluster is connected with the others. */
@@ -65,7 +67,10 @@ public final class ClusterRegistrationEditor {
         }
     }
 
-    /** Returns the changed registration; fails with every problem. */
+    /**
+     * Returns the registration with the {@code field=value} changes applied. Throws {@link RequestFailed} with all
+     * errors if any change is invalid.
+     */
     public static ClusterRegistration apply(ClusterRegistration old, Map<String, String> changes) {
         ClusterRegistrationEditor change = new ClusterRegistrationEditor(old);
         changes.forEach(change::setField);

@@ -21,8 +21,8 @@ public final class ExcludedKindFilter {
     }
 
     /**
-     * Returns the forbidden kinds that the user could leave out so that the other objects are accepted. Kinds of
-     * workloads are never returned.
+     * Returns the kinds that validation rejected as not allowed, so that the command can suggest {@code --without} for
+     * them. Kinds that start with Pod or Replica are omitted, so that dropping a workload is not suggested.
      */
     public static List<String> refused(List<Problem> problems) {
         return problems.stream()

@@ -13,8 +13,8 @@ public final class IngressAddressWarnings {
     private IngressAddressWarnings() {}
 
     /**
-     * Returns one remark for each component that has an entry point and may move, but does not specify what happens to
-     * the entry point in a move.
+     * Returns a warning for each component whose Ingress or load balancer would lose its address in a move. Components
+     * that set {@code entry}, or are pinned to one cluster, get no warning.
      */
     public static List<String> of(ApplicationSpec spec) {
         return spec.components().stream()

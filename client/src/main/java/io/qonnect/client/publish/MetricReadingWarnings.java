@@ -10,7 +10,10 @@ import io.qonnect.qos.reading.ReadingSeries;
 import java.util.List;
 import java.util.Optional;
 
-/** Warns, before a metric reading is published, that it will not have the effect that its author may expect. */
+/**
+ * Warns when a metric value given to {@code qonnect publish-reading} may not take effect, for example because a value
+ * set with {@code set cluster} overrides it.
+ */
 public final class MetricReadingWarnings {
 
     private MetricReadingWarnings() {}

@@ -101,7 +101,10 @@ final class NamespaceRewriter {
                                         .toList()));
     }
 
-    /** Adapts the subject of a role binding: the service account may have moved, too. */
+    /**
+     * Points a RoleBinding subject to the application's namespace, if it names a namespace whose objects were moved
+     * there.
+     */
     private LocatedValue subject(LocatedValue subject) {
         return subject.field("namespace")
                 .filter(at -> moved.containsKey(at.value().asText()))

@@ -17,9 +17,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the newest spec of an application in the {@code specs} topic, whether or not the Intake validator has accepted
- * the spec yet. The Kafka Streams process may lag or be down, and Intake accepts all records in order. A change must
- * therefore be based on the newest record, or the change would revert earlier changes that are not accepted yet.
+ * Finds the newest spec of an application, including records in the {@code specs} topic that the Streams process has
+ * not validated yet. A read-modify-write command such as {@code set qos} must start from this spec, or it would undo
+ * the changes that still wait in the topic.
  */
 public final class NewestSpecFinder {
     private NewestSpecFinder() {}
@@ -41,7 +41,8 @@ public final class NewestSpecFinder {
     }
 
     /**
-     * The version that is in force once the Intake validator has read the {@code specs} topic to its end.
+     * The version that an application is expected to have once all waiting records in the {@code specs} topic are
+     * processed.
      *
      * @param wish null = the application has no version
      */
@@ -78,7 +79,7 @@ public final class NewestSpecFinder {
             }
             last = entry.value();
             Wish wish = wish(key, entry).orElse(null);
-            // as in the Intake validator, a record that changes nothing does not start a new generation
+            // skip a record with unchanged content: the Streams process does not count it as a new version either
             if (wish != null && !wish.hash().equals(newest == null ? ApplicationSpecHasher.DELETED : newest.hash())) {
                 newest = wish;
             }
@@ -87,14 +88,13 @@ public final class NewestSpecFinder {
     }
 
     /**
-     * Returns an offset up to which Intake has certainly processed the {@code specs} topic; -1 = none is known. The
-     * result is the highest generation of the accepted application versions, because a generation is an offset in that
-     * topic. An earlier record that is newer than its application's accepted version counts as refused, even if its
-     * dead letter is gone.
+     * Returns an offset up to which the Streams process has validated the {@code specs} topic, or -1 if none is known.
+     * This is the highest generation of any accepted application, because a generation is an offset in that topic.
      *
-     * <p>That conclusion is wrong if the view lags behind for the application. Intake then refuses the caller's change
-     * for its outdated expected generation, so nothing is overwritten. Versions without a timestamp are ignored,
-     * because they come from an older Intake that lacks this check.
+     * <p>The caller skips records up to this offset as already accepted or refused. If the view lags, it may thus miss
+     * an accepted version. That is safe, because Streams refuses a change that expects an outdated generation.
+     *
+     * <p>Versions without a timestamp are ignored: they come from an earlier Streams release that lacks this check.
      */
     private static long processedOffset(FederationView view) {
         return view.wishes().values().stream()

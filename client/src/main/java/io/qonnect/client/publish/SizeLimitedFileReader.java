@@ -10,7 +10,7 @@ import java.util.Map;
 
 /** Reads files up to the size limit and records the real size of larger ones, for the error message. */
 final class SizeLimitedFileReader {
-    /** Limit for counting, in bytes, since a stream may be endless. */
+    /** The number of bytes after which measuring an oversized input stops, because a stream may be endless. */
     private static final long COUNT_LIMIT = 1L << 30;
 
     private final Map<String, Long> tooLarge = new HashMap<>();

@@ -26,7 +26,10 @@ public final class AgentRbacManifests {
     /** The Secret with the service account's token, for an agent that runs outside the cluster. */
     public static final String TOKEN = "qonnect-agent-token";
 
-    /** The service account of the watchdog, which stops strictly fenced components when their agent is silent. */
+    /**
+     * The service account of the watchdog. When the agent stops responding, the watchdog stops the components that must
+     * never run in two clusters.
+     */
     public static final String WATCHDOG = "qonnect-watchdog";
 
     /** The verbs for a kind that the agent applies and restores after drift. */
@@ -66,7 +69,10 @@ public final class AgentRbacManifests {
                 + account(WATCHDOG, watchdogRules(), List.of(leaseRule()));
     }
 
-    /** Returns the role that the agent needs in addition for a connectivity driver; empty = it needs none. */
+    /**
+     * Returns an extra ClusterRole and its binding, which let the agent route calls between clusters with the given
+     * driver. Returns an empty string if the driver needs no extra permissions.
+     */
     public static String yaml(Driver driver) {
         if (driver == Driver.VALUES) {
             return "";
@@ -138,7 +144,12 @@ public final class AgentRbacManifests {
             """.formatted(NAMESPACE, NAME, title, text(rules), suffix);
     }
 
-    /** Returns a service account, its roles and its token. */
+    /**
+     * Returns the YAML for a ServiceAccount with its roles, bindings and token Secret.
+     *
+     * @param everywhere the rules of its ClusterRole
+     * @param own the rules of its Role in {@link #NAMESPACE}
+     */
     private static String account(String name, List<Rule> everywhere, List<Rule> own) {
         return """
             apiVersion: v1

@@ -22,7 +22,7 @@ public final class KafkaAcls {
         publisher,
         /** A user who publishes applications and reads nothing, so that the Secrets of others stay hidden. */
         submitter,
-        /** A source of metric readings, such as a price feed, which may only publish them. */
+        /** A source of metric values, such as a price feed, which may only write to the {@code readings} topic. */
         feed,
         /** The gateway, which reads everything and makes the changes of its users. */
         gateway
@@ -98,7 +98,7 @@ public final class KafkaAcls {
         };
     }
 
-    /** Returns the rights to view and check everything, followed by the given rights. */
+    /** Returns the ACLs to read all QONNECT topics and to run {@code doctor}, followed by {@code others}. */
     private static List<AclRule> observer(AclRule... others) {
         return Stream.concat(
                         Stream.of(

@@ -19,7 +19,10 @@ public final class StrimziUserGenerator {
     private static final Pattern SERVICE =
             Pattern.compile("([a-z0-9.-]+)-kafka(-[a-z0-9-]+)?-bootstrap(\\..*)?(:\\d+)?");
 
-    /** Principals that a KafkaUser can represent: their name must be a valid Kubernetes name. */
+    /**
+     * Matches the principals that a KafkaUser can represent: {@code User:NAME} or {@code User:CN=NAME}, where NAME is a
+     * valid Kubernetes name.
+     */
     private static final Pattern PRINCIPAL =
             Pattern.compile("User:(?<tls>CN=)?(?<name>[a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?)");
 

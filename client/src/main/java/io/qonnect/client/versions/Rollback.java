@@ -13,9 +13,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A rollback to an earlier version, whose content is published again and becomes a new generation.
  *
- * @param from the current version, which the record names as its expected generation
+ * @param from the current version; the rollback is refused if another change replaces it first
  * @param to the version whose content is published
- * @param application that content, as the Intake validator will read it
+ * @param application that content, parsed and validated
  * @param bytes the value for {@code specs}; it contains the values of Secrets
  */
 @SuppressWarnings("ArrayRecordComponent") // the array holds bytes for Kafka and is never compared
@@ -39,8 +39,8 @@ public record Rollback(Version from, Version to, Application application, byte[]
     }
 
     /**
-     * Returns the generation that the application must still have for the Intake validator to accept the rollback. This
-     * precondition keeps the rollback from overwriting a concurrent change.
+     * Returns the generation that the application must still have when the rollback is processed, so that the rollback
+     * cannot overwrite a concurrent change.
      */
     public ExpectedGeneration expected() {
         return ExpectedGeneration.of(from.generation());

@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** The kept versions of one application. Requesting a version that is not kept fails with a message for the user. */
+/**
+ * The most recent versions of one application, as far as Kafka retains them. Requesting any other version throws
+ * {@link RequestFailed}.
+ */
 public final class VersionHistory {
     private final ApplicationVersionCollector collector;
     private final AppKey application;

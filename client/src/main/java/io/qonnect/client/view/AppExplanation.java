@@ -54,8 +54,11 @@ public record AppExplanation(
             @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> now) {}
 
     /**
-     * Explains the placement using the metric readings at the given time. Scores that depend on readings are recomputed
-     * here, because new scores are published only when the readings can change the choice of a cluster.
+     * Explains the placement, with cluster scores recomputed from the metric values (such as prices) that hold at
+     * {@code now}. The published scores may be outdated, because they are republished only when new values can change
+     * the choice of a cluster.
+     *
+     * @param only the component to explain; empty = all components
      */
     public static AppExplanation at(Instant now, FederationView view, AppKey application, Optional<String> only) {
         return of(
@@ -155,7 +158,9 @@ public record AppExplanation(
                 name, choice.map(ClusterChoice::cluster).orElse(""), why, scores.orElse(null), now);
     }
 
-    /** Describes data that a component left behind. */
+    /**
+     * Returns a sentence that names the PersistentVolumeClaims that a component left in a cluster where it ran before.
+     */
     public static String describeDataLeft(RetainedVolumeClaims kept) {
         return kept.component() + " left data in " + kept.cluster() + ", in its claims " + kept.claims()
                 + ": they stay until it is deleted.";

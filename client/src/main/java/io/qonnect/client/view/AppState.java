@@ -8,7 +8,7 @@ public enum AppState {
     Serving,
     /** The application version is accepted, and the leader has not decided on it yet. */
     Accepted,
-    /** The first copy of a component is being started. */
+    /** A component is starting for the first time. */
     Placing,
     /**
      * A component changes its cluster or its spec. It keeps serving meanwhile, unless it must never run in two
@@ -23,13 +23,13 @@ public enum AppState {
     Pending,
     /** A component is placed but cannot serve: its agent reports a failure. */
     NotAvailable,
-    /** The components serve, but calls that the application is known to make do not arrive. */
+    /** All components run, but a Service call that the application is known to make cannot reach its target. */
     Disconnected,
-    /** Old component copies remain to be removed. */
+    /** All components serve, but some still have to be removed from clusters where they ran before. */
     Retiring,
-    /** The application is deleted, and copies of its components remain. */
+    /** The application is deleted, but some of its components still have to be removed from their clusters. */
     Deleting,
-    /** The application is deleted, and no component copy remains. */
+    /** The application is deleted, and no cluster has any of its components. */
     Deleted;
 
     /** Returns the state that is shown for a component's progress. */

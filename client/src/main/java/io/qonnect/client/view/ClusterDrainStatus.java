@@ -52,15 +52,15 @@ public final class ClusterDrainStatus {
         return entries.isEmpty() && retainedClaimLines.isEmpty();
     }
 
-    /** Whether only data is left: no component copy runs or has to be removed. */
+    /** Returns whether all components have left the cluster, but PersistentVolumeClaims of theirs remain. */
     public boolean onlyData() {
         return entries.isEmpty() && !retainedClaimLines.isEmpty();
     }
 
     /**
-     * Whether {@code remove --forget} may drop every copy in this cluster. A copy qualifies if it has been replaced or
-     * has finished its work. A Stranded copy also qualifies if it is strictly fenced, or if its component waits for the
-     * data in this cluster.
+     * Returns whether {@code remove --forget} may give up every component in this cluster. That is allowed for a
+     * component that has already been replaced. If the cluster is lost, it is also allowed for a component that has
+     * finished its work, must never run in two clusters, or is tied to data in this cluster.
      */
     public boolean canAllBeForgotten() {
         return entries.stream()
@@ -74,8 +74,8 @@ public final class ClusterDrainStatus {
     }
 
     /**
-     * Whether a copy has been replaced and only remains to be removed. The old copy of a component with an entry point
-     * counts as replaced even while it still forwards calls.
+     * Returns whether the component only awaits removal from this cluster. This includes a draining entry point, such
+     * as an Ingress, whose DNS name has already passed to another cluster.
      */
     private static boolean isReplaced(PlacedCopy entry) {
         return entry.copy.state() == CopyState.Retired
@@ -149,8 +149,8 @@ public final class ClusterDrainStatus {
     }
 
     /**
-     * Returns a sentence about the Jobs that keep a component copy in this cluster. A report for an older command
-     * counts too, because a new command does not end a Job.
+     * Returns a sentence about the running Jobs that keep a component in this cluster, or empty if there are none. The
+     * agent's last report is used even if it predates the leader's latest decision, because the Jobs keep running.
      */
     private Optional<String> awaitedJob(PlacedCopy entry) {
         return pending(entry)

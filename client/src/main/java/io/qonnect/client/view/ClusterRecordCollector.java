@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the data about each cluster that a dry run needs in addition to the cluster's registration and profile. This
- * data is the last report for each record key, and the metrics whose value has changed. Not thread safe.
+ * Collects input for dry runs: the latest reports of each cluster's agent, and which of the cluster's metrics have
+ * changed their value. Not thread safe.
  */
 final class ClusterRecordCollector {
     private final Map<String, Map<String, ClusterRecords.TimestampedReport>> reports = new TreeMap<>();
@@ -34,7 +34,11 @@ final class ClusterRecordCollector {
         }
     }
 
-    /** Records a new {@link ClusterProfile}; {@code before} is null for the first profile of a cluster. */
+    /**
+     * Notes which metrics of a cluster have changed their value between two {@link ClusterProfile} records.
+     *
+     * @param before the previous record; null = there is none, which clears the noted metrics
+     */
     void profile(@Nullable ClusterProfile before, ClusterProfile after) {
         if (before == null) {
             changedValues.remove(after.cluster());

@@ -50,7 +50,7 @@ public record ClusterStatus(
     public enum State {
         Ready,
         Cordoned,
-        /** The cluster's component copies are moved to other clusters. */
+        /** The cluster's components are being moved to other clusters. */
         Draining,
         NotReady,
         /** The cluster is registered and has never reported. */

@@ -50,10 +50,12 @@ public record ComponentStatus(
      *
      * @param cluster the copy's cluster
      * @param state the state that the leader decided
-     * @param seen the condition that the agent reported for the copy's stamp or a higher stamp; null = not reported yet
+     * @param seen the condition that the agent reports; null = it has not reported since the leader last changed this
+     *     copy
      * @param ready ready and wanted pods, such as {@code 1/1}; {@code -} when nothing is reported
      * @param generation generation of the application version that the copy runs
-     * @param stamp {@code epoch.seq}
+     * @param stamp the leader epoch and sequence number of the decision that last changed this copy, as
+     *     {@code epoch.seq}
      * @param replicas wanted replicas
      * @param reason reason for the copy's state, and the agent's message
      * @param code the agent's code for the problem, such as {@code Terminating}; null = no problem
@@ -113,7 +115,10 @@ public record ComponentStatus(
             return why.isEmpty() && missing > 0 && state == CopyState.Serving ? ready + " ready" : why;
         }
 
-        /** Whether the reason for Pending already contains the agent's message. */
+        /**
+         * Returns whether {@code pending}, the reason why the component cannot be placed, already quotes the agent's
+         * message. The message is then not shown a second time.
+         */
         boolean isCoveredBy(@Nullable String pending) {
             return pending != null
                     && message != null
@@ -131,7 +136,10 @@ public record ComponentStatus(
     /** The agents' code for an object that is deleted and blocked by a finalizer. */
     private static final String TERMINATING = "Terminating";
 
-    /** Whether the component has finished its work, or its serving copy has ready pods as far as is known. */
+    /**
+     * Returns whether the component counts as serving: it has ready pods in the cluster that serves it, as far as is
+     * known, or it has run to completion.
+     */
     boolean serves() {
         return finished()
                 || (cluster != null
@@ -157,7 +165,7 @@ public record ComponentStatus(
         return serves() && copies.stream().anyMatch(c -> c.state() == CopyState.Serving && c.missing() > 0);
     }
 
-    /** Whether the component has finished its work, so that no copy of it runs or has to run. */
+    /** Returns whether the component has run to completion, as a Job does, and needs no cluster any more. */
     boolean finished() {
         return cluster == null && (state == AppState.Serving || state == AppState.Retiring);
     }
@@ -251,7 +259,10 @@ public record ComponentStatus(
                 reported.isStalled());
     }
 
-    /** Returns a sentence about the running Jobs that a Draining component copy waits for. */
+    /**
+     * Returns a sentence that names the running Jobs that delay a component's removal from a cluster. Returns empty if
+     * no Job runs there, or if the copy is not Draining.
+     */
     static Optional<String> awaitedJobs(Copy copy, ComponentReport report) {
         List<String> jobs = report.workOrNone().runs().stream()
                 .map(run -> "Job " + run.name() + (run.stuck() ? ", which cannot start," : ""))

@@ -32,13 +32,18 @@ import java.util.stream.Collectors;
  */
 final class CurrentScoreCalculator {
 
-    /** The reasons for choosing a cluster count as outdated when its total score has changed by more than this. */
+    /**
+     * If the chosen cluster's score (0 to 1) has changed by more than this since it was chosen, the explanation adds
+     * that the values have changed.
+     */
     private static final double CHANGED = 0.005;
 
     private CurrentScoreCalculator() {}
 
     /**
-     * Returns the scores recomputed with the metric readings at the given time, or unchanged if they use no readings.
+     * Recomputes an application's cluster scores with the metric values that hold at {@code now}. Returns {@code sheet}
+     * unchanged if it uses no values from metric feeds, or if it scores another version of the application than the
+     * current one.
      */
     static ScoreSheet of(FederationView view, ScoreSheet sheet, Instant now) {
         AppKey key = sheet.application();
@@ -76,7 +81,10 @@ final class CurrentScoreCalculator {
                 new ScoringTimeContext(now, moveTimes, Map.of())));
     }
 
-    /** Returns the remarks that the current scores add to the reasons why a cluster was chosen. */
+    /**
+     * Returns sentences that update the leader's original reasons for choosing a cluster, for example that the scores
+     * have changed or are now tied.
+     */
     static List<String> remarks(ClusterChoice choice, ComponentScores scores, RankingAlgorithm algorithm) {
         List<String> sentences = new ArrayList<>();
         boolean outdated = choice.total() > 0

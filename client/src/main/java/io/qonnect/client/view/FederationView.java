@@ -33,8 +33,9 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * The state of a federation, built from the records of its topics. The newest record on each subject wins. The records
- * of each partition must be added in order. Records that cannot be parsed are counted and skipped. Not thread safe.
+ * An in-memory view of all applications, clusters and placement decisions, materialized from the Kafka topics. The
+ * records of each partition must be added in offset order. Records that cannot be parsed are counted and skipped. Not
+ * thread safe.
  */
 public final class FederationView {
     /** The key of the Kafka Streams process in {@link #versions}. */
@@ -46,7 +47,10 @@ public final class FederationView {
     private final Map<ComponentKey, Placement> placements = new TreeMap<>();
     private final Map<AppKey, ScoreSheet> sheets = new TreeMap<>();
 
-    /** Component reports by cluster and record key. A tombstone has only that key. */
+    /**
+     * The latest component reports, by cluster and then by Kafka record key. The record key is used because a tombstone
+     * has no value that names the component.
+     */
     private final Map<String, Map<String, ComponentReport>> reports = new TreeMap<>();
 
     private final Map<String, Heartbeat> heartbeats = new TreeMap<>();
@@ -66,14 +70,14 @@ public final class FederationView {
     private long unreadable;
 
     /**
-     * The newest decision that a placement or an agent's report refers to.
+     * The newest decision that an agent's report or a record in the {@code placements} topic refers to.
      *
-     * @param stamp the highest decision stamp so far
-     * @param by a description of the record that refers to the stamp, for messages
+     * @param stamp the leader epoch and sequence number of that decision
+     * @param by a description of the referring record, for messages
      */
     public record ReferencedStamp(Stamp stamp, String by) {}
 
-    /** Adds a record. */
+    /** Updates the view with a record, according to the record's topic. */
     public void accept(TopicRecord entry) {
         writers.accept(entry);
         switch (entry.topic()) {
@@ -90,8 +94,9 @@ public final class FederationView {
     }
 
     /**
-     * Handles a topic whose records were deleted before they were read. For the decision log, everything derived from
-     * the log is discarded, because the trimmed log begins with a start-of-term marker and repeats the whole state.
+     * Discards the state built from the {@code decisions} topic when records of it were deleted before they were read.
+     * Reading the remaining records rebuilds that state, because the leader repeats all current decisions before it
+     * trims the topic. Does nothing for other topics.
      */
     public void onRecordsLost(String topic) {
         if (topic.equals(Topics.DECISIONS)) {
@@ -103,9 +108,10 @@ public final class FederationView {
     }
 
     /**
-     * Forgets old events, refusals and moves, so that a view that follows the topics for months does not grow.
+     * Drops old events, dead letters and moves, so that the view of a long-running process does not grow without bound.
      *
-     * @param max the number of events to keep; a tenth as many refusals are kept
+     * @param before the time before which moves are dropped
+     * @param max the number of events to keep; a tenth as many dead letters are kept
      */
     public void trim(Instant before, int max) {
         events.subList(0, Math.max(0, events.size() - max)).clear();
@@ -160,7 +166,10 @@ public final class FederationView {
         read(entry, ClusterRegistration.class).filter(c -> c.name().equals(key)).ifPresent(c -> clusters.put(key, c));
     }
 
-    /** Stores a cluster's profile. Profiles are written to every partition, so only partition 0 is used. */
+    /**
+     * Stores or removes a cluster's {@link ClusterProfile}, which holds its metrics and capacity. Every partition of
+     * the topic gets the same records, so only partition 0 is used.
+     */
     private void acceptProfile(TopicRecord entry) {
         Optional<ClusterProfile> profile = read(entry, ClusterProfile.class);
         if (entry.partition() != 0) {
@@ -199,7 +208,10 @@ public final class FederationView {
         }
     }
 
-    /** Adds a decision that took effect but whose content is not needed, because a later decision replaces it. */
+    /**
+     * Counts a decision that a later one replaces, from its header fields alone. Skipping it entirely would leave a gap
+     * in the leader's sequence numbers.
+     */
     void acceptSuperseded(long offset, Decision header) {
         verdicts.merge(reducer.accept(offset, header), 1L, Long::sum);
         terms.accept(header);
@@ -227,7 +239,7 @@ public final class FederationView {
         return Collections.unmodifiableMap(wishes);
     }
 
-    /** The accepted tenants by namespace, including deleted ones. */
+    /** Returns the limits of each namespace that has a {@link Tenant}, including deleted tenants. */
     public Map<String, Tenant> tenants() {
         return Collections.unmodifiableMap(tenants);
     }
@@ -253,7 +265,7 @@ public final class FederationView {
         return reducer;
     }
 
-    /** The leaders' terms of office in the decision log, oldest first. */
+    /** Returns who was leader and when, according to the {@code decisions} topic, oldest first. */
     public List<LeadTermCollector.Term> terms() {
         return terms.all();
     }
@@ -302,14 +314,17 @@ public final class FederationView {
     }
 
     /**
-     * Returns the highest decision stamp that a placement or an agent's report refers to. A complete decision log
-     * reaches at least this stamp.
+     * Returns the newest decision that an agent's report or the {@code placements} topic refers to. If the
+     * {@code decisions} topic ends before this decision, it has lost records.
      */
     public ReferencedStamp highestReferencedStamp() {
         return cited;
     }
 
-    /** Returns how many records of the decision log got the given verdict. */
+    /**
+     * Returns how many records of the {@code decisions} topic had the given outcome, such as {@code StaleEpoch} for
+     * those that were ignored because a former leader wrote them.
+     */
     public long refused(DecisionLogReducer.Verdict verdict) {
         return verdicts.getOrDefault(verdict, 0L);
     }

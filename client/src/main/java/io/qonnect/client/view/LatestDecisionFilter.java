@@ -20,8 +20,9 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Passes records to a view that needs the present state but no history of moves. Of the decision log, only the newest
- * decision of each application is decoded whole, so a long log costs little more than a short one. Not thread safe.
+ * Speeds up the initial load of a {@link FederationView} by fully parsing only the newest decision of each application.
+ * Records of the {@code decisions} topic are buffered until {@link #finish}. The view gets the current state, but not
+ * the history of moves. Not thread safe.
  */
 public final class LatestDecisionFilter implements Consumer<TopicRecord> {
     /** The fields that decide whether a record of the decision log takes effect. Leaders write these fields first. */
@@ -73,7 +74,10 @@ public final class LatestDecisionFilter implements Consumer<TopicRecord> {
                 .ifPresent(superseded -> superseded.whole = null);
     }
 
-    /** Handles a topic whose records were deleted before they were read, as {@link FederationView#onRecordsLost}. */
+    /**
+     * Discards the buffered decisions if the {@code decisions} topic lost records before they were read, and passes the
+     * loss on to {@link FederationView#onRecordsLost}.
+     */
     public void onRecordsLost(String topic) {
         view.onRecordsLost(topic);
         if (topic.equals(Topics.DECISIONS)) {
@@ -98,8 +102,9 @@ public final class LatestDecisionFilter implements Consumer<TopicRecord> {
     }
 
     /**
-     * Parses only the leading fields of a record, and returns them as a decision without component copies. Returns
-     * empty unless the record is a Change or Refresh decision that begins with valid {@link #HEADER} fields.
+     * Parses only the {@link #HEADER} fields of a decision about an application, which is enough to tell whether a
+     * later decision replaces it. Returns empty for other kinds of record, and if the JSON does not begin with valid
+     * header fields. The caller then parses the whole record.
      */
     private static Optional<Decision> headerOfChange(byte[] json) {
         Map<String, String> fields = Json.leadingFields(json, HEADER.size());

@@ -16,11 +16,11 @@ public final class LeadTermCollector {
      * @param lead name of the leader
      * @param since time of its first record in the log, by the leader's clock
      * @param last time of its last record in the log
-     * @param decisions number of effective decisions in the log, without start-of-term markers
+     * @param decisions the number of its decisions about applications that took effect
      */
     public record Term(long epoch, String lead, Instant since, Instant last, long decisions) {}
 
-    /** Adds a decision that took effect to its leader's term. */
+    /** Counts a decision for the leader that made it. A decision with a new epoch starts a new {@link Term}. */
     void accept(Decision decision) {
         long counts = decision.kind() == Decision.Kind.Barrier ? 0 : 1;
         int newest = terms.size() - 1;

@@ -24,7 +24,10 @@ public final class MoveCollector {
         private final List<Move> moves = new ArrayList<>();
         private final Map<String, String> places = new HashMap<>();
 
-        /** Index of each component's last move, while its new copy has not served yet. */
+        /**
+         * The unfinished move of each component, as an index into {@link #moves}. The entry is removed once the
+         * component serves in its new cluster.
+         */
         private final Map<String, Integer> open = new HashMap<>();
     }
 
@@ -85,9 +88,10 @@ public final class MoveCollector {
     }
 
     /**
-     * Returns the cluster that a component came from, for the first decision in the log that mentions the component. If
-     * the copy in the chosen cluster is older than the decision, the component was already there before the log was
-     * trimmed. The chosen cluster itself is then returned, so that no move is recorded.
+     * Returns the cluster that a component moves from, when no earlier decision about the component has been read.
+     *
+     * <p>Earlier decisions may have been trimmed from the topic. If one of them had already put the component in the
+     * chosen cluster, that cluster is returned, so that the caller records no move.
      */
     private static @Nullable String previousCluster(Decision decision, ClusterChoice choice) {
         boolean old = decision.copies().stream()

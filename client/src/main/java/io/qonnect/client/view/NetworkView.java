@@ -15,7 +15,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The agents' reports on cross-cluster Service links and on the connections between clusters. Not thread safe. */
+/**
+ * The agents' latest reports on how they route Service calls between clusters, and on their connection tests. Not
+ * thread safe.
+ */
 public final class NetworkView {
     private static final Pattern LINKS_KEY = Pattern.compile(Report.LINKS_KEY + "([^/]+)/([^/]+)");
 
@@ -36,7 +39,10 @@ public final class NetworkView {
         Optional.ofNullable(report.network()).ifPresent(body -> networks.put(cluster, body));
     }
 
-    /** Returns the last report of each application's cross-cluster Service links in a cluster. */
+    /**
+     * Returns, for each application, the agent's last report on the routing of Service calls to and from the given
+     * cluster.
+     */
     public Map<AppKey, LinkReport> links(String cluster) {
         return Collections.unmodifiableMap(links.getOrDefault(cluster, Map.of()));
     }

@@ -45,13 +45,13 @@ public record OperationProgress(
          * automatically.
          */
         LeftAlone,
-        /** Everything is removed except for component copies on clusters that are not ready. */
+        /** All that can be removed now is gone. What remains is on clusters that are not ready. */
         OpenOnLostCluster,
         /** No component copy is left on the cluster, but it still holds data that exists nowhere else. */
         DataLeft
     }
 
-    /** Advice for objects that are deleted and not removed. */
+    /** The advice that is shown when a finalizer keeps a deleted object in Terminating. */
     public static final String FINALIZER_HELP =
             "It does not end by itself: start the controller that the finalizer belongs to, or bring"
                     + " back the node; see \"Terminating\" in docs/runbook.md.";
@@ -64,7 +64,8 @@ public record OperationProgress(
      * Returns the progress of a published spec.
      *
      * @param offset the spec's offset in the {@code specs} topic
-     * @param hash hash of the spec's normal form; it identifies an unchanged spec, which keeps its old generation
+     * @param hash the content hash of the spec. Publishing an unchanged spec creates no new generation, so an equal
+     *     hash also counts as accepted
      */
     public static OperationProgress ofSpec(FederationView view, AppKey key, long offset, String hash) {
         Optional<DeadLetter> refused = view.refusedSpec(offset);

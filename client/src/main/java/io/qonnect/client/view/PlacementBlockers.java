@@ -36,7 +36,10 @@ public final class PlacementBlockers {
         return pending.has(PendingComponent.REPEATEDLY_FAILED);
     }
 
-    /** Whether a component waits until its old copy has certainly stopped. */
+    /**
+     * Returns whether a component that must never run in two clusters is waiting until it has certainly stopped in its
+     * old cluster.
+     */
     public static boolean awaitsFence(PendingComponent pending) {
         return pending.has(PendingComponent.FENCE_AWAITED);
     }
@@ -49,9 +52,9 @@ public final class PlacementBlockers {
     }
 
     /**
-     * Returns one sentence for each failure in a decision. The sentences cover components that are no longer retried
-     * automatically, and failures in individual clusters. They also cover missed service levels that keep a component
-     * from moving or that exclude a cluster.
+     * Describes the failures that {@code qonnect resume APP} would retry, one sentence each. These are components that
+     * have used up their retries, failures in individual clusters, and missed service levels (latency or error limits).
+     * An empty list means that there is nothing to resume.
      */
     public static List<String> failureMessages(Decision decision) {
         List<String> messages = new ArrayList<>();

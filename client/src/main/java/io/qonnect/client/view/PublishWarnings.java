@@ -33,7 +33,8 @@ public final class PublishWarnings {
     }
 
     /**
-     * Returns remarks on what a new version removes from the current one: data first, then calls.
+     * Returns warnings about what publishing {@code spec} would take away: first the volumes that would be deleted,
+     * then the Service calls that would no longer be routed between clusters.
      *
      * @param wishes the newest versions of all applications
      */

@@ -3,9 +3,8 @@ package io.qonnect.client.view;
 import io.qonnect.kb.name.AppKey;
 
 /**
- * Names for scripts, in the format {@code kind/name} as {@code kubectl -o name} prints it. The name of an application
- * always contains its namespace, because {@code application/web} is the application {@code web} in the namespace
- * {@code application}.
+ * Formats names as {@code kind/name}, as {@code kubectl -o name} does. An application is always written as
+ * {@code application/namespace/name}, because commands would parse two parts as {@code namespace/name}.
  */
 public final class QualifiedNames {
     private QualifiedNames() {}

@@ -29,11 +29,13 @@ public final class ServiceCallLister {
     private final ServiceReachabilityCheck own;
 
     /**
-     * The calls from a component in one cluster to the pods of one component (the provider) behind a Service.
+     * The Service calls from one component in one cluster to another component.
      *
-     * @param to cluster of the copy that answers; null = no copy answers
+     * @param from the caller's cluster
+     * @param to the cluster that answers the calls; null = none
      * @param way the route, such as {@code node ports}; null = the calls do not arrive
-     * @param obstacle why the calls do not reach the cluster chosen for the provider; null = there is no obstacle
+     * @param obstacle why the calls do not reach the cluster chosen for the called component; null = there is no
+     *     obstacle
      * @param fails whether the calls are known to fail: the caller serves and is known to make these calls, but no copy
      *     receives them
      */
@@ -57,9 +59,10 @@ public final class ServiceCallLister {
     }
 
     /**
-     * Returns the calls of the copies that serve or start. If none of the application's clusters has a connectivity
-     * driver, calls to a Service name are included only for components that declare {@code connectivity} or forward
-     * calls.
+     * Returns the Service calls that an application's serving or starting components make.
+     *
+     * <p>If none of its clusters is set up for routing between clusters, fewer calls by Service name are listed: only
+     * those of components that declare {@code connectivity} or that forward calls, as an Ingress does.
      */
     public static List<Call> of(FederationView view, AppKey key) {
         return ServiceReachabilityCheck.of(view, key)

@@ -57,15 +57,20 @@ record ServiceReachabilityCheck(
     }
 
     /**
-     * Whether a component may forward calls to the pods behind a Service. That is the case if the component has an
-     * entry point, such as an Ingress, or if its manifests contain the Service. Forwarding to another cluster requires
-     * a link.
+     * Returns whether a component may pass traffic on to a Service's pods. That is the case if it has an entry point,
+     * such as an Ingress, or if its manifests contain the Service itself.
      */
     boolean forwardsCalls(ComponentSpec component, ProvidedService service) {
         return component.entry() != null || graph.lists(component.name(), service);
     }
 
-    /** Returns the calls that a copy of this or another application makes to the pods of one component. */
+    /**
+     * Determines the route of one component's calls to a Service of this application, and what blocks them, if
+     * anything.
+     *
+     * @param calling the check for the caller's application, which may be this one
+     * @param provider the component whose pods back the Service
+     */
     Call call(ServiceReachabilityCheck calling, Copy caller, ProvidedService service, ComponentSpec provider) {
         String from = caller.cluster();
         String chosen = decision.choices().stream()
@@ -111,8 +116,8 @@ record ServiceReachabilityCheck(
             ComponentSpec caller,
             String from,
             ProvidedService service) {
-        // skip calls through a cluster set, whose implementation may apply the selectors of a NetworkPolicy across
-        // clusters
+        // skip routes through the Multi-Cluster Services API, whose implementation may apply the selectors of a
+        // NetworkPolicy across clusters
         return ConnectivityDrivers.pathBetween(network(from), network(to), service)
                 .filter(way -> way != NetworkPath.CLUSTER_SET)
                 .flatMap(way -> isolating(provider, to, Direction.Ingress)
@@ -122,9 +127,9 @@ record ServiceReachabilityCheck(
     }
 
     /**
-     * Returns an obstacle if calls reach only the called component's pods in the caller's own cluster. With the driver
-     * {@code mcs}, the local name of a Service cannot include remote pods; only the Service's cluster set name reaches
-     * them.
+     * Returns a warning if local pods hide a Service's pods in other clusters from the caller. With the Multi-Cluster
+     * Services API, the ordinary Service name then reaches only the local pods. Callers need the
+     * {@code clusterset.local} name to reach all.
      */
     private Optional<String> shadowed(ProvidedService service, String from) {
         Set<String> providers = graph.providers(service);
@@ -160,7 +165,10 @@ record ServiceReachabilityCheck(
                 .orElse(null);
     }
 
-    /** Returns a route check based on what the clusters of caller and callee report about their Service links. */
+    /**
+     * Creates a {@link ReachabilityCheck} from the routing reports of the caller's cluster, {@code from}, and of every
+     * cluster that has the called component.
+     */
     private ReachabilityCheck routeCheck(String from, ComponentSpec provider) {
         Set<String> clusters = new TreeSet<>(Set.of(from));
         decision.copiesOf(provider.name()).forEach(copy -> clusters.add(copy.cluster()));

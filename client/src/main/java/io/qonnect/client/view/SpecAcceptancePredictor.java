@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Predicts whether and how Intake, the stream processor that validates specs, accepts an application. Uses the same
- * rules, but only Intake's verdict is final, because it orders all records.
+ * Predicts how the limits of a namespace ({@link Tenant}) affect an application that is about to be published. The
+ * Streams process makes the final check, and may decide differently if another change arrives first.
  */
 public final class SpecAcceptancePredictor {
     private SpecAcceptancePredictor() {}
@@ -24,7 +24,10 @@ public final class SpecAcceptancePredictor {
         return Optional.ofNullable(view.tenants().get(namespace)).filter(tenant -> !tenant.deleted());
     }
 
-    /** Returns an application as it would be accepted. */
+    /**
+     * Returns the application as it would be stored: with its components restricted to the clusters that its namespace
+     * may use.
+     */
     public static Application accepted(FederationView view, Application application) {
         return tenant(view, application.key().namespace())
                 .map(tenant -> tenant.restrictToClusters(application))

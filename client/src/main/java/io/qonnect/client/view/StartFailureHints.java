@@ -8,7 +8,10 @@ import org.jspecify.annotations.Nullable;
 public final class StartFailureHints {
     private StartFailureHints() {}
 
-    /** Returns what the user has to do to end a wait; null = no action is needed. */
+    /**
+     * Returns advice for the first component that a fault keeps from becoming available, or null if there is no such
+     * component.
+     */
     public static @Nullable String advice(List<ComponentStatus> components) {
         return components.stream()
                 .flatMap(component -> component.copies().stream())

@@ -24,8 +24,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ranks all clusters for one component by their current scores. Unlike a score sheet, a ranking includes every cluster
- * and every objective's points.
+ * Ranks all clusters for one component by their current scores. Unlike the records of the {@code score-sheets} topic,
+ * it lists every cluster with its points for every objective.
  *
  * @param cluster where the component runs; null = nowhere
  * @param gainNeeded the minimum gain in per cent for which the component moves to a better-scoring cluster

@@ -98,8 +98,8 @@ final class MoveExplainer {
     }
 
     /**
-     * Removes the leading component and cluster names from a sentence of an explanation, because they are already shown
-     * beside it.
+     * Removes the prefix {@code "component -> cluster: "} from a reason and capitalises the rest, for output that
+     * already shows both names.
      */
     static String withoutHead(String sentence, String component, String cluster) {
         String head = component + " -> " + cluster + ": ";

@@ -26,7 +26,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Compares where the components settle with a change and without it. */
+/** Compares the final placements of two dry runs, one with a hypothetical change and one without it. */
 final class PlacementComparison {
     private final DryRunInput input;
     private final DryRunInput changed;

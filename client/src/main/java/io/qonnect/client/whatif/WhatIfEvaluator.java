@@ -12,8 +12,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Answers a what-if question by two dry runs of all applications, one with the change and one without it. Only their
- * difference counts, so moves that are under way or due are not blamed on the change.
+ * Predicts the effect of a hypothetical change, such as the loss of a cluster. It simulates the placement of all
+ * applications with and without the change, and reports the difference. Moves that would happen anyway are thus left
+ * out.
  */
 public final class WhatIfEvaluator {
     private WhatIfEvaluator() {}

@@ -137,7 +137,10 @@ public record ApiRequest(
         }
     }
 
-    /** Returns the generation that a change is meant to replace; empty = the change has no condition. */
+    /**
+     * Returns the precondition from the {@code If-Match} or {@code If-None-Match} header, or empty if the request has
+     * neither. An application's ETag is its generation.
+     */
     Optional<ExpectedGeneration> expected() {
         if (text(IF_NONE_MATCH).isPresent()) {
             if (!matchesFilter(IF_NONE_MATCH, "*") || text(IF_MATCH).isPresent()) {

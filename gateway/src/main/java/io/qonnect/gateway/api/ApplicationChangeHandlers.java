@@ -39,7 +39,10 @@ import org.jspecify.annotations.Nullable;
 
 /** The API operations that change applications, or show what a change would do. */
 final class ApplicationChangeHandlers {
-    /** How long a reply waits for a change to be accepted or refused. Kafka keeps the change even after a timeout. */
+    /**
+     * How long a request waits for the Streams process to accept or refuse a change. After that, the reply is 202
+     * without a generation, and the change is still processed later.
+     */
     private static final Duration VERDICT_TIMEOUT = Duration.ofSeconds(2);
 
     private final FederationModel model;
@@ -134,8 +137,10 @@ final class ApplicationChangeHandlers {
     }
 
     /**
-     * Returns the expected generation for a change that is derived from the current version. Such a change must not
-     * replace a newer version, so it gets a condition even if the request has none.
+     * Returns the precondition for a read-modify-write change, so that it cannot overwrite a concurrent change. The
+     * request's own precondition is used if it has one other than {@code If-Match: *}.
+     *
+     * @param generation the generation that was read, which is expected otherwise
      */
     private static Optional<ExpectedGeneration> basedOn(ApiRequest request, long generation) {
         return request.expected()
@@ -226,8 +231,9 @@ final class ApplicationChangeHandlers {
     }
 
     /**
-     * Refuses a change whose expected generation has already been replaced. All other conditions are left to the Intake
-     * validator, because another gateway replica may have written a version that this replica has not read yet.
+     * Fails with 412 if the request expects an older generation than the current one, unless its content is already
+     * current. A newer expected generation passes, because this gateway may lag behind Kafka. The Streams process makes
+     * the final check.
      */
     private static void refuseIfOutdated(ExpectedGeneration expected, Optional<Wish> inForce, String hash) {
         inForce.filter(wish -> !wish.hash().equals(hash)
@@ -241,7 +247,10 @@ final class ApplicationChangeHandlers {
                 });
     }
 
-    /** Returns the generation once the Intake validator has accepted a record, and throws if Intake has refused it. */
+    /**
+     * Returns the application's generation once the record at {@code offset} of the {@code specs} topic is accepted, or
+     * empty while the outcome is unknown. Throws {@link ApiError} if the record was refused.
+     */
     private static Optional<Long> verdict(CurrentFederationState state, AppKey key, long offset, String hash) {
         state.view().refusedSpec(offset).ifPresent(deadLetter -> {
             throw deadLetter.code().equals(ErrorCodes.GENERATION_CONFLICT)

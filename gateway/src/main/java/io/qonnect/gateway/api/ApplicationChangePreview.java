@@ -47,7 +47,7 @@ record ApplicationChangePreview(
         List<String> warnings,
         String diff) {
 
-    /** Returns the preview of publishing a version, by the leader's own rules. */
+    /** Previews publishing {@code wanted}, by running the leader's placement code locally on the current state. */
     static ApplicationChangePreview ofVersion(FederationModel model, Application wanted, Rights rights) {
         record PreviewInput(FederationState federation, Optional<Wish> inForce, Map<AppKey, Wish> visible) {}
         AppKey key = wanted.key();

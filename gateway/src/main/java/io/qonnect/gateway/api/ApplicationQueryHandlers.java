@@ -47,7 +47,8 @@ final class ApplicationQueryHandlers {
      *
      * @param author who published the current version; null = not specified
      * @param publishedAt null = not known
-     * @param owner the hub cluster whose resource owns the application; null = anybody may change it
+     * @param owner the Kubernetes cluster whose Application resource manages the application; null = no resource
+     *     manages it
      */
     record ApplicationDetail(
             AppStatus status,
@@ -74,7 +75,10 @@ final class ApplicationQueryHandlers {
             CallState state,
             String detail) {}
 
-    /** Whether calls arrive. {@code Obstructed} calls do not reach the chosen cluster, but are not known to fail. */
+    /**
+     * Whether Service calls arrive. {@code Obstructed} means that the route to the called component's cluster is
+     * blocked, but no call is known to fail, for example because the old cluster still answers during a move.
+     */
     enum CallState {
         Working,
         Obstructed,

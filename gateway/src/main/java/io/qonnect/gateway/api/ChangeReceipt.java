@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
  * Confirms a change, and gives its position in Kafka.
  *
  * @param application null = the change does not concern an application
- * @param generation the application's generation once the Intake validator has accepted the change; null = Intake has
- *     not answered yet
+ * @param generation the application's generation after the change; null = the Streams process has not accepted the
+ *     change yet, or the change creates no version
  */
 record ChangeReceipt(
         String topic,

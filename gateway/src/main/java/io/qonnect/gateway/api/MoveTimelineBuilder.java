@@ -22,8 +22,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The moves of components. Recent moves come from the decision log, with their causes; moves that the leader has
- * trimmed from that log come from the topic {@code history}.
+ * Builds the console's timeline of component moves. Recent moves come from the {@code decisions} topic, with their
+ * causes. Moves that were already trimmed from it come from the {@code history} topic.
  */
 final class MoveTimelineBuilder {
     /** The longest pause between two moves that the timeline shows as one group. */
@@ -31,7 +31,10 @@ final class MoveTimelineBuilder {
 
     private static final int MOVES_PER_GROUP = 5;
 
-    /** The causes of a move that concern the cluster which the component left. */
+    /**
+     * The causes for which moves are also grouped by the cluster that they left, so that each lost or drained cluster
+     * gets its own group.
+     */
     private static final Set<String> CLUSTER_CAUSES =
             Set.of(DecisionCause.ClusterLost.name(), DecisionCause.ClusterDrained.name());
 
@@ -189,8 +192,10 @@ final class MoveTimelineBuilder {
     }
 
     /**
-     * Returns when a component's stay in a cluster ended, given the index of the move that follows the stay. The stay
-     * lasts until the new copy serves, or until the move is decided if the old cluster was lost.
+     * Returns when a component left a cluster, or null if it is still there. Normally that is when it began to serve in
+     * the next cluster. If the old cluster was lost, it is when the move was decided.
+     *
+     * @param next the index of the move away from the cluster
      */
     private static @Nullable Instant end(List<Move> moves, int next) {
         if (next >= moves.size()) {

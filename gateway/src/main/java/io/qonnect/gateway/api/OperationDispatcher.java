@@ -67,7 +67,8 @@ public final class OperationDispatcher {
     }
 
     /**
-     * Refuses a request before its body is read, if the user has no rights or the model is not ready for the request.
+     * Rejects a request before its body is read. A user without any rights gets 403. All requests get 503 until the
+     * topics have been read once, and writes also get 503 while Kafka is unreachable.
      *
      * @param changes whether the request would write to Kafka
      */

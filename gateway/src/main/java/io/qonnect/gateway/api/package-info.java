@@ -1,4 +1,4 @@
-/** The operations of the HTTP API. They take values and return values, and show only what the user's rights allow. */
+/** The operations of the HTTP API, independent of the HTTP server library. Each returns only what the user may view. */
 @NullMarked
 package io.qonnect.gateway.api;
 

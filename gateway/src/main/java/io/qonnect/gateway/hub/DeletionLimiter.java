@@ -16,8 +16,8 @@ final class DeletionLimiter {
     static final int MAX_DELETIONS = 5;
 
     /**
-     * How long a deletion waits for further deletions from the same command, so that the first deletions of a mass
-     * deletion do not slip through.
+     * How long each deletion is delayed. The other deletions of a {@code kubectl delete --all} arrive meanwhile, so
+     * that even the first one is recognised as part of a mass deletion.
      */
     static final Duration GRACE = Duration.ofSeconds(3);
 
@@ -33,8 +33,11 @@ final class DeletionLimiter {
     }
 
     /**
-     * Decides whether one deletion passes, waits or is held. Once any deletion is held, all deletions are held until an
-     * operator resumes them. The hold is recorded in the status of the resources, so it survives a change of leader.
+     * Decides whether a deleted resource may delete its application now. Returns {@code Wait} during {@link #GRACE},
+     * and {@code Hold} if there are more than {@link #MAX_DELETIONS} deletions within {@link #WINDOW}.
+     *
+     * <p>Once one deletion is held, all are held until an operator runs {@code qonnect resume --deletions}. The hold is
+     * recorded in the resources' status, so it survives a change of leader.
      *
      * @param requested all resources whose deletion would delete an application, including {@code resource}
      * @param resumedAt when an operator last resumed deletions

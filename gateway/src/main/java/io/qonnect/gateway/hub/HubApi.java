@@ -20,7 +20,7 @@ public interface HubApi {
     /** Returns all resources, from a cache. */
     List<HubResource> resources();
 
-    /** Returns the resource after the write. */
+    /** Replaces the finalizers of a resource, and returns the updated resource. */
     HubResource writeFinalizers(HubResource resource, List<String> finalizers) throws IOException;
 
     void writeStatus(HubResource resource, ResourceStatus status) throws IOException;

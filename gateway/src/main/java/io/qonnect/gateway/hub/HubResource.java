@@ -15,7 +15,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An Application resource as stored in the hub cluster's API server, without any validation.
+ * An Application custom resource as read from the Kubernetes API server, not yet validated.
  *
  * @param deletedAt when the resource's deletion was requested; null = not requested
  * @param takeOver the value of the annotation {@link #TAKE_OVER}; null = not set

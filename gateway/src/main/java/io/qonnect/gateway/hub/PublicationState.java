@@ -42,8 +42,8 @@ record PublicationState(
     private static final Duration RETRY_AFTER = Duration.ofSeconds(30);
 
     /**
-     * Time after which a record is published again if the Intake validator has neither accepted nor refused it, because
-     * Kafka may have lost the record.
+     * How long a published spec may stay neither accepted nor refused before it is published again, in case Kafka has
+     * lost the record.
      */
     private static final Duration LOST_AFTER = Duration.ofMinutes(10);
 
@@ -63,10 +63,13 @@ record PublicationState(
     }
 
     /**
-     * Determines the outcome by comparing what was published for a resource with the federation's current state.
+     * Determines whether the spec last sent to Kafka for a resource is current, still waiting, refused, or replaced by
+     * another change.
      *
-     * @param owner the name by which this hub cluster owns applications
+     * @param owner the owner name that this gateway puts on the applications it publishes, such as {@code hub/prod}
      * @param hash the hash that the resource's application has once it is accepted
+     * @param before the resource's current status
+     * @param sent the record last sent for the resource
      */
     static PublicationState of(
             CurrentFederationState state,
@@ -121,8 +124,8 @@ record PublicationState(
     }
 
     /**
-     * Whether the namespace's limits or any of its applications have changed after the given offset. The Intake
-     * validator might then decide differently on the same record.
+     * Returns whether the namespace's limits or any of its applications have changed after the given offset of the
+     * {@code specs} topic. A refused spec is then worth sending again, for example because quota was freed.
      */
     private static boolean hasChangedSince(FederationView view, String namespace, long offset) {
         Tenant tenant = view.tenants().get(namespace);

@@ -28,9 +28,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reconciles one Application resource with its application in the federation. The process may crash at any point: every
- * step is idempotent, and all state is kept in the resource or in Kafka. The mere absence of a resource triggers no
- * action. Thread safe for different resources.
+ * Publishes an Application resource to Kafka, and writes the application's state back to the resource's status. Every
+ * step is idempotent, so the process may crash at any point. An application is deleted only through its resource's
+ * finalizer, never because the resource is missing. Thread safe for different resources.
  */
 public final class Reconciler {
     private static final Logger LOG = LoggerFactory.getLogger(Reconciler.class);
@@ -59,7 +59,8 @@ public final class Reconciler {
     /**
      * Creates a reconciler.
      *
-     * @param owner the name by which this hub cluster owns applications
+     * @param owner the owner name to put on published applications, such as {@code hub/prod}, which protects them from
+     *     other writers
      */
     public Reconciler(String owner, HubApi hub, FederationModel model, UserChangeWriter writer, InstantSource clock) {
         this.owner = owner;
@@ -70,8 +71,8 @@ public final class Reconciler {
     }
 
     /**
-     * Takes the next steps for a resource. Returns the delay until it should be requeued; empty = only when something
-     * changes.
+     * Publishes or deletes the resource's application as needed, and updates the resource's finalizer and status.
+     * Returns the delay after which to requeue the resource, or empty if no requeue is needed.
      */
     public Optional<Duration> reconcile(HubResource resource) throws IOException {
         boolean deleted = resource.deletedAt() != null;
@@ -184,8 +185,8 @@ public final class Reconciler {
                     resource.status().published());
             return Optional.empty();
         }
-        // send the deletion even if no application is known, since a spec may still wait in the specs topic; the Intake
-        // validator deletes only what this hub cluster owns
+        // send the tombstone even if no application is known, because its spec may still wait in the specs topic. The
+        // owner header keeps the tombstone from deleting somebody else's application.
         resource.key().ifPresent(key -> writer.spec(key, null, headers()));
         return removeFinalizer(resource);
     }
@@ -199,7 +200,10 @@ public final class Reconciler {
                 .toList();
     }
 
-    /** Returns the current version of a resource's application, if this hub cluster owns the application. */
+    /**
+     * Returns the current version of a resource's application. Returns empty if the application does not exist, is
+     * deleted, or does not belong to {@link #owner}.
+     */
     private Optional<Wish> ownedBy(HubResource resource) {
         return resource.key()
                 .flatMap(key -> model.read(

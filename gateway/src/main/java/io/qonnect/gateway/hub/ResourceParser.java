@@ -38,7 +38,7 @@ public final class ResourceParser {
             .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
             .build();
 
-    /** Consumes the value at the parser's current position. */
+    /** A callback for one field of a JSON object. It is called with the parser positioned at the field's value. */
     @FunctionalInterface
     public interface FieldReader {
         void read(String name) throws IOException;

@@ -1,4 +1,7 @@
-/** Mirrors the Application resources of a hub cluster to {@code specs}, and computes their status. */
+/**
+ * Mirrors the Application resources of one Kubernetes cluster, called the hub, to the {@code specs} topic, and computes
+ * their status.
+ */
 @NullMarked
 package io.qonnect.gateway.hub;
 

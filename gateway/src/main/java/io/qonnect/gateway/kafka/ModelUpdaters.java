@@ -20,7 +20,10 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The threads that keep the models of a gateway up to date. */
+/**
+ * The background threads that consume Kafka into the {@link GatewayModels}, run health checks, and drop expired
+ * history.
+ */
 public final class ModelUpdaters implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ModelUpdaters.class);
     private static final Duration CHECKUP_INTERVAL = Duration.ofSeconds(30);
@@ -85,9 +88,10 @@ public final class ModelUpdaters implements AutoCloseable {
     }
 
     /**
-     * Runs the checks of {@code doctor}. One check verifies that the decision log contains the newest decision that any
-     * placement or report refers to. That decision's stamp is read before the brokers are inspected, so that a decision
-     * written in between is not reported as missing.
+     * Runs the health checks of {@code qonnect doctor}, and caches their findings for the API.
+     *
+     * <p>The newest decision that agents refer to is noted before the brokers are inspected. That gives the consumer
+     * time to read the decision, which would otherwise be reported as lost.
      */
     private void runDoctorChecks() {
         FederationModel model = models.present();

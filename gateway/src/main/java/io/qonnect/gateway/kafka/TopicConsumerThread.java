@@ -29,7 +29,7 @@ public final class TopicConsumerThread implements AutoCloseable {
 
     private static final int MAX_BATCH = 500;
 
-    /** The receiver of the records. Its methods are called on the thread of the feed. */
+    /** The receiver of the records. Its methods are called on the consumer thread. */
     public interface Sink {
         void accept(List<TopicRecord> records);
 
@@ -50,7 +50,7 @@ public final class TopicConsumerThread implements AutoCloseable {
     private boolean failing;
 
     /**
-     * Creates a feed that is not started yet.
+     * Creates the consumer thread without starting it.
      *
      * @param setUp sets the start offsets; called once, before the first record is read
      */
@@ -71,7 +71,7 @@ public final class TopicConsumerThread implements AutoCloseable {
         thread.start();
     }
 
-    /** Whether the feed's thread is running. Only a bug ends the thread before the feed is closed. */
+    /** Returns whether the consumer thread is running. Only a bug ends it before {@link #close}. */
     public boolean isAlive() {
         return thread.isAlive();
     }

@@ -38,9 +38,9 @@ public final class KubernetesUserResolver {
     /** The longest time for which a revoked token or right still works. */
     static final Duration KEPT = Duration.ofSeconds(30);
     /**
-     * Time per namespace for which a denied access review is cached. For example, with 1,000 namespaces a denial is
-     * cached for 200 s, so a user causes about five reviews a second. A denial is always cached for at least
-     * {@link #KEPT}.
+     * How long a denied SubjectAccessReview is cached, multiplied by the number of namespaces to check. This bounds the
+     * load on the API server: with 1,000 namespaces a denial is cached for 200 s, so a user causes about five reviews a
+     * second. The minimum is {@link #KEPT}.
      */
     static final Duration REFUSAL_PER_NAMESPACE = Duration.ofMillis(200);
 

@@ -19,17 +19,17 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The time series of cluster metrics over the last days. The values come from cluster profiles, but Kafka compacts old
- * profiles away within an hour. For the time before the oldest remaining profile, the values come from the readings of
- * the metric's current source. Not thread safe.
+ * The time series of cluster metrics, such as prices, over the last days. Recent values come from the
+ * {@code cluster-profiles} topic. That topic is compacted, so earlier values are filled in from the raw data in the
+ * {@code readings} topic. Not thread safe.
  */
 public final class ClusterMetricHistory {
     /** How far the time series reach back. */
     public static final Duration KEPT = Duration.ofDays(3);
 
     /**
-     * The maximum number of time series built from metric readings. The limit is needed because anybody may write
-     * readings, even about clusters that do not exist.
+     * The maximum number of time series built from the {@code readings} topic. It bounds memory use, because producers
+     * can write values for any cluster name, even one that does not exist.
      */
     private static final int MAX_SOURCES = 2_000;
 
@@ -91,7 +91,10 @@ public final class ClusterMetricHistory {
         Stream.concat(inForce.values().stream(), readings.values().stream()).forEach(curve -> curve.trim(before, now));
     }
 
-    /** Returns the time series of price, carbon and power, and of every metric that has readings. */
+    /**
+     * Returns a cluster's past and forecast values of price, carbon and power, and of every other metric that comes
+     * from the {@code readings} topic.
+     */
     List<MetricCurve> of(ClusterProfile profile, Instant now) {
         List<MetricCurve> curves = new ArrayList<>();
         profile.at(now).facts().forEach((metric, fact) -> {

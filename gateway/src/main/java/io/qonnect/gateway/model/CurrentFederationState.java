@@ -40,7 +40,10 @@ public final class CurrentFederationState {
 
     private @Nullable Instant deletionsResumedAt;
 
-    /** Returns when an operator last resumed the deletions that were held back; empty = not recently. */
+    /**
+     * Returns when an operator last ran {@code qonnect resume --deletions} to confirm a mass deletion, or empty if no
+     * such command has been read.
+     */
     public Optional<Instant> deletionsResumedAt() {
         return Optional.ofNullable(deletionsResumedAt);
     }
@@ -59,8 +62,8 @@ public final class CurrentFederationState {
     }
 
     /**
-     * Adds a record, and reports the applications and clusters that change visibly for users. Most reports and profiles
-     * only repeat known values.
+     * Applies a record, and tells the callbacks which application or cluster the console must reload. An agent's report
+     * only marks its application for {@link #refresh}, because most reports change nothing that users see.
      */
     void accept(TopicRecord record, Consumer<AppKey> changedApplication, Consumer<String> changedCluster) {
         String key = Objects.requireNonNullElse(record.key(), "");

@@ -31,8 +31,8 @@ public final class HistoryModel {
     }
 
     /**
-     * Adds a record. An unreadable record is skipped: the Kafka Streams process reports bad readings, and
-     * {@code doctor} reports other bad records.
+     * Adds a record to the usage history or the metric history, depending on its topic. Tombstones and records that
+     * cannot be parsed are skipped.
      */
     public synchronized void accept(TopicRecord record, Instant now) {
         byte[] value = record.value();
@@ -55,7 +55,9 @@ public final class HistoryModel {
         metricHistory.trim(now);
     }
 
-    /** Returns a number that changes whenever the history does. */
+    /**
+     * Returns the offset of the last record read from the {@code history} topic, or -1. Callers use it in cache keys.
+     */
     public synchronized long historyOffset() {
         return historyOffset;
     }

@@ -122,7 +122,10 @@ final class EventStreams {
         }
     }
 
-    /** Whether a change is in a new namespace, for which the user's rights have not been looked up. */
+    /**
+     * Returns whether an application has changed in a namespace for which the user's rights were not looked up when the
+     * stream opened. The stream is then ended, so that the client reconnects and its rights are looked up again.
+     */
     private static boolean lacksPermissionsFor(FederationModelChanges changes, Subscriber subscriber) {
         return changes.applications().stream()
                 .map(AppKey::namespace)

@@ -13,7 +13,7 @@ import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Sends replies, and turns every failure into a problem reply. */
+/** Sends HTTP responses, and turns every failure into an RFC 9457 problem details response. */
 final class ReplySender {
     private static final Logger LOG = LoggerFactory.getLogger(ReplySender.class);
 

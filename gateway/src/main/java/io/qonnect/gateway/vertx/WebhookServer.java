@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
 public final class WebhookServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(WebhookServer.class);
 
-    /** An AdmissionReview has two versions of an object, and an API server accepts 3 MiB for each. */
+    /** The maximum size of a request body. An AdmissionReview holds the old and the new object, of up to 3 MiB each. */
     private static final int MAX_BODY_BYTES = 7 * 1024 * 1024;
 
     /**

@@ -63,7 +63,8 @@ public final class AdoptEtcdCommand extends BaseCommand {
             console().data("The base epoch in etcd is " + base + " already; the log ends at epoch " + epoch + ".");
         } else {
             gateway.put(key, Long.toString(epoch));
-            // end the term of any leader elected meanwhile, because its epoch was calculated from the old base epoch
+            // force a new election: a current leader got its epoch before the base was raised, so that epoch may be too
+            // low
             gateway.revokeLeaseOf(LeaderElectionKeys.leader(systemId));
             console()
                     .data("The base epoch in etcd is " + epoch + " now (was " + base

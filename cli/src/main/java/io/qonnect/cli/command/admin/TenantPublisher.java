@@ -19,7 +19,10 @@ import io.qonnect.kb.topic.Topics;
 import java.time.Duration;
 import java.util.List;
 
-/** Publishes tenants (namespace limits) and waits until they are accepted, so that they hold when a command ends. */
+/**
+ * Sets and deletes the limits of a namespace ({@link Tenant}). Waits until each change is accepted, so that it is in
+ * effect when the command ends.
+ */
 public record TenantPublisher(ConnectionOptions connection, Console console) {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
 

@@ -151,8 +151,8 @@ public final class DeleteCommand extends BaseCommand {
     }
 
     /**
-     * Whether a decision comes from a leader that is too old to support {@code --orphan}. Such leaders do not record
-     * which Kubernetes objects a component has.
+     * Returns whether a decision was written by a QONNECT release that does not support {@code --orphan}. Such a
+     * decision places components or keeps their data, but does not list their Kubernetes objects.
      */
     private static boolean isOfOlderLead(Decision decision) {
         return decision.objects().isEmpty()

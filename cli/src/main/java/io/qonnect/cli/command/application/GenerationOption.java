@@ -33,12 +33,11 @@ final class GenerationOption {
     }
 
     /**
-     * Fails if the application is not at the expected generation. The Intake validator checks again, since another
-     * change may come first.
+     * Fails before anything is sent if the application is not at the generation given with {@code --if-generation}. The
+     * Streams process checks again, because another change may arrive first.
      *
      * @param view contains the accepted application versions
-     * @param hash the hash of the change; there is no conflict if an application version with this hash is already in
-     *     force
+     * @param hash the content hash of the change; the check passes if the newest version already has this content
      */
     void check(ConnectionOptions connection, FederationView view, AppKey key, String hash) {
         ExpectedGeneration expected = expected();

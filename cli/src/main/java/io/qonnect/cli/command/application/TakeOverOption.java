@@ -31,7 +31,7 @@ final class TakeOverOption {
     }
 
     /**
-     * Fails when the Intake validator would refuse a change because a Kubernetes resource owns the application.
+     * Fails if an Application resource in Kubernetes manages the application and {@code --take-over} was not given.
      *
      * @param view contains the accepted application versions
      */
@@ -44,7 +44,10 @@ final class TakeOverOption {
                 });
     }
 
-    /** Fails when the Intake validator would refuse an application because of its owner or its namespace's limits. */
+    /**
+     * Fails if the application exceeds its namespace's limits, or if an Application resource manages it and
+     * {@code --take-over} was not given.
+     */
     void check(FederationView view, Application application) {
         check(view, application.key());
         List<Problem> problems = SpecAcceptancePredictor.problems(view, application);

@@ -10,8 +10,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Instructions for starting the agent of a member cluster. The agent must use the timing profile of the lead replicas,
- * or they would declare its cluster lost between two heartbeats.
+ * The instructions that {@code qonnect join} prints for starting a cluster's agent. They pass on the leader's set of
+ * timeouts ({@code QONNECT_PROFILE}), because with other timeouts the cluster could be declared lost between two
+ * heartbeats.
  */
 final class AgentSetupInstructions {
     private AgentSetupInstructions() {}

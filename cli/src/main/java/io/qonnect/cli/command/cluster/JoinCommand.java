@@ -183,9 +183,9 @@ public final class JoinCommand extends BaseCommand {
     }
 
     /**
-     * Finds existing topics with a wrong number of partitions. A broker with automatic topic creation creates a topic
-     * with the broker's defaults as soon as a client requests the topic. That happens, for example, when an agent is
-     * started before its cluster has joined.
+     * Returns an error message for each of the cluster's command and report topics that does not have exactly one
+     * partition. A broker may have auto-created the topic with its own defaults, for example if the agent was started
+     * before {@code join}.
      */
     static List<String> malformed(String cluster, Map<String, Integer> partitions) {
         return Stream.of(Topics.commands(cluster), Topics.reports(cluster))

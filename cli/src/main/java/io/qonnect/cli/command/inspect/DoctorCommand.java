@@ -35,7 +35,10 @@ import picocli.CommandLine.Option;
             "  qonnect doctor -o json | jq '.findings[] | select(.level != \"ok\")'"
         })
 public final class DoctorCommand extends BaseCommand {
-    /** The default system id of an installation. */
+    /**
+     * The installation id under which the leader's keys are looked up in etcd, if the {@code decisions} topic names
+     * none.
+     */
     private static final String DEFAULT_SYSTEM_ID = "qonnect";
 
     @Mixin
@@ -98,8 +101,8 @@ public final class DoctorCommand extends BaseCommand {
     private record KafkaInspection(FederationSnapshot.Kafka kafka, FederationView.ReferencedStamp cited) {}
 
     /**
-     * Reads the topics twice. The second pass makes sure that the decision log has been read at least as far as every
-     * decision stamp that the first pass found in placements and reports.
+     * Reads the topics into the view, and inspects the brokers. The topics are read to their end twice: a record from
+     * the first pass may refer to a decision that was written meanwhile, which would otherwise be reported as lost.
      */
     private KafkaInspection read(KafkaConnectionSettings kafka, FederationView into) {
         FederationView.ReferencedStamp cited;

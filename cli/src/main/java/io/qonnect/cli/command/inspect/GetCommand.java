@@ -169,7 +169,10 @@ public final class GetCommand extends BaseCommand {
         return ExitCode.OK;
     }
 
-    /** Returns {@link EtcdOption#leaseEpoch}, or null when there has never been a leader. */
+    /**
+     * Asks etcd for the current leader's epoch. Returns 0 if nobody leads, and null if etcd cannot be asked or there
+     * has never been a leader.
+     */
     private @Nullable Long leaseEpoch(FederationView view) {
         Optional<String> systemId = view.decisionState().systemId();
         if (systemId.isEmpty()) {

@@ -105,14 +105,17 @@ public final class ConnectionOptions {
         return FederationContext.read(FederationContext.name(context, System.getenv()), System.getenv());
     }
 
-    /** Returns the access to Kafka. Fails at once when the federation was started on this machine and has stopped. */
+    /**
+     * Returns the Kafka connection settings. If they belong to a local installation that has stopped, fails at once
+     * instead of waiting for a client timeout.
+     */
     public KafkaConnectionSettings kafka() {
         return isContext() ? requireRunning(context()) : kafkaUnchecked();
     }
 
     /**
-     * Returns the access to Kafka without checking that Kafka is running. The client settings are read on the first
-     * call only.
+     * Returns the Kafka connection settings without checking that Kafka is running. They are read on the first call
+     * only.
      */
     public KafkaConnectionSettings kafkaUnchecked() {
         KafkaConnectionSettings known = access;
@@ -158,13 +161,19 @@ public final class ConnectionOptions {
                 .filter(file -> !file.isBlank());
     }
 
-    /** Whether the federation is selected by a context, and not by bootstrap servers from a flag or the environment. */
+    /**
+     * Returns whether the command targets a local installation that {@code qonnect up} started, rather than bootstrap
+     * servers from a flag or the environment.
+     */
     public boolean isContext() {
         String fromEnvironment = System.getenv("QONNECT_BOOTSTRAP_SERVERS");
         return bootstrapServers == null && (context != null || fromEnvironment == null || fromEnvironment.isBlank());
     }
 
-    /** Returns the access to the context's Kafka. Fails at once when the context's federation has stopped. */
+    /**
+     * Returns the Kafka connection settings of a local installation. Fails if its supervisor process is gone and no
+     * broker listens.
+     */
     private KafkaConnectionSettings requireRunning(FederationContext context) {
         KafkaConnectionSettings access = kafkaUnchecked();
         String bootstrap = access.bootstrapServers();
@@ -236,7 +245,8 @@ public final class ConnectionOptions {
     }
 
     /**
-     * Returns the newest version that was published for an application, accepted or not.
+     * Returns the newest version of an application, including one that still waits for validation in the {@code specs}
+     * topic.
      *
      * @param view contains the accepted application versions
      */

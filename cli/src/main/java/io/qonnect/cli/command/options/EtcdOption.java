@@ -9,7 +9,10 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The option {@code --etcd}. Only etcd knows which process holds the lease now. */
+/**
+ * The option {@code --etcd}, for commands that show the current leader. Kafka shows only who led last; etcd knows who
+ * holds the leader lease now.
+ */
 public final class EtcdOption {
     @Option(
             names = "--etcd",

@@ -54,7 +54,7 @@ public abstract class KindConverter<E extends Enum<E>>
     }
 
     /**
-     * Returns all names.
+     * Returns the resource names on a command line. Both {@code app a b} and {@code app/a app/b} give {@code [a, b]}.
      *
      * @param more the further arguments; after a KIND/NAME, each must be a KIND/NAME of the same kind
      */

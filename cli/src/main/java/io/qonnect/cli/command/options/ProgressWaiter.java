@@ -28,13 +28,17 @@ public final class ProgressWaiter {
         return now.stream().filter(sentence -> !before.contains(sentence)).toList();
     }
 
-    /** The exit code of an outcome. An accepted change that still waits for something is neither done nor refused. */
+    /**
+     * Returns {@link ExitCode#OK} for a completed operation, and {@link ExitCode#UNKNOWN} for any other outcome, such
+     * as a component that still waits for a cluster.
+     */
     public static int exitCode(OperationProgress.Outcome outcome) {
         return outcome == OperationProgress.Outcome.Done ? ExitCode.OK : ExitCode.UNKNOWN;
     }
 
     /**
-     * Waits for an outcome. After the timeout the operation goes on without this command.
+     * Consumes the topics until {@code progress} returns an outcome other than Waiting, and returns that result. A
+     * timeout ends only the wait, not the operation.
      *
      * @throws RequestFailed after the timeout, with {@link ExitCode#UNKNOWN}
      */
@@ -47,7 +51,8 @@ public final class ProgressWaiter {
     }
 
     /**
-     * Waits for an outcome.
+     * Consumes the topics until {@code progress} returns an outcome other than Waiting, and prints the progress
+     * meanwhile.
      *
      * @param afterwards what the user has to do after a timeout, as a sentence
      */

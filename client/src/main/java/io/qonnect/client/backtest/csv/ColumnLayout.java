@@ -17,8 +17,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The meaning of a table's columns. A long table has a column of zones and one of values; a wide table has a column of
- * values for each zone.
+ * Detects which columns of a CSV table hold the time, the zone and the values. A table is either long, as in
+ * {@code time,zone,value}, or wide, with one column per zone, as in {@code time,DE,FR}.
  */
 final class ColumnLayout {
     private static final Pattern END_NAME = Pattern.compile("(?i)(?<![a-z])(ende?|to|until|bis)(?![a-z])");

@@ -31,8 +31,8 @@ public record CsvSeriesReader(
         List<String> zones,
         @Nullable String valueColumn) {
     /**
-     * Matches the name of a column that aggregates other columns. A question mark matches too, because the average sign
-     * becomes a question mark in Windows-1252.
+     * Matches the header of a column of averages or totals, which must not be read as a zone. A leading "? " matches
+     * too, because saving a file as Windows-1252 turns the average sign into a question mark.
      */
     private static final Pattern SUMMARY =
             Pattern.compile("(?i)^([∅Ø⌀?] |(average|mean|total|sum|summe|mittelwert|durchschnitt)\\b)");

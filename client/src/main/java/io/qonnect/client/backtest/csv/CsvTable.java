@@ -12,7 +12,10 @@ record CsvTable(char separator, Row header, List<Row> rows) {
     static final Pattern TIME_NAME =
             Pattern.compile("(?i)time|date|datum|zeit|hour|period|^(mtu|start|begin|from|von|end|to|until|bis)\\b");
 
-    /** The comma comes last, because it may be the decimal mark. */
+    /**
+     * The column separators, in the order in which they are tried. The comma comes last, because it may be a decimal
+     * mark instead.
+     */
     private static final List<Character> SEPARATORS = List.of('\t', ';', '|', ',');
 
     /** How many lines are searched for the first row of values. */

@@ -31,7 +31,10 @@ final class NumberCellParser {
                 + "\\d+)([eE][+-]?\\d{1,3})?");
     }
 
-    /** Detects the decimal mark by a majority of the unambiguous cells. */
+    /**
+     * Creates a parser for the decimal mark, point or comma, that most samples use. Cells that are valid with either
+     * mark, such as {@code 1,234}, are not counted.
+     */
     static NumberCellParser of(List<RawSample> samples, char separator) {
         long points = 0;
         long commas = 0;

@@ -22,8 +22,8 @@ final class TimeCellParser {
     private final boolean newestFirst;
 
     /**
-     * The pairs of zone and local time that were already read, within the hour that occurs twice when daylight saving
-     * time ends.
+     * The ambiguous local times read so far, for each zone of the file. When daylight saving time ends, a time such as
+     * 02:30 occurs twice, and this set tells the second occurrence from the first.
      */
     private final Set<Map.Entry<String, LocalDateTime>> seen = new HashSet<>();
 

@@ -1,4 +1,4 @@
-/** Reads series from CSV files as portals and spreadsheets save them. */
+/** Reads time series from CSV files in the formats that data websites and spreadsheets export. */
 @NullMarked
 package io.qonnect.client.backtest.csv;
 

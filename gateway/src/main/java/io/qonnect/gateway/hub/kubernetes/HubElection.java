@@ -13,9 +13,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Uses a Kubernetes Lease to elect the gateway replica that mirrors the hub cluster's Application resources to Kafka. A
- * brief overlap of two leaders is harmless: writes to the hub cluster are conditional on the resource version, and the
- * Intake validator ignores a record that changes nothing.
+ * Uses a Kubernetes Lease to elect the gateway replica that mirrors Application resources to Kafka. A brief overlap of
+ * two leaders is harmless: writes to Kubernetes are conditional on the resource version, and a spec that is published
+ * twice changes nothing.
  */
 final class HubElection implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(HubElection.class);
@@ -50,7 +50,10 @@ final class HubElection implements AutoCloseable {
         }
     }
 
-    /** Returns an elector for one term; null = the election is closed. */
+    /**
+     * Closes the previous elector and creates one for the next attempt to become leader. Returns null after
+     * {@link #close}.
+     */
     private synchronized @Nullable LeaderElector nextElector() {
         closeElector();
         elector = closed ? null : new LeaderElector(config, onFailure);

@@ -1,4 +1,7 @@
-/** The hub cluster's API server, through the official client: informer, work queue and leader election. */
+/**
+ * Watches and updates Application resources with the official Kubernetes client: informer, work queue and leader
+ * election.
+ */
 @NullMarked
 package io.qonnect.gateway.hub.kubernetes;
 

@@ -24,7 +24,7 @@ final class BrowserCookie {
     /**
      * Creates a cookie with the given name.
      *
-     * @param https whether browsers always use HTTPS; if false, HTTPS is still assumed for all hosts except loopback
+     * @param https whether to mark the cookie Secure for loopback hosts too; for all other hosts it is always Secure
      * @param lifetime null = until the browser is closed
      */
     BrowserCookie(String name, boolean https, @Nullable Duration lifetime) {

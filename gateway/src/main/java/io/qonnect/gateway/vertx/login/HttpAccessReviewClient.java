@@ -143,7 +143,7 @@ final class HttpAccessReviewClient implements AccessReviewClient {
                 .thenApply(status -> status.getBoolean("allowed", false));
     }
 
-    /** Returns the status of a review. */
+    /** Posts a TokenReview or SubjectAccessReview to the API server, and returns the {@code status} of the response. */
     private CompletableFuture<JsonObject> review(String apiVersion, String kind, JsonObject spec) {
         Buffer body = JsonObject.of("apiVersion", apiVersion, "kind", kind, "spec", spec)
                 .toBuffer();

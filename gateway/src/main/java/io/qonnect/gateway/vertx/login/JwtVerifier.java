@@ -20,7 +20,7 @@ import org.jose4j.lang.UnresolvableKeyException;
  * not used, because it accepts tokens without audience or expiry, and keeps keys that the provider has withdrawn.
  */
 final class JwtVerifier {
-    /** The time after which a key that the provider has withdrawn is dropped. */
+    /** How long the provider's signing keys are cached before they are fetched again, which drops withdrawn keys. */
     static final Duration KEY_AGE = Duration.ofMinutes(5);
     /** The time by which the provider's clock may be ahead. */
     static final int SKEW_SECONDS = 60;

@@ -86,7 +86,10 @@ final class LoginSettings {
         return new LoginSettings(all, problems);
     }
 
-    /** Returns the URL in a variable, without a trailing slash. The URL must be safe for sending credentials. */
+    /**
+     * Returns the URL in a variable, without a trailing slash. Credentials are sent to it, so it must use HTTPS or a
+     * loopback host; otherwise a problem is added.
+     */
     Optional<URI> url(String variable) {
         return optional(variable).flatMap(text -> {
             Optional<URI> url = LoopbackHosts.protectedUrl(text.replaceFirst("/+$", ""))

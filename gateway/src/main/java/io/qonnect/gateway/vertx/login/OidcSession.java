@@ -79,8 +79,9 @@ record OidcSession(
     }
 
     /**
-     * Returns the user of this session. The user's expiry is set early, so that event streams end once renewal is due.
-     * An idle tab then reconnects, which renews the session in time.
+     * Returns the session's user with their rights. If renewal is possible but not due yet, the user expires after
+     * seven eighths of the session's lifetime. That ends the user's event streams, so even an idle tab reconnects and
+     * renews the session in time.
      */
     User user(Grants grants, Instant now) {
         return new User(
