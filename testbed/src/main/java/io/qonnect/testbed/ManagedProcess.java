@@ -21,7 +21,7 @@ public interface ManagedProcess extends AutoCloseable {
     /** Sends SIGTERM and waits until the process has ended. */
     void terminate();
 
-    /** Sends SIGKILL and waits until the process has ended. Does nothing if it has ended already. */
+    /** Sends SIGKILL and waits until the process has exited. Does nothing if it has already exited. */
     void kill();
 
     /** Suspends the process (SIGSTOP), as a long pause of its JVM or machine would. */

@@ -1,6 +1,6 @@
 package io.qonnect.testbed;
 
-/** A part of the testbed is unavailable or did not start. The message is meant for users and says what to do. */
+/** Thrown when a server, process or tool of the testbed is unavailable or fails. The message is shown to the user. */
 public class TestbedException extends RuntimeException {
     public TestbedException(String message) {
         super(message);

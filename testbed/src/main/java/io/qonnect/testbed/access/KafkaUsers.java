@@ -81,7 +81,7 @@ public final class KafkaUsers {
         return clientFile(user, "wrong");
     }
 
-    /** Returns the connection settings of one user. */
+    /** Returns the settings with which a Kafka client connects to the broker as the given user. */
     public KafkaConnectionSettings access(String bootstrapServers, String user) {
         List<String> problems = new ArrayList<>();
         var settings = KafkaClientConfigReader.read("test", clientFile(user).toString(), problems);

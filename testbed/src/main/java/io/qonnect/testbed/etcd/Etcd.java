@@ -51,7 +51,7 @@ public final class Etcd extends ManagedChildProcess {
         /** Options for tests: no fsync, short leases, and the server ends with this JVM. */
         public static final Options TEST = new Options(false, true, false, GIBIBYTE, null, ServerLocation.LOOPBACK);
 
-        /** Options for the etcd of a federation's leads: acknowledged writes are flushed to disk. */
+        /** Options for the etcd that QONNECT uses for leader election. Acknowledged writes are flushed to disk. */
         public static final Options LEADS = new Options(true, true, false, GIBIBYTE, null, ServerLocation.LOOPBACK);
 
         /** Returns a copy with another quota. */
@@ -64,7 +64,7 @@ public final class Etcd extends ManagedChildProcess {
             return new Options(fsync, fastLeases, detached, quotaBytes, by, place);
         }
 
-        /** Returns a copy that runs at another location. */
+        /** Returns a copy of these options with another listen address and network namespace. */
         public Options at(ServerLocation other) {
             return new Options(fsync, fastLeases, detached, quotaBytes, authority, other);
         }

@@ -20,8 +20,9 @@ record ControlGroup(String name) {
             Map.of(Path.of("memory", "%s", "memory.stat"), "total_rss ", Path.of("%s", "memory.stat"), "anon ");
 
     /**
-     * Returns the first of several alternative cgroup files that exists, with its value in the map. The returned path
-     * is resolved for this control group.
+     * Returns the first entry whose cgroup file exists, with its key resolved to an absolute path.
+     *
+     * @param files alternatives for cgroup v1 and v2; in each key, {@code %s} stands for the name of this group
      */
     private Optional<Map.Entry<Path, String>> file(Map<Path, String> files) {
         return files.entrySet().stream()

@@ -34,7 +34,7 @@ public record Distribution(Path home) {
         return folder.getParent();
     }
 
-    /** Returns the command that starts a lead. */
+    /** Returns the command that starts a lead, the process that decides where components run. */
     public List<String> lead() {
         return launcher("lead");
     }
@@ -55,7 +55,10 @@ public record Distribution(Path home) {
         return launcher("agent");
     }
 
-    /** Returns the command that starts the watchdog, which is part of the agent's module. */
+    /**
+     * Returns the command that starts the watchdog. When a cluster's agent falls silent, the watchdog stops the
+     * workloads that must never run in two clusters.
+     */
     public List<String> watchdog() {
         return launcher("watchdog");
     }

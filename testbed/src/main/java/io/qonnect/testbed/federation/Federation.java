@@ -31,15 +31,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A federation on one machine: broker, the leads' etcd, member clusters with their agents, leads and Streams instances,
- * each in its own process. Everything ends with {@link #close()}, or with this JVM.
+ * A complete QONNECT installation on one machine: Kafka, etcd, the member clusters and QONNECT's own processes.
+ * Everything is stopped by {@link #close()}, or when this JVM exits.
  */
 public final class Federation implements AutoCloseable {
     static final int STARTS_AT_ONCE = 4;
 
     private final FederationOptions options;
 
-    /** Settings of an external Kafka; empty if the federation has its own broker. */
+    /** Environment variables for connecting to a Kafka that the caller provides; empty to start a broker here. */
     private final Map<String, String> externalKafka;
 
     private final List<TestbedClusterSpec> clusters;
@@ -72,10 +72,10 @@ public final class Federation implements AutoCloseable {
     }
 
     /**
-     * Starts a federation that uses an external Kafka.
+     * Starts a federation on a Kafka that the caller provides, instead of starting a broker.
      *
-     * @param kafka environment of the processes: {@link KafkaConnectionSettings#SERVERS}, {@link KafkaConnectionSettings#FILE} if clients
-     *     must authenticate, and any other variables
+     * @param kafka environment of the processes: {@link KafkaConnectionSettings#SERVERS},
+     *     {@link KafkaConnectionSettings#FILE} if clients must authenticate, and any other variables
      */
     public static Federation start(
             FederationOptions options,
@@ -229,7 +229,7 @@ public final class Federation implements AutoCloseable {
         return access;
     }
 
-    /** Returns the client URLs of the leads' etcd. */
+    /** Returns the comma-separated client URLs of the etcd that QONNECT uses for leader election. */
     public String etcdEndpoints() {
         return shared().etcdEndpoints();
     }
@@ -277,7 +277,6 @@ public final class Federation implements AutoCloseable {
         return SimClusterProcess.auditLog(options.folder().resolve("members"), cluster);
     }
 
-    /** Returns the kind of the member clusters. */
     public ClusterKind clusterKind() {
         return options.clusterKind();
     }
@@ -289,12 +288,12 @@ public final class Federation implements AutoCloseable {
         return files;
     }
 
-    /** Returns a lead, a Streams instance or an agent: {@code lead-1}, {@code streams-1}, {@code agent-<cluster>}. */
+    /** Returns a QONNECT process by its name, such as {@code lead-1}, {@code streams-1} or {@code agent-<cluster>}. */
     public ProductProcess product(String name) {
         return requireStarted(products.get(name), "process " + name);
     }
 
-    /** Returns the lead with the given number, counted from 1. */
+    /** Returns the process {@code lead-<n>}, whether it is the elected leader or a standby. Numbers start at 1. */
     public ProductProcess lead(int n) {
         return product("lead-" + n);
     }
@@ -375,8 +374,9 @@ public final class Federation implements AutoCloseable {
     }
 
     /**
-     * Starts a hub, a cluster that holds Application resources; it ends with the federation. To mirror the hub, start a
-     * gateway with {@link LocalHubCluster#environment}.
+     * Starts the hub, an extra Kubernetes control plane on which users create Application resources. To have these
+     * resources published to Kafka, start a gateway with {@link LocalHubCluster#environment}. The hub is stopped with
+     * the federation.
      */
     public LocalHubCluster startHub(ProgressListener progress) {
         LocalHubCluster local =
@@ -395,7 +395,6 @@ public final class Federation implements AutoCloseable {
         return Optional.ofNullable(gateway);
     }
 
-    /** Returns the agent of a cluster. */
     public ProductProcess agent(String cluster) {
         return product("agent-" + cluster);
     }
@@ -417,12 +416,15 @@ public final class Federation implements AutoCloseable {
         return addresses;
     }
 
-    /** Returns the operations that are available only for clusters with real nodes. */
+    /** Returns the clusters whose nodes run actual containers. Throws unless the kind is {@link ClusterKind#real}. */
     public RealMemberClusters real() {
         return requireStarted(real, "a cluster with real nodes");
     }
 
-    /** Returns a process by its name in the testbed, or by the name that the process writes into Kafka records. */
+    /**
+     * Returns a process by its name, such as {@code lead-1}; throws if there is none. A process that runs in a pod is
+     * also found by its pod name, which is the name it uses in Kafka records.
+     */
     public ManagedProcess part(String name) {
         ManagedProcess part = parts().get(name);
         return part == null && real != null
@@ -451,8 +453,8 @@ public final class Federation implements AutoCloseable {
     }
 
     /**
-     * Starts an agent for a cluster outside of the federation; returns when it is ready. The agent ends with the
-     * federation.
+     * Starts an agent for a cluster that the caller has started itself, and waits until the agent is ready. The agent
+     * is stopped with the federation.
      */
     public ProductProcess startAgent(String cluster, Path kubeconfig) {
         ProductProcess agent =

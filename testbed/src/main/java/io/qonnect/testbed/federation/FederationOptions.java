@@ -4,19 +4,19 @@ import io.qonnect.testbed.kubernetes.KubeOptions;
 import java.nio.file.Path;
 
 /**
- * The parts of a federation and their settings.
+ * Describes which processes and clusters a {@link Federation} starts.
  *
  * @param folder folder for data, kubeconfigs and logs
  * @param members number of member clusters, at least 1
- * @param leads number of leads
+ * @param leads number of leads, the processes of which one is elected to decide placements
  * @param streams number of Streams instances
  * @param agents whether each member cluster has an agent
- * @param profile {@code default} or {@code fast}
+ * @param profile name of the set of timeouts: {@code default} for wide-area networks, {@code fast} for one site
  * @param kube settings of real control planes; simulated clusters use only the pod behaviour and the audit setting
  * @param clusterKind kind of the member clusters
  * @param metrics whether every process serves its metrics
- * @param links whether clusters with real nodes are connected by the driver {@code service}
- * @param servers number of Kafka brokers, and of servers in the leads' etcd
+ * @param links whether agents route Service calls between clusters; applies only to {@link ClusterKind#real}
+ * @param servers number of Kafka brokers, and of etcd servers for leader election
  */
 public record FederationOptions(
         Path folder,
@@ -37,7 +37,10 @@ public record FederationOptions(
         folder = folder.toAbsolutePath();
     }
 
-    /** Returns the default federation: nine clusters, three leads and two Streams instances, in the fast profile. */
+    /**
+     * Returns the default options, modelled on the testbed of the QONNECT paper: nine clusters, three lead processes
+     * and two Kafka Streams instances, with short timeouts.
+     */
     public static FederationOptions paper(Path folder) {
         return new FederationOptions(folder, 9, 3, 2, true, "fast", KubeOptions.TEST, ClusterKind.kube, false, true, 1);
     }

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/** The Kafka brokers and the leads' etcd of a federation: one server each, or a cluster of several. */
+/** Starts a federation's Kafka, and the etcd for its leader election. Each is one server or a cluster of several. */
 final class KafkaAndEtcdServers {
     private final FederationOptions options;
     private final ServerLocation location;
@@ -39,7 +39,7 @@ final class KafkaAndEtcdServers {
         etcds.forEach(closeAtEnd);
     }
 
-    /** Returns the brokers; empty = the federation uses an external Kafka. */
+    /** Returns the brokers started here; empty if the federation uses an existing Kafka. */
     List<Broker> brokers() {
         return brokers;
     }

@@ -46,7 +46,10 @@ public record LocalGateway(URI address, Path tokenFile) {
         return new LocalGateway(URI.create("http://127.0.0.1:" + PortAllocator.preferring(DEFAULT_PORT)), file);
     }
 
-    /** Returns the gateway that {@code qonnect up} recorded in a context. */
+    /**
+     * Reads the gateway's address and token path from the context file of {@code qonnect up}; empty if no gateway was
+     * started.
+     */
     public static Optional<LocalGateway> of(FederationContext context) {
         JsonNode gateway = context.content().path("gateway");
         return gateway.isObject()

@@ -29,8 +29,8 @@ public final class QonnectPodProcess implements ManagedProcess {
     private final Path log;
 
     /**
-     * Identifier of the container run that the testbed has just terminated or killed. The run is remembered because the
-     * kubelet needs a moment to notice that it has ended.
+     * The container run (pod uid and restart count) that was just terminated or killed; empty if there is none.
+     * {@link #isReady} ignores this run, because the kubelet still reports it as ready for a moment.
      */
     private String ended = "";
 
@@ -66,7 +66,7 @@ public final class QonnectPodProcess implements ManagedProcess {
                         pod -> pod.at("/metadata/creationTimestamp").asText()));
     }
 
-    /** Returns the pod's name, which the process also uses in topics; empty if there is no pod. */
+    /** Returns the pod's name, by which the process identifies itself in Kafka records; empty if there is no pod. */
     public String podName() {
         return pod().map(pod -> pod.at("/metadata/name").asText()).orElse("");
     }
@@ -82,7 +82,7 @@ public final class QonnectPodProcess implements ManagedProcess {
         }
     }
 
-    /** Always true: the cluster restarts the process by itself. */
+    /** Always returns true, so that {@link ProcessSupervisor} leaves restarts to the kubelet. */
     @Override
     public boolean alive() {
         return true;

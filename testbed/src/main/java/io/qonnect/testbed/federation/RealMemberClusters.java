@@ -31,8 +31,10 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Member clusters with real nodes, and the product's pods in them. Each cluster has an agent. The first clusters also
- * run one lead and one Streams instance each, so that other instances survive the loss of one cluster.
+ * Starts member clusters whose nodes run actual containers, and installs QONNECT in them with Helm.
+ *
+ * <p>Each cluster gets an agent. The central processes are spread out to survive the loss of a cluster: {@code lead-1}
+ * and {@code streams-1} run in the first cluster, {@code lead-2} and {@code streams-2} in the second, and so on.
  */
 public final class RealMemberClusters implements AutoCloseable {
     private static final String AGENTS = "qonnect-system";
@@ -107,7 +109,10 @@ public final class RealMemberClusters implements AutoCloseable {
         return network.coreAddress();
     }
 
-    /** Returns the network namespace in which all programs can resolve the Service names of {@link #dns}. */
+    /**
+     * Returns the name of the network namespace that uses the DNS server {@link #dns}. A program that is run there with
+     * {@code ip netns exec} can reach Services by name.
+     */
     public String namespace() {
         return network.prefix();
     }
@@ -234,8 +239,8 @@ public final class RealMemberClusters implements AutoCloseable {
     }
 
     /**
-     * Upgrades the agent's chart in every cluster to use another connectivity driver. The upgrade grants the agents the
-     * permissions that the driver needs.
+     * Switches the agents to another {@link Driver}, the mechanism that routes calls between clusters. Upgrades the
+     * agent's chart in every cluster, which also grants the permissions that the driver needs.
      */
     public void useDriver(Driver driver, String bootstrapServers) {
         for (String cluster : clusters.keySet()) {
@@ -314,7 +319,7 @@ public final class RealMemberClusters implements AutoCloseable {
         return new TreeMap<>(pods);
     }
 
-    /** Returns one of the product's pods. */
+    /** Returns the QONNECT process with the given name, such as {@code lead-1}; throws if there is none. */
     public QonnectPodProcess pod(String name) {
         return Optional.ofNullable(pods.get(name))
                 .orElseThrow(() -> new TestbedException("there is no pod " + name + " in this federation"));
@@ -327,7 +332,7 @@ public final class RealMemberClusters implements AutoCloseable {
                 .toList();
     }
 
-    /** Finds a pod by its name in the testbed, or by the name that its process writes into Kafka records. */
+    /** Finds a QONNECT process by its name, such as {@code lead-1}, or by the name of its current pod. */
     Optional<ManagedProcess> find(String name) {
         return Optional.<ManagedProcess>ofNullable(pods.get(name))
                 .or(() -> pods.values().stream()

@@ -78,8 +78,9 @@ public record TestbedClusterSpec(String name, Tier tier, Profile profile) {
     }
 
     /**
-     * Returns clusters for small federations. The first three differ in both tier and profile, so that every objective
-     * has its own best cluster.
+     * Returns n clusters, ordered so that even a small federation offers a choice. The first three are
+     * {@code cloud-performance}, {@code fog-energy} and {@code edge-cost}, so changing an application's objective
+     * changes its best cluster.
      */
     public static List<TestbedClusterSpec> spread(int n) {
         List<TestbedClusterSpec> clusters = new ArrayList<>(List.of(
@@ -125,16 +126,18 @@ public record TestbedClusterSpec(String name, Tier tier, Profile profile) {
                         tier.name()));
     }
 
-    /** Returns a registration without a gateway address, for a cluster with real nodes. */
+    /**
+     * Returns the cluster's registration without any address or settings by which other clusters reach its Services.
+     */
     ClusterRegistration unlinkedRegistration() {
         ClusterRegistration with = registration();
         return ClusterRegistration.open(name, tier, with.region(), null, with.labels(), with.facts());
     }
 
     /**
-     * Returns the registration of a cluster with real nodes that offers node ports.
+     * Returns a registration that declares that other clusters can reach this cluster's Services through node ports.
      *
-     * @param flat whether the cluster declares that its pods share one network with the pods of the other clusters
+     * @param flat whether to also declare a pod network shared by all clusters, so that callers can use pod addresses
      */
     public ClusterRegistration realRegistration(boolean flat) {
         return unlinkedRegistration()
@@ -142,8 +145,8 @@ public record TestbedClusterSpec(String name, Tier tier, Profile profile) {
     }
 
     /**
-     * Returns the cluster's registration. Facts about the node are not included, because the agent reads those facts
-     * from the node's labels.
+     * Returns the record for the {@code clusters} topic that makes this cluster a member of the federation. It omits
+     * price, energy use and bandwidth, which the agent reads from the node's labels.
      */
     public ClusterRegistration registration() {
         return ClusterRegistration.open(

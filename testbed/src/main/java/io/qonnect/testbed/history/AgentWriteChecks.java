@@ -18,8 +18,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks every write request of an agent in its member cluster against guarantee C6: agents act only on effective
- * decisions, and never on an outdated one.
+ * Checks the agents' Kubernetes API writes against {@link CheckedGuarantee#C6}. An agent may act only on a placement
+ * decision that took effect. It must never go back to an older decision for the same component.
  */
 final class AgentWriteChecks {
     private static final String STAMP = "/metadata/annotations/qonnect.io~1stamp";
@@ -38,7 +38,10 @@ final class AgentWriteChecks {
     private final ViolationCollector violations;
     private final Map<ComponentKey, List<RecordedCommand>> commands = new HashMap<>();
 
-    /** For each Kubernetes object, the component that owns it and the decision stamp of its last write. */
+    /**
+     * The last write of each Kubernetes object, keyed by {@code resource/namespace/name}. Used to check that a later
+     * deletion comes from a newer decision.
+     */
     private final Map<String, LastWrite> written = new HashMap<>();
 
     private final Map<ComponentKey, Stamp> highestAppliedStamps = new HashMap<>();
@@ -94,7 +97,10 @@ final class AgentWriteChecks {
         return write.body().at(INVENTORY).asText().equals("true");
     }
 
-    /** Whether a write to the agent's inventory marks every component listed there as gone. */
+    /**
+     * Whether the written inventory marks all its components as removed. The inventory is the ConfigMap in which an
+     * agent records what it has applied for an application.
+     */
     static boolean allComponentsGone(ApiWrite inventory) {
         return inventory.body().path("data").properties().stream()
                 .filter(field -> field.getKey().startsWith(COMPONENT_PREFIX))
@@ -183,9 +189,15 @@ final class AgentWriteChecks {
     }
 
     /**
-     * Returns the newest command that justifies the deletion of an object; null = there is none. The command must have
-     * been written before the deletion, and must no longer list the object. Its decision stamp must be above the
-     * object's stamp, and not below the highest stamp that the agent has applied.
+     * Returns the last command that justifies the deletion of an object, or null if there is none. Such a command meets
+     * all of these conditions:
+     *
+     * <ul>
+     *   <li>It reached Kafka no later than the deletion.
+     *   <li>It stops the component, or no longer lists the object.
+     *   <li>Its decision took effect, and is newer than the decision that last wrote the object.
+     *   <li>The agent has not yet acted on a newer decision for the component.
+     * </ul>
      */
     private @Nullable RecordedCommand cause(LastWrite before, ApiWrite write) {
         Stamp highest = highestAppliedStamps.getOrDefault(before.owner(), Stamp.NONE);

@@ -22,7 +22,7 @@ public enum CheckedGuarantee {
         this.promise = promise;
     }
 
-    /** Returns the promise as one sentence without a full stop. */
+    /** Returns the text of the guarantee, as one sentence without a full stop. */
     public String promise() {
         return promise;
     }

@@ -20,7 +20,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Checks guarantee C5: the records in {@code placements} and {@code commands.*} must match the effective decisions. */
+/**
+ * Checks {@link CheckedGuarantee#C5}. The topics {@code placements} and {@code commands.<cluster>} are derived from the
+ * topic {@code decisions}, so each of their records must match a decision that took effect.
+ */
 final class CommandAndPlacementChecks {
     private final IndexedHistory history;
     private final ViolationCollector violations;
@@ -87,7 +90,9 @@ final class CommandAndPlacementChecks {
         }
     }
 
-    /** Describes a component's state according to a decision. */
+    /**
+     * Formats where and in which state a decision puts a component, for comparison with {@link #describe(Placement)}.
+     */
     private static String describe(Decision decision, ComponentKey component) {
         List<String> copies = decision.copies().stream()
                 .filter(c -> c.component().equals(component.component()))
@@ -99,7 +104,7 @@ final class CommandAndPlacementChecks {
         return copies + ", generation " + decision.generation() + ", pending " + pending;
     }
 
-    /** Describes a component's state according to a placement, in the same format as for a decision. */
+    /** Formats a record of the {@code placements} topic. The text equals that of its decision if the two agree. */
     private static String describe(Placement placement) {
         List<String> copies = placement.copies().stream()
                 .map(c -> List.of(c.cluster(), c.state(), c.stamp(), c.generation(), c.replicas())

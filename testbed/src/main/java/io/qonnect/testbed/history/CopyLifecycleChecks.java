@@ -20,9 +20,10 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replays the reports and effective decisions of a history into the {@link CopyTransitionChecker}. This checks
- * guarantees C4 (each decision builds on the earlier ones) and C7 (an old {@link Copy} is removed only after the new
- * one is confirmed).
+ * Feeds the recorded agent reports and placement decisions to a {@link CopyTransitionChecker} in timestamp order.
+ *
+ * <p>This checks that each decision builds on the previous one ({@link CheckedGuarantee#C4}). It also checks that a
+ * moving component leaves its old cluster only after it runs in the new one ({@link CheckedGuarantee#C7}).
  */
 final class CopyLifecycleChecks {
     private CopyLifecycleChecks() {}

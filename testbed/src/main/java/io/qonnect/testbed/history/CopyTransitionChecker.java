@@ -25,9 +25,11 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks how each {@link Copy} changes from one effective decision to the next. A change must be justified by the
- * reports that were in the log at the time of the decision. The simulation calls this class during a run, and
- * {@link HistoryChecker} replays recorded topics into it.
+ * Checks how each {@link Copy} (a component in one cluster) changes from one placement decision to the next. Some
+ * changes need an earlier report from the cluster's agent. For example, a new copy may become Serving only after it was
+ * reported Available.
+ *
+ * <p>The simulation calls this class during a run. {@link HistoryChecker} replays recorded topics into it.
  */
 public final class CopyTransitionChecker {
     /**
@@ -49,13 +51,17 @@ public final class CopyTransitionChecker {
 
     /** The rules that every state change of a {@link Copy} must follow. */
     public enum Rule {
-        /** A {@link Copy} goes through its states in their order, and is forgotten only when it is Retired. */
+        /** A {@link Copy} makes only allowed state transitions, and is dropped from the decision only when Retired. */
         Transition,
-        /** The decision stamp of a {@link Copy} changes if and only if the copy needs a new command to its cluster. */
+        /**
+         * A {@link Copy} takes the {@link Stamp} (epoch and sequence number) of a new decision if its agent needs a new
+         * command, for example to change the replicas. Otherwise it keeps its previous stamp.
+         */
         Stamping,
         /**
-         * A copy changes state only after the report that confirms the change. While a component is still wanted, one
-         * of its copies is removed only if another copy serves.
+         * A move waits for confirmation. A new {@link Copy} serves only after its agent has reported it Available. The
+         * old copy is taken out of use only when another one serves, unless the component was deleted or must never run
+         * in two clusters.
          */
         Succession
     }
@@ -82,8 +88,7 @@ public final class CopyTransitionChecker {
     /**
      * Creates a checker that has seen no report.
      *
-     * @param hasReports whether the reports of a cluster are known; if not, the steps of that cluster's copies count as
-     *     confirmed
+     * @param hasReports whether a cluster's agent reports were recorded; if not, checks that need a report always pass
      */
     public CopyTransitionChecker(
             ApplicationVersionLookup wishes, Predicate<String> hasReports, Consumer<RuleViolation> breaches) {
@@ -101,9 +106,9 @@ public final class CopyTransitionChecker {
     }
 
     /**
-     * Checks an effective decision.
+     * Compares a decision with the previous one, and reports each broken {@link Rule} to the violation callback.
      *
-     * @param before the previous effective decision of the application; null = there is none
+     * @param before the application's previous decision that took effect; null if there is none
      */
     public void check(@Nullable Decision before, Decision after) {
         Set<String> places = new HashSet<>();
@@ -115,7 +120,8 @@ public final class CopyTransitionChecker {
             if (old != null) {
                 checkStep(old, copy, Objects.requireNonNull(before), after);
             } else if (before != null || after.kind() != Decision.Kind.Refresh) {
-                // the condition skips a Refresh decision at the start of a trimmed log, whose copies are not new
+                // A Refresh only repeats an earlier decision so that old records can be deleted. If it is the
+                // application's first record, its copies already existed and must not be checked as new.
                 checkNew(before, copy, after);
             }
         }
@@ -136,8 +142,10 @@ public final class CopyTransitionChecker {
     }
 
     /**
-     * Whether a new {@link Copy} takes over objects from another copy in the same cluster. Only copies whose state in
-     * {@code before} matches the predicate are considered.
+     * Whether a new {@link Copy} lists Kubernetes objects that belonged to another component in the same cluster. This
+     * happens when a new application version moves a manifest from one component to another.
+     *
+     * @param state accepts the states that the previous owner may have in {@code before}
      */
     public static boolean takesOver(Decision before, Decision after, Copy copy, Predicate<CopyState> state) {
         List<String> listed = after.objectsOf(copy.component(), copy.cluster()).listed();
@@ -163,8 +171,9 @@ public final class CopyTransitionChecker {
     }
 
     /**
-     * Whether a running copy's list of held objects differs between two decisions, in which case the copy needs a new
-     * command. Held objects are those that the copy keeps until another component has taken them over.
+     * Whether the set of objects that a running {@link Copy} keeps for other components has changed. An object that a
+     * new application version moves to another component is kept until that component takes it over. If the set
+     * changes, the agent needs a new command.
      */
     private static boolean holdsOtherObjects(Decision before, Decision after, Copy copy) {
         return copy.state().runs()
@@ -209,9 +218,11 @@ public final class CopyTransitionChecker {
     }
 
     /**
-     * Whether a decision starts an existing {@link Copy} again, which is allowed only after the watchdog has stopped
-     * the copy. A restart shows as the state Preparing with a new decision stamp that no regular change explains. For
-     * example, the copy was Serving before, or nothing but the stamp has changed.
+     * Whether a decision starts an existing {@link Copy} again. The caller then requires a report that the copy had
+     * been stopped (Fenced).
+     *
+     * <p>A restarted copy is Preparing and has a new {@link Stamp} that no ordinary update explains. For example, it
+     * goes from Serving back to Preparing, or only its stamp changes.
      */
     private static boolean restarts(Copy old, Copy now) {
         return now.state() == Preparing
@@ -220,9 +231,14 @@ public final class CopyTransitionChecker {
     }
 
     /**
-     * Whether a copy may stay Serving although the agent has not reported it Available for its newest command. The copy
-     * must have been Available earlier, and must be awaiting replacement: the application has a newer version, another
-     * cluster is chosen, or the component is pending. Until the replacement runs, users may have no other copy.
+     * Whether a Preparing {@link Copy} may be used without an Available report for its latest command. This exception
+     * exists because users may have no other copy until a replacement runs. Both conditions must hold:
+     *
+     * <ul>
+     *   <li>The agent has reported the copy Available at some earlier time.
+     *   <li>The copy is due to be replaced: the application has a newer version, another cluster was chosen, or the
+     *       component is waiting for a cluster that fits.
+     * </ul>
      */
     private boolean mayKeepServing(Copy old, Decision after) {
         boolean leaves = old.generation() < after.generation()
@@ -231,7 +247,7 @@ public final class CopyTransitionChecker {
         return leaves && !highest(after, old, CopyCondition.Available).equals(Stamp.NONE);
     }
 
-    /** Whether a copy is in the cluster that is chosen for its component. */
+    /** Whether the decision selects the cluster of this {@link Copy} as the place where the component should run. */
     public static boolean isChosen(Decision decision, Copy copy) {
         return decision.choices().stream()
                 .anyMatch(c ->
@@ -265,9 +281,9 @@ public final class CopyTransitionChecker {
     }
 
     /**
-     * Returns the {@link Copy} as it was in the previous decision, if its new decision stamp does not change its pods;
-     * otherwise returns the current copy. For example, a stamp that only resumes a CronJob or changes the objects held
-     * for a hand-over does not change the pods.
+     * Returns the version of a {@link Copy} for which an Available report is required. If the new decision leaves the
+     * pods unchanged, for example because it only resumes a CronJob, the earlier report still counts and the version in
+     * {@code before} is returned. Otherwise returns {@code now}.
      */
     private static Copy lastWithSamePods(Decision before, Copy now) {
         Copy old = before.copy(now.component(), now.cluster());

@@ -10,10 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * Checks the leadership terms in the decision log against guarantee C4: only one term decides at a time, and each term
- * knows the earlier decisions.
- */
+/** Checks that the {@code decisions} topic shows only one leader deciding at a time ({@link CheckedGuarantee#C4}). */
 final class DecisionChecks {
     private final IndexedHistory history;
     private final ViolationCollector violations;
@@ -47,8 +44,15 @@ final class DecisionChecks {
     }
 
     /**
-     * Checks that each leadership term has one epoch and one lead, and that its records follow its opening (barrier)
-     * record without gaps. A violation is reported even if readers of the log would ignore the offending record.
+     * Checks the records of each term, the period in which one elected leader decides. Records that readers of the
+     * topic would ignore are checked too.
+     *
+     * <ul>
+     *   <li>All records of a term have the same epoch and leader.
+     *   <li>A term begins with its opening record, and its sequence numbers have no gaps.
+     *   <li>Records with the same sequence number are identical.
+     *   <li>A leader decides nothing if another leader has claimed its epoch first.
+     * </ul>
      */
     private void terms() {
         Map<String, Decision> ofTerm = new HashMap<>();

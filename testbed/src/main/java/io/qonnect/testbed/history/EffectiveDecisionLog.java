@@ -16,7 +16,10 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The recorded {@code decisions} topic. {@link ReferenceLogReducer} judges whether each record took effect. */
+/**
+ * The recorded {@code decisions} topic, with each record marked as effective or ignored by {@link ReferenceLogReducer}.
+ * For example, a record is ignored if it was written by a leader that had already been replaced.
+ */
 final class EffectiveDecisionLog {
     /** A parsed record of the {@code decisions} topic; {@code standing} tells whether it took effect. */
     record Entry(TopicRecord record, Decision decision, RecordStatus standing) {}
@@ -64,18 +67,18 @@ final class EffectiveDecisionLog {
         return unreadable;
     }
 
-    /** Returns the effective record with the given decision stamp; null if there is none. */
+    /** Returns the record with the given epoch and sequence number, or null if no such record took effect. */
     @Nullable
     Entry effective(Stamp stamp) {
         return effective.get(stamp);
     }
 
-    /** Returns the effective records in log order. */
+    /** Returns the records that took effect, in log order. Duplicates and writes of fenced leaders are left out. */
     List<Entry> effective() {
         return List.copyOf(effective.values());
     }
 
-    /** Returns the newest effective decision of each application. */
+    /** Returns, for each application, the newest decision that took effect. */
     Map<AppKey, Decision> last() {
         return Collections.unmodifiableMap(last);
     }

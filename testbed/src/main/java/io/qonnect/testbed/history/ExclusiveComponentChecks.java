@@ -19,8 +19,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks guarantee C7 for components that must never run in two clusters: a copy may start only when no other copy is
- * left, or when the cluster of the other copy has been silent long enough for its watchdog to have stopped it.
+ * Checks {@link CheckedGuarantee#C7} for components that must never run in two clusters. Such a component may start in
+ * a new cluster in two cases. Either it has been removed from its old cluster, or the old cluster has sent no heartbeat
+ * for so long that the watchdog there must have stopped it.
  */
 final class ExclusiveComponentChecks {
     private final ViolationCollector violations;

@@ -17,7 +17,10 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Checks guarantees C8 and C9: the final state is correct, and nothing changes that state any more. */
+/**
+ * Checks the end of a recorded test run. The clusters must run the latest version of each application and nothing else
+ * ({@link CheckedGuarantee#C8}). Once they do, QONNECT must stop making changes ({@link CheckedGuarantee#C9}).
+ */
 final class FinalStateChecks {
     private final IndexedHistory history;
     private final ViolationCollector violations;

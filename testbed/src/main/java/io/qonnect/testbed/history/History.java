@@ -5,11 +5,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The recorded history of a federation, as observed from outside.
+ * Everything that was recorded during a test run, as input for {@link HistoryChecker}.
  *
- * @param operations operations of the publishers, in any order
+ * @param operations the test's attempts to publish or delete applications, in any order
  * @param records records of the topics from the first offset, in order within each partition; missing topics are not
- * checked
+ *     checked
  * @param writes write requests of the agents, in order within each member cluster
  * @param faults injected faults, ordered by time
  * @param objects objects that the member clusters have at the end
@@ -23,7 +23,7 @@ public record History(
         List<RemainingManagedObject> objects,
         @Nullable End end) {
     /**
-     * The end of a history.
+     * The last period of a test run, in which QONNECT is expected to make no more changes.
      *
      * @param quietFrom when the federation had converged
      * @param until when recording ended

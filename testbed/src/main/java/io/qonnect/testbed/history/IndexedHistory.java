@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A history, parsed and indexed once for all checks. */
 final class IndexedHistory implements CopyTransitionChecker.ApplicationVersionLookup {
-    /** The place of a copy: a component in a cluster. */
+    /** Identifies a {@link Copy} by its cluster and component. */
     record CopyKey(String cluster, ComponentKey component) {
         @Override
         public String toString() {
@@ -28,7 +28,9 @@ final class IndexedHistory implements CopyTransitionChecker.ApplicationVersionLo
         }
     }
 
-    /** A {@link Copy} as of one decision stamp, with the decision that first contained it in that form. */
+    /**
+     * One version of a {@link Copy}, identified by its {@link Stamp}, and the decision that introduced that version.
+     */
     record CopyVersion(Copy copy, EffectiveDecisionLog.Entry first) {}
 
     private final History history;
@@ -82,7 +84,6 @@ final class IndexedHistory implements CopyTransitionChecker.ApplicationVersionLo
         return topics.containsKey(topic);
     }
 
-    /** Returns the topics of the history. */
     List<String> topics() {
         return List.copyOf(topics.keySet());
     }
@@ -91,20 +92,23 @@ final class IndexedHistory implements CopyTransitionChecker.ApplicationVersionLo
         return Optional.ofNullable(record.value()).flatMap(v -> Json.tryRead(v.getBytes(StandardCharsets.UTF_8), type));
     }
 
-    /** Returns a component's copy as of a decision stamp; null = no effective decision has the copy at that stamp. */
+    /**
+     * Looks up the version of a {@link Copy} that a command or Kubernetes object refers to by its {@link Stamp}.
+     * Returns null if no decision that took effect contains that version.
+     */
     @Nullable
     CopyVersion copy(CopyKey place, Stamp stamp) {
         return copies.getOrDefault(place, Map.of()).get(stamp);
     }
 
-    /** Returns the accepted versions of an application by generation. */
+    /** Returns the accepted versions of an application, keyed by their offset in the {@code specs} topic. */
     Map<Long, Wish> wishes(@Nullable AppKey application) {
         return application == null ? Map.of() : wishes.getOrDefault(application, new TreeMap<>());
     }
 
     /**
-     * Whether a decision's application version lists a component. If the history lacks that version, every component
-     * counts as listed.
+     * Whether the component is part of the application version that the decision is about. Returns false for a deleted
+     * application. Otherwise, if that version was not recorded, assumes that it has the component.
      */
     @Override
     public boolean wants(Decision decision, String component) {

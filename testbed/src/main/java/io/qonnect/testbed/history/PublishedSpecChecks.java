@@ -16,7 +16,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Checks guarantees C1, C2, C3 and C11, which concern how published specs are stored and processed. */
+/**
+ * Checks that published application specs are neither lost nor reordered. Each acknowledged spec must be in the
+ * {@code specs} topic exactly once. Each changed spec must be accepted or sent to the dead-letter topic. Decisions must
+ * never return to an older version. See C1, C2, C3 and C11 in {@link CheckedGuarantee}.
+ */
 final class PublishedSpecChecks {
     private final IndexedHistory history;
     private final ViolationCollector violations;
@@ -131,8 +135,8 @@ final class PublishedSpecChecks {
     }
 
     /**
-     * Checks that the generation in an application's decisions never decreases, and that each generation belongs to an
-     * accepted application version.
+     * Checks that each decision refers to an accepted version (generation) of its application, and that no decision
+     * goes back to an older version.
      */
     private void generations() {
         Map<AppKey, Long> highest = new HashMap<>();

@@ -4,16 +4,17 @@ import io.qonnect.kb.decision.Decision;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Determines which records of {@code decisions} are effective. Records are checked in log order, and an effective
- * record meets three conditions. First, its epoch is not below the highest epoch seen. Second, it belongs to the term
- * that wrote the first barrier (a term's opening record) of that epoch. Third, it has the next sequence number. A
- * trimmed log begins with the barrier of a later term.
+ * Determines which records of the {@code decisions} topic take effect, and which ones readers must ignore.
  *
- * <p>The soak test and the simulation check the product against this class, so this class shares no code with the
- * product's {@code DecisionLogReducer}.
+ * <p>Each newly elected leader first writes an opening record, called a barrier, with a higher epoch. From then on,
+ * records of lower epochs are ignored. If two leaders claim the same epoch, the first barrier wins. Each further record
+ * must have the next sequence number. If old records were deleted, reading starts at the first remaining barrier.
+ *
+ * <p>The soak test and the simulation check the product against this class, so it shares no code with the product's
+ * {@code DecisionLogReducer}.
  */
 public final class ReferenceLogReducer {
-    /** Whether a record is effective, and if not, why. */
+    /** Whether a record of the {@code decisions} topic takes effect, or else the reason why it is ignored. */
     public enum RecordStatus {
         Effective,
         /** The record's epoch is below the highest epoch seen. */

@@ -9,7 +9,8 @@ package io.qonnect.testbed.history;
  * @param name object name
  * @param application application name, from the label
  * @param component component name, from the label
- * @param stamp stamp of the decision that wrote the object, from the annotation; empty without one
+ * @param stamp epoch and sequence number of the decision that wrote the object, from its annotation; empty if the
+ *     annotation is missing
  */
 public record RemainingManagedObject(
         String cluster,

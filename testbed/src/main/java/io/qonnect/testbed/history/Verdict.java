@@ -23,15 +23,12 @@ public record Verdict(List<Violation> violations, Map<String, Long> counts) {
         return of(Impact.SpecLost);
     }
 
-    /**
-     * Returns how often an agent deleted an object wrongly: an object that does not belong to QONNECT, or one whose
-     * deletion has no recorded cause.
-     */
+    /** Returns how often an agent deleted an object that it had not written, or that no command told it to remove. */
     public long wrongDeletes() {
         return of(Impact.WrongDelete);
     }
 
-    /** Returns the number of actions caused by a record that never took effect or was superseded. */
+    /** Returns how often QONNECT acted on an outdated or invalid record, such as a decision of a fenced leader. */
     public long staleEffects() {
         return of(Impact.StaleEffect);
     }

@@ -9,16 +9,16 @@ import java.util.List;
  * @param harm kind of harm
  * @param subject the application, component, object or record concerned
  * @param sentence what is wrong
- * @param facts evidence: places of records, times, stamps
+ * @param facts evidence, such as record offsets, timestamps and decision numbers
  */
 public record Violation(CheckedGuarantee clause, Impact harm, String subject, String sentence, List<String> facts) {
     /** Kinds of harm, counted separately. */
     public enum Impact {
         /** An acknowledged spec is not in the log, or was never processed. */
         SpecLost,
-        /** An agent deleted an object that does not belong to QONNECT, or deleted an object without a cause. */
+        /** An agent deleted an object that it had not written, or that no command told it to remove. */
         WrongDelete,
-        /** An action was caused by a record that never took effect or was superseded. */
+        /** QONNECT acted on an outdated or invalid record, such as a decision of a fenced leader. */
         StaleEffect,
         /** Any other harm. */
         Other

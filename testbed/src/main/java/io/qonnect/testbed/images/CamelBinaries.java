@@ -102,7 +102,8 @@ public final class CamelBinaries {
         return cached(
                 "camel-runtime-" + new CacheKeyDigest().add(pom).add(QUARKUS).name(), work -> {
                     progress.step("fetching what Camel K's builds need with Maven (once; 170 MB)");
-                    // Quarkus reads a properties file for each BOM; the file for Camel's BOM may be empty
+                    // Quarkus expects a properties artifact for each BOM. An empty one is enough for Camel's BOM, so
+                    // put it into the local Maven repository.
                     String name = "quarkus-camel-bom-quarkus-platform-properties";
                     Folders.write(
                             work.resolve("repository/io/quarkus/platform/" + name + "/" + QUARKUS)

@@ -62,7 +62,7 @@ public final class CamelImages {
         return programs;
     }
 
-    /** Returns the archives that every node needs. */
+    /** Returns the image archives to import on every node: the Camel runtime and the two operators. */
     public List<Path> archives() {
         return archives;
     }

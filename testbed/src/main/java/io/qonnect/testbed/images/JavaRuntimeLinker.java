@@ -38,10 +38,7 @@ final class JavaRuntimeLinker {
 
     private JavaRuntimeLinker() {}
 
-    /**
-     * Returns the requirement for linking a runtime that this machine lacks, with instructions; empty if none is
-     * missing.
-     */
+    /** Returns an error message with installation instructions if {@code jlink} is missing; otherwise empty. */
     static Optional<String> missing() {
         return Files.isExecutable(jlink())
                 ? Optional.empty()

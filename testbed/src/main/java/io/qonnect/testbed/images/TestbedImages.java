@@ -128,7 +128,7 @@ public final class TestbedImages {
         return product(checkout, "agent", AGENT, List.of("agent-sidecar"));
     }
 
-    /** Builds the image of leads, Streams instances, signals and gateways. */
+    /** Builds the image that QONNECT's central processes share, unless it is cached. */
     public ProductImage control(Path checkout) {
         return product(checkout, "control", CONTROL, List.of("routes", "streams", "signals", "gateway", "cli"));
     }

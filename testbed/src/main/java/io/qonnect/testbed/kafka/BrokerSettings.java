@@ -69,7 +69,7 @@ final class BrokerSettings {
                 "share.coordinator.state.topic.min.isr", "1"));
         all.putAll(Map.of(
                 "group.initial.rebalance.delay.ms", "0",
-                // QONNECT_PROFILE=fast uses consumer sessions of 1 s
+                // allows the consumer session timeout of 1 s that QONNECT uses with QONNECT_PROFILE=fast
                 "group.min.session.timeout.ms", "500",
                 // The timeout is short, because a killed broker cannot start again until its old session has expired.
                 // The timeout must not be too short either: a broker that gets no CPU time for longer is fenced, and

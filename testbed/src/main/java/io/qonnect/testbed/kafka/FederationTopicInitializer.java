@@ -25,7 +25,7 @@ public final class FederationTopicInitializer {
 
     private FederationTopicInitializer() {}
 
-    /** Prepares a Kafka without authentication. */
+    /** Creates the topics and registers the clusters, on a Kafka that needs no authentication. */
     public static void prepare(String bootstrapServers, List<ClusterRegistration> clusters) {
         prepare(KafkaConnectionSettings.open(bootstrapServers), clusters);
     }

@@ -14,7 +14,10 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.WakeupException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
-/** Reads the topic of placements from its start, in its own thread. */
+/**
+ * Passes each record of the {@code placements} topic, which says in which clusters a component runs, to a callback.
+ * Reads from the beginning of the topic in a background thread, and skips tombstones.
+ */
 public final class PlacementFollower implements AutoCloseable {
     private static final Duration WAIT = Duration.ofSeconds(1);
 

@@ -11,7 +11,7 @@ import java.util.Map;
 /**
  * Builds the command lines of one cluster's control plane and fake kubelets.
  *
- * @param index number of the cluster, distinct within an etcd; the clusters' address ranges do not overlap up to 120
+ * @param index number of the cluster, which selects its Service and pod CIDRs; the CIDRs repeat after 120 clusters
  * @param port port of the API server
  * @param kubeletPort port of the fake kubelets
  */

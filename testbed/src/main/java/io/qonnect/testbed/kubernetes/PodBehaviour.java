@@ -20,7 +20,7 @@ public record PodBehaviour(Duration startMin, Duration startMax, Duration stop) 
     public static final PodBehaviour DEFAULT =
             new PodBehaviour(Duration.ofMillis(300), Duration.ofMillis(700), Duration.ofMillis(100));
 
-    /** Expression for kwok's stages that tests whether a pod is meant to fail. */
+    /** The jq expression with which kwok, the fake kubelet, selects the pods that {@link #FAIL} tells to fail. */
     private static final String FAILS = """
             '(.metadata.annotations["%s"] // "") as $f
             | [.spec.containers[].env // [] | .[] | {name: .name, value: (.value // "")}] as $env
@@ -34,7 +34,9 @@ public record PodBehaviour(Duration startMin, Duration startMax, Duration stop) 
         }
     }
 
-    /** Fills these settings into the template of kwok's stages. */
+    /**
+     * Replaces the placeholders in the configuration of kwok, the fake kubelet, with these delays and the failure rule.
+     */
     String fill(String template) {
         return template.replace("@FAILS@", FAILS)
                 .replace("@START_MIN@", Long.toString(startMin.toMillis()))

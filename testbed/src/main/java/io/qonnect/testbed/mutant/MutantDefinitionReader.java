@@ -7,7 +7,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.List;
 
-/** Reads the table of mutants, {@code mutants.yaml}. */
+/** Reads {@code mutants.yaml}, which lists the deliberate bugs that the simulation must detect. */
 public final class MutantDefinitionReader {
     private MutantDefinitionReader() {}
 

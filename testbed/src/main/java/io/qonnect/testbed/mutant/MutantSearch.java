@@ -7,11 +7,11 @@ import java.util.function.Function;
 import java.util.stream.LongStream;
 
 /**
- * Searches for a seed in which the simulation finds a mutant. Seeds that also fail without the mutant are skipped,
- * because they prove nothing.
+ * Searches for a random seed with which the simulation detects a deliberately planted bug, a {@link Mutant}. Seeds that
+ * also fail without the bug are skipped, because they prove nothing.
  */
 public final class MutantSearch {
-    /** The seed that found the mutant, the number of seeds tried, and the finding. */
+    /** The seed whose run exposed the planted bug, the number of seeds tried, and the failure of that run. */
     public record Detection(long seed, int tried, SimulationFinding finding) {}
 
     private final ProjectSources sources = ProjectSources.ofWorkingTree();
@@ -48,7 +48,7 @@ public final class MutantSearch {
         return compiler.compile(mutant.apply(sources));
     }
 
-    /** Tries the seeds in order and stops at the first that finds the mutant; empty = the mutant survived. */
+    /** Runs the simulation with the planted bug for each seed until a run exposes the bug; empty if none does. */
     public Optional<Detection> findDetectingSeed(Mutant mutant, LongStream seeds) {
         SeedRunner simulation = simulations.apply(compile(mutant));
         int tried = 0;

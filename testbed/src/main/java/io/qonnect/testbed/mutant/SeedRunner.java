@@ -7,6 +7,6 @@ import java.util.Optional;
  * shared between the class loaders.
  */
 public interface SeedRunner {
-    /** Runs a seed to its end; empty = nothing was found. */
+    /** Runs one simulation with the given random seed, and returns its failure; empty if the run passed. */
     Optional<SimulationFinding> run(long seed);
 }

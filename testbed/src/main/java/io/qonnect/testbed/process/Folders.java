@@ -14,7 +14,7 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Creates and deletes folders. */
+/** File and folder operations that throw {@link UncheckedIOException} instead of a checked exception. */
 public final class Folders {
     private Folders() {}
 

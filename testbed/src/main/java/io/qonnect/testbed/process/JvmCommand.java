@@ -9,7 +9,7 @@ import java.util.Optional;
 
 /** Builds the command line of a JVM with a small footprint: serial collector, C1 compiler only, small stacks. */
 public final class JvmCommand {
-    /** Class archive that the build creates beside a program's jar. */
+    /** File name of the class data sharing (CDS) archive, which the build puts beside a jar to speed up JVM starts. */
     private static final String ARCHIVE = "classes.jsa";
 
     private final List<String> command = new ArrayList<>();

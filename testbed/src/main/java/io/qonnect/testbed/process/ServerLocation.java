@@ -6,7 +6,7 @@ import java.util.function.UnaryOperator;
  * The network location at which a server runs.
  *
  * @param address address that the server listens on and that clients use
- * @param enter changes a process specification so that the process runs at this location
+ * @param enter wraps a process's command so that it runs in the network namespace that has this address
  */
 public record ServerLocation(String address, UnaryOperator<ChildProcessSpec> enter) {
     /** The loopback interface of this machine. */

@@ -4,11 +4,13 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * The addresses of one federation: a range of 65,536 addresses that no other federation on this machine uses. The range
- * has 16 equal blocks. The first block is for the core machine (Kafka, etcd, clients) and the host's end of the link to
- * that machine. Each other block belongs to one cluster.
+ * The IP addresses of one federation: a /16 range that no other federation on this host uses.
  *
- * @param number second byte of all addresses; also determines the first byte
+ * <p>The range is split into 16 blocks of size /20. The first block has the addresses of the host and of the network
+ * namespace in which Kafka and etcd run. Each other block belongs to one cluster.
+ *
+ * @param number second byte of the range: 128 to 250 give {@code 10.<number>.0.0/16}, and 64 to 127 give
+ *     {@code 100.<number>.0.0/16}
  */
 record AddressPlan(int number) {
     /** Maximum number of clusters in a federation. */
@@ -43,12 +45,12 @@ record AddressPlan(int number) {
         return subnet(0, 16);
     }
 
-    /** Returns the address of Kafka, etcd and clients. */
+    /** Returns the IP address of the central network namespace, in which Kafka and etcd run. */
     String core() {
         return address(0, 1);
     }
 
-    /** Returns the host's address on the link between the host and the machine of Kafka and etcd. */
+    /** Returns the IP address of the host's end of the veth pair that leads to the namespace of Kafka and etcd. */
     String host() {
         return address(0, 2);
     }

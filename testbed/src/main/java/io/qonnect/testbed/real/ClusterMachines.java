@@ -27,7 +27,7 @@ final class ClusterMachines {
         return control;
     }
 
-    /** Returns the link to the rest of the federation. */
+    /** Returns the veth pair that carries all traffic into and out of the cluster. Cutting it isolates the cluster. */
     NetworkLink uplink() {
         return uplink;
     }

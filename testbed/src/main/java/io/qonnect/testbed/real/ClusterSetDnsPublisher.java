@@ -24,19 +24,19 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Implements the DNS names of the Multi-Cluster Services API. {@code NAME.NAMESPACE.svc.clusterset.local} resolves to
- * that Service in every cluster that exports the Service and has a ready endpoint, the best cluster first. A cluster
- * that is unreachable for some seconds is left out of the answers; inside that cluster, only local Services resolve
- * meanwhile. The DNS servers read the names from hosts files: one file for the core machine (Kafka, etcd, clients) and
- * one per cluster.
+ * Writes the hosts files from which CoreDNS serves the names of the Multi-Cluster Services API. There is one file per
+ * cluster, and one for clients outside the clusters.
+ *
+ * <p>{@code NAME.NAMESPACE.svc.clusterset.local} resolves to that Service in the clusters where it has a ready
+ * endpoint, as ranked by {@link ExportingClusterRanker}. A cluster that is unreachable for some seconds is left out of
+ * the answers. Inside that cluster, only local Services resolve meanwhile.
  */
 final class ClusterSetDnsPublisher implements AutoCloseable {
     static final ApiResource SLICES = new ApiResource("discovery.k8s.io/v1", "endpointslices");
     private static final String SUFFIX = ".svc.clusterset.local";
 
     /**
-     * Pseudo cluster name that selects the addresses as seen from the core machine (Kafka, etcd, clients); no real
-     * cluster has this name.
+     * Passed to {@link #seenFrom} in place of a cluster name, to get the DNS answers for clients outside all clusters.
      */
     private static final String CORE = "";
 
@@ -55,7 +55,7 @@ final class ClusterSetDnsPublisher implements AutoCloseable {
         return thread;
     });
 
-    /** State of one cluster. */
+    /** Watches the Services and EndpointSlices of one cluster, and probes whether the cluster is reachable. */
     private final class Member {
         private final String gateway;
         private final ListWatcher services;
@@ -85,8 +85,8 @@ final class ClusterSetDnsPublisher implements AutoCloseable {
         }
 
         /**
-         * Returns the addresses of this cluster's ready Services, keyed first by rank and then by Service name. The
-         * rank is this cluster's position among all clusters that export the Service.
+         * Returns the addresses of this cluster's ready Services, keyed by rank and then by Service name. The rank
+         * comes from {@link ExportingClusterRanker}; addresses with a lower rank come first in a DNS answer.
          */
         SortedMap<Integer, SortedMap<String, SortedSet<String>>> names(String cluster) {
             SortedMap<Integer, List<JsonNode>> places = new TreeMap<>();
@@ -105,7 +105,7 @@ final class ClusterSetDnsPublisher implements AutoCloseable {
         write();
     }
 
-    /** Returns the hosts file for the DNS server on the core machine, which runs Kafka and etcd. */
+    /** Returns the hosts file for the DNS server that answers clients outside the clusters. */
     Path ofCore() {
         return folder.resolve("core.hosts");
     }
@@ -133,7 +133,7 @@ final class ClusterSetDnsPublisher implements AutoCloseable {
         }
     }
 
-    /** Sets the clusters that serve a component, the best first. */
+    /** Makes the DNS names of a component's Services resolve to the given clusters, in the given order. */
     synchronized void setServingClusters(ComponentKey component, List<String> in) {
         exported.setServingClusters(component, in);
         write();

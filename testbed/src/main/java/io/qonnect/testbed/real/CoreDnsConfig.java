@@ -28,7 +28,7 @@ final class CoreDnsConfig {
             """.formatted(kubeconfig, cluster));
     }
 
-    /** Returns the configuration of the DNS server on the core machine, which runs Kafka and etcd. */
+    /** Returns the Corefile of the DNS server for clients outside the clusters. It serves only the hosts file. */
     static String ofCore(String address, Path hosts) {
         return server(address, hosts, "");
     }

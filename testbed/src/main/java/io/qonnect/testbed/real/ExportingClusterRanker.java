@@ -8,12 +8,17 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Ranks the clusters that export the Services of a component. Clusters in which the component serves come first,
- * followed by clusters that the component is leaving. A copy that is still being prepared is used only if there is no
- * other copy. This class imitates a controller that writes ServiceExports from the placements topic.
+ * Orders the clusters in a DNS answer when a component's Service exists in several, as it does during a move.
+ *
+ * <p>The cluster in which the component serves comes first, then a cluster that it is leaving. A cluster in which it is
+ * still starting is only a fallback. This imitates a controller that writes ServiceExports from the {@code placements}
+ * topic.
  */
 final class ExportingClusterRanker {
-    /** The lowest rank. A cluster with this rank exports a Service only if no other cluster exports that Service. */
+    /**
+     * The rank of a fallback cluster, which appears in a DNS answer only if no better-ranked cluster has a ready
+     * endpoint.
+     */
     static final int LAST = Integer.MAX_VALUE;
 
     private final Map<String, List<String>> clusters = new ConcurrentHashMap<>();
@@ -24,8 +29,8 @@ final class ExportingClusterRanker {
     }
 
     /**
-     * Returns the rank of a cluster among those that export a Service, from 0. A Service that belongs to no component
-     * has rank 0 in every cluster.
+     * Returns the position of a cluster in the DNS answer for a Service, from 0. Returns {@link #LAST} if the cluster
+     * is not among those set for the Service's component. If no clusters were ever set, every cluster has rank 0.
      */
     int rankOf(JsonNode service, String cluster) {
         JsonNode labels = service.at("/metadata/labels");

@@ -24,8 +24,8 @@ record FakeHardware(Path folder) {
     private static final double DISK_PER_STORAGE = 1.12;
 
     /**
-     * Creates the hardware, or changes processors and memory; the disk keeps its size. Returns whether anything
-     * changed.
+     * Writes the files that make the kubelet see the node's CPU count and memory, and returns whether either has
+     * changed. Creates the disk image on the first call, and never resizes it.
      */
     boolean set(NodeSpec node) {
         long processors = number(node.cpu());

@@ -1,9 +1,9 @@
 package io.qonnect.testbed.real;
 
 /**
- * A link between two machines. When cut, it drops all packets silently, like a remote network failure.
+ * A veth pair between two network namespaces. When cut, it drops all packets silently, like a remote network failure.
  *
- * @param upper machine closer to the central machine, to which all clusters are linked
+ * @param upper the machine that is the default gateway of {@code lower}
  * @param upperDevice name of the upper machine's interface
  */
 record NetworkLink(SimulatedMachine upper, String upperDevice, SimulatedMachine lower) {
@@ -34,7 +34,7 @@ record NetworkLink(SimulatedMachine upper, String upperDevice, SimulatedMachine 
         return new NetworkLink(upper, device, lower);
     }
 
-    /** Removes the link and the lower machine. */
+    /** Deletes the veth pair and the machine {@code lower} behind it, killing that machine's processes. */
     void remove() {
         lower.kill();
         upper.ip("link delete " + upperDevice);

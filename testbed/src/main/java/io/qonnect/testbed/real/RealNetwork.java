@@ -142,7 +142,7 @@ public final class RealNetwork implements AutoCloseable {
         return plan.core();
     }
 
-    /** Wraps a process specification so that the process runs on the network's central (core) machine. */
+    /** Wraps a process specification so that the process runs in the network namespace of Kafka and etcd. */
     public ChildProcessSpec inCore(ChildProcessSpec spec) {
         return core.insideWithNames(spec);
     }
@@ -189,7 +189,7 @@ public final class RealNetwork implements AutoCloseable {
         return new ClusterMachines(addresses, control, link);
     }
 
-    /** Removes a cluster whose machines are gone. */
+    /** Frees a removed cluster's address range for reuse, and drops its Services from DNS. */
     synchronized void leave(String cluster) {
         clusters.remove(cluster);
         names.remove(cluster);

@@ -240,7 +240,7 @@ public final class RealNode {
         return NodeConfigFiles.DISK + "/filler";
     }
 
-    /** Runs a short command with the node's mounts. */
+    /** Runs a command in the node's mount namespace, waits for it, and returns its output. */
     private String runWithMounts(String... command) {
         List<String> all = new ArrayList<>(
                 List.of("nsenter", "--mount=/proc/" + process(MOUNTS).pid() + "/ns/mnt"));

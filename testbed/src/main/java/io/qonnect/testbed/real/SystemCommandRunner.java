@@ -36,7 +36,7 @@ final class SystemCommandRunner {
         return answer.output();
     }
 
-    /** Runs a command that may fail. */
+    /** Runs a command and returns its exit code and output. A non-zero exit code does not cause an exception. */
     static CommandResult tryRun(String... command) {
         return tryRun(List.of(command), "");
     }

@@ -40,7 +40,7 @@ public final class ExternalToolProvider {
     public record Kubernetes(Path etcd, Path apiServer, Path controllerManager, Path scheduler, Path kwok) {}
 
     /**
-     * Returns the etcd program for the election of leads.
+     * Returns the etcd executable for QONNECT's leader election, building it if necessary.
      *
      * @throws ToolsUnavailableException if the program is missing and cannot be built
      */
@@ -49,7 +49,7 @@ public final class ExternalToolProvider {
     }
 
     /**
-     * Returns the programs of a member cluster.
+     * Returns the executables of a Kubernetes control plane with fake kubelets, building them if necessary.
      *
      * @throws ToolsUnavailableException if programs are missing and cannot be built
      */

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
  * @param minor minimum minor version; {@code patch} is the minimum patch level within that minor version
  */
 record ProgramVersionRequirement(String versionPrefix, int major, int minor, int patch) {
-    /** Minimum etcd version for the leads, which use only leases. */
+    /** Minimum version of the etcd that QONNECT uses for leader election. */
     static final ProgramVersionRequirement ETCD = new ProgramVersionRequirement("etcd Version: ", 3, 4, 0);
 
     /**

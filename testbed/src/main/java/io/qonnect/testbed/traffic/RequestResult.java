@@ -8,9 +8,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Result of one request.
  *
- * @param at due time of the request, as {@link System#nanoTime()}
- * @param nanos time from the due time to the complete response or the failure
- * @param failure reason of the failure; null for a good response
+ * @param at time at which the request was scheduled to be sent, as {@link System#nanoTime()}
+ * @param nanos time from {@code at} to the complete response or the failure
+ * @param failure reason of the failure; null if the response had status 200
  */
 public record RequestResult(long at, long nanos, @Nullable String failure) {
     boolean isGood() {

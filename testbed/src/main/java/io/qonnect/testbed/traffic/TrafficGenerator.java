@@ -120,7 +120,10 @@ public final class TrafficGenerator implements AutoCloseable {
         return TrafficSummary.of(all, from, to);
     }
 
-    /** Waits for a good response, and starts a new time span for {@link #takeSummary}. */
+    /**
+     * Waits until a new request gets status 200; throws on timeout. The next {@link #takeSummary} counts only the
+     * requests after this wait, which leaves out failures while the application was starting.
+     */
     public synchronized void awaitAnswer(Duration atMost) {
         long startNanos = System.nanoTime();
         while (answers.stream().noneMatch(answer -> answer.at() - startNanos >= 0 && answer.isGood())) {

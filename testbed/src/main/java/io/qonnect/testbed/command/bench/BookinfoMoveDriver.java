@@ -33,12 +33,14 @@ final class BookinfoMoveDriver implements AutoCloseable {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
-    /** Time limit for a moved component to appear in the cluster in which it is set up to fail. */
+    /**
+     * How long to wait for a component's Deployment to appear in the target cluster of a move that is meant to fail.
+     */
     private static final Duration NEW_COPY_TIMEOUT = Duration.ofSeconds(60);
 
     /**
-     * A move counts as finished when nothing has changed for this time. The time is long enough for the lead to try
-     * another cluster after a failed copy.
+     * How long a component must stay available in one cluster before its move counts as finished. The wait gives
+     * QONNECT time to try another cluster if the new pods fail.
      */
     private static final Duration SETTLED_TIME = Duration.ofSeconds(2);
 
@@ -50,10 +52,10 @@ final class BookinfoMoveDriver implements AutoCloseable {
     private final Map<String, Placement> places = new TreeMap<>();
 
     /**
-     * The tier that a component prefers, and how its new copy behaves in that tier.
+     * Where the published spec asks a component to run, and which fault is injected there.
      *
-     * @param successor behaviour of the copy in the cluster {@code fails}; in other clusters the copy works
-     * @param fails cluster in which the copy fails; empty for none
+     * @param successor how the component's pods behave in the cluster {@code fails}
+     * @param fails name of the cluster in which the pods fail; empty for none
      */
     private record Placement(Tier tier, NewCopyFailureMode successor, String fails) {}
 
@@ -107,8 +109,11 @@ final class BookinfoMoveDriver implements AutoCloseable {
     }
 
     /**
-     * Moves one component to another tier. If the new copy fails, the component must stay where it is or go to a
-     * cluster where it works.
+     * Moves one component to another tier (cloud, fog or edge) and waits for the outcome.
+     *
+     * @param number selects the component and the target tier; successive numbers cycle through the components
+     * @param successor whether the new pods work or fail; if they fail, the component must end up outside the target
+     *     cluster
      */
     MoveResult move(int number, NewCopyFailureMode successor) throws InterruptedException {
         List<String> names = List.copyOf(places.keySet());

@@ -11,7 +11,10 @@ import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Runs {@link CpuScalingBenchmark}. */
+/**
+ * Implements {@code qonnect bench growth}, which measures how CPU time grows with the number of clusters and
+ * applications.
+ */
 @Command(
         name = "growth",
         description = "Measures the CPU time of one wish, one heartbeat and one reading as a federation grows. Runs the"

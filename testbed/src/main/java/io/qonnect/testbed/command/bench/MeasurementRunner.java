@@ -22,10 +22,7 @@ import picocli.CommandLine.Spec;
 
 /** Options shared by all measurements; runs a measurement and prints its report. */
 final class MeasurementRunner {
-    /**
-     * The smallest number of members that gives every tier a cluster. Workloads that use all tiers need at least this
-     * many.
-     */
+    /** The smallest number of clusters with which each tier (cloud, fog and edge) has one. */
     static final int ALL_TIERS = 3;
 
     static final String WARM_UP =

@@ -8,26 +8,29 @@ import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a component's new copy behaves in the target cluster of a move: it works, or it fails in a particular way. In all
- * other clusters the component works.
+ * How a component's pods behave in the target cluster of a benchmark's move: they work, or they fail in a particular
+ * way.
  */
 enum NewCopyFailureMode {
     WORKS("works", "", null),
     CRASHES_AT_ONCE("crashes at once", "exit:0s", null),
     CRASHES_SOON("crashes after 3 s", "exit:3s", null),
     /**
-     * Crashes after 16 s. The copy counts as available after 10 s, and the old copy is kept for another 10 s, so the
-     * old copy still exists at the crash.
+     * The new pods crash after 16 s, when they already receive traffic. They count as available after 10 s, and the
+     * pods in the old cluster are kept for another 10 s, so those still exist at the crash.
      */
     CRASHES_LATE("crashes after 16 s, when it serves", "exit:16s", null),
     NEVER_READY("is never ready", "unready", null),
     OUT_OF_MEMORY("is killed for its memory", "memory:1s", null),
     NO_IMAGE("has no image", "", "localhost/absent:1");
 
-    /** Progress deadline for copies that do start. Starting takes longer with many copies on one machine. */
+    /**
+     * The {@code progressDeadlineSeconds} of Deployments that are expected to start. It is long, because many pods
+     * start on one machine.
+     */
     private static final int START_SECONDS = 60;
 
-    /** Progress deadline for copies that never become ready. */
+    /** The {@code progressDeadlineSeconds} of Deployments that are set up never to become ready. */
     private static final int FAIL_SECONDS = 20;
 
     private final String text;
@@ -48,7 +51,7 @@ enum NewCopyFailureMode {
         return this == WORKS;
     }
 
-    /** Returns whether the image of the copy exists. */
+    /** Returns whether the pods keep their normal image. Only {@link #NO_IMAGE} replaces it with a nonexistent one. */
     boolean hasImage() {
         return image == null;
     }

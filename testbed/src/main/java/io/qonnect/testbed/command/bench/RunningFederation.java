@@ -42,7 +42,10 @@ record RunningFederation(FederationContext context) {
         return Optional.empty();
     }
 
-    /** Returns the federation as a measurement target; fails if it has fewer members than needed. */
+    /**
+     * Returns what a benchmark needs to observe the federation: its Kafka address, kubeconfigs and process ids. Throws
+     * if the federation has fewer than {@code members} clusters.
+     */
     BenchmarkTarget target(int members) {
         Map<String, Path> kubeconfigs = new LinkedHashMap<>();
         context.content()

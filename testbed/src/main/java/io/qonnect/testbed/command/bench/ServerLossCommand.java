@@ -7,7 +7,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Runs {@link ServerLossBenchmark}. */
+/** Implements {@code qonnect bench serverloss}, which kills Kafka, etcd and Streams servers under load. */
 @Command(
         name = "serverloss",
         description =

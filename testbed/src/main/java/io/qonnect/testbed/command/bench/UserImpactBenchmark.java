@@ -40,12 +40,12 @@ final class UserImpactBenchmark implements AutoCloseable {
     private final Table table = new Table(List.of(
             "WHAT", "TIMES", "REQUESTS", "FAILED", "LONGEST SILENCE", "ENDED WHERE IT WORKS", "OTHER PODS RESTARTED"));
 
-    /** One move of one application. */
+    /** Moves a component of one application to another cluster. {@code number} counts the moves of all applications. */
     interface Move {
         BookinfoMoveDriver.MoveResult run(BookinfoMoveDriver trial, int number) throws InterruptedException;
     }
 
-    /** A task for one application. */
+    /** Work that {@link #inParallel} runs once per application, given the application's index. */
     private interface Task {
         void run(int number) throws InterruptedException;
     }

@@ -22,8 +22,8 @@ import picocli.CommandLine.Option;
         footer = {"", "Example:", "  qonnect bench whatif --clusters sim --members 5 --leads 1 --questions 200"})
 final class WhatIfAccuracyCommand implements Callable<Integer> {
     /**
-     * Minimum number of members. One cluster stays unregistered so that a question can add it, and the remaining
-     * clusters must tolerate the loss of one of them.
+     * Minimum number of clusters. One stays unregistered, so that the benchmark can test the prediction for a joining
+     * cluster. The others must tolerate the loss of one of them.
      */
     private static final int MIN_MEMBERS = 4;
 

@@ -16,7 +16,7 @@ final class BookinfoTrafficGenerator implements SimulatedUsers {
     private final String dns;
     private @Nullable TrafficGenerator traffic;
 
-    /** Creates users who look up names at the given DNS server. */
+    /** Creates a generator that resolves the page's host name at the DNS server with the given address. */
     BookinfoTrafficGenerator(String dns) {
         this.dns = dns;
     }

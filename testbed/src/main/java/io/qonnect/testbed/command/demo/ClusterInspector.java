@@ -32,7 +32,11 @@ final class ClusterInspector {
      */
     record Inspection(Map<String, String> places, List<String> problems) {}
 
-    /** Inspects all clusters except the lost ones. */
+    /**
+     * Finds the cluster of each component's Deployment, and reports missing, duplicate or unavailable Deployments.
+     *
+     * @param lost clusters that the demonstration has killed; they are not queried
+     */
     Inspection inspect(Set<String> lost) {
         Map<String, List<String>> where = new LinkedHashMap<>();
         List<String> problems = new ArrayList<>();

@@ -31,10 +31,16 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Runs the demonstration. */
+/**
+ * Implements {@code qonnect demo}, which starts a temporary federation and shows how an example application moves
+ * between its clusters.
+ */
 @Command(footer = {"", "Example:", "  qonnect demo --report report.json"})
 public final class DemoCommand extends TestbedCommand.Demo {
-    /** Number of clusters in the standard testbed. With this many, each tier has one cluster for every objective. */
+    /**
+     * Number of clusters in the standard testbed. Each of the three tiers (cloud, fog, edge) then has three clusters:
+     * one that is best in energy, one in cost and one in performance.
+     */
     private static final int STANDARD_CLUSTER_COUNT = 9;
 
     @Option(names = "--report", paramLabel = "FILE", description = "Write the report as JSON too.")
@@ -89,8 +95,8 @@ public final class DemoCommand extends TestbedCommand.Demo {
     }
 
     private int bookinfo(Console console) throws InterruptedException {
-        // with fewer clusters, use the example that allows any tier: a component bound to a tier with only one cluster
-        // could not move
+        // The standard example binds components to a tier (cloud, fog or edge). In a small federation a tier may have
+        // only one cluster, which leaves nowhere to move, so use the example that allows any tier.
         String example = flags.members() < STANDARD_CLUSTER_COUNT
                 ? "examples/bookinfo/application-anywhere.yaml"
                 : "examples/bookinfo";
@@ -148,7 +154,10 @@ public final class DemoCommand extends TestbedCommand.Demo {
         return conditions;
     }
 
-    /** Starts the gateway before the first step, so that the user can watch the demonstration in the console. */
+    /**
+     * Starts the web console and prints its URL, if {@code --keep} was given. Called before the first step, so that the
+     * user can watch the demonstration in a browser.
+     */
     private void serveIfKept(Console console, TemporaryFederation temporary) {
         if (keep) {
             try {

@@ -25,7 +25,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** A user's view of the system: publishes specs and reads decisions and profiles from the topics. */
+/**
+ * The demonstration's access to Kafka. Publishes the application as a user would, and reads back where its components
+ * are placed and which clusters are ready.
+ */
 final class DemoKafkaClient implements AutoCloseable {
     private static final List<String> TOPICS =
             List.of(Topics.APPLICATIONS, Topics.DECISIONS, Topics.CLUSTERS, Topics.CLUSTER_PROFILES);
@@ -44,7 +47,10 @@ final class DemoKafkaClient implements AutoCloseable {
                 kafka, t -> TOPICS.contains(t) || Topics.clusterOfReports(t).isPresent(), view::accept);
     }
 
-    /** Publishes the application with a single objective; returns its generation. */
+    /**
+     * Publishes a version of the application whose placement optimizes only the given objective, such as cost. Returns
+     * the offset of the record, which is also the number of that version.
+     */
     long wish(Objective objective) {
         return publish(document(objective));
     }
@@ -69,7 +75,10 @@ final class DemoKafkaClient implements AutoCloseable {
                 .offset();
     }
 
-    /** Removes the declared carbon intensity of each cluster, because a declared value would override the readings. */
+    /**
+     * Removes the fixed carbon intensity from each cluster's registration. It would override the changing values that
+     * {@link #publishReading} sends.
+     */
     void removeDeclaredCarbon() {
         follower.readToEnd();
         view.clusters()
@@ -120,8 +129,8 @@ final class DemoKafkaClient implements AutoCloseable {
     }
 
     /**
-     * Waits until the newest decision has one serving copy of every component and no copy being prepared or drained;
-     * returns false on timeout.
+     * Waits until the newest placement decision shows all moves as finished; returns false on timeout. Each component
+     * must be Serving in one cluster, and must not be Preparing or Draining in any other.
      */
     boolean awaitServing(Duration atMost) {
         return await(
@@ -138,7 +147,7 @@ final class DemoKafkaClient implements AutoCloseable {
                         .isPresent());
     }
 
-    /** Returns the reasons for the placement of each component, from the newest effective decision. */
+    /** Returns why each component was placed in its cluster, as stated in the application's current decision. */
     Map<String, List<String>> reasons() {
         Map<String, List<String>> why = new LinkedHashMap<>();
         now().decisionState()
@@ -147,7 +156,7 @@ final class DemoKafkaClient implements AutoCloseable {
         return why;
     }
 
-    /** Returns the name of the current lead. */
+    /** Returns the name of the lead (the process that decides placements) that was elected last; empty if none was. */
     Optional<String> lead() {
         var terms = now().terms();
         return terms.isEmpty()

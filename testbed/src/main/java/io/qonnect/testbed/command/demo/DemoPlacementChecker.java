@@ -9,9 +9,11 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Computes where a component must run, independently of the system's own scores. The expected cluster is the one named
- * after the component's tier and the objective. If that cluster is lost, any other cluster of the tier is accepted. A
- * component without a tier may run in any tier.
+ * Checks that a component runs in the expected cluster, without relying on QONNECT's own ranking.
+ *
+ * <p>The expected cluster follows from its name: a component of the tier {@code edge} that optimizes cost must run in
+ * {@code edge-cost}. If that cluster is down, any other edge cluster is accepted. A component without a tier may run in
+ * any tier.
  */
 final class DemoPlacementChecker {
     private DemoPlacementChecker() {}

@@ -58,13 +58,14 @@ final class DemoScenario implements AutoCloseable {
     private @Nullable Savings savings;
 
     /**
-     * Requirements of a step.
+     * The conditions that a step of the demonstration must meet to pass.
      *
-     * @param wish objective whose best clusters must be chosen; null if any cluster of the component's tier is accepted
-     * @param noGap whether every component must always have an available copy
+     * @param wish objective, such as cost, for which each component must be in the best cluster; null to accept any
+     *     cluster of the component's tier
+     * @param noGap whether every component must stay available throughout the step
      * @param calm whether the state must last for {@link #STABLE_TIME}
-     * @param sunny cluster that must run every component whose tier allows that cluster; null = there is no such
-     *     cluster
+     * @param sunny the cluster with simulated solar power, to which every component must move if its tier allows it;
+     *     null in steps without such a cluster
      */
     private record Requirements(
             @Nullable Objective wish,
@@ -116,7 +117,7 @@ final class DemoScenario implements AutoCloseable {
         this.client = new DemoKafkaClient(KafkaConnectionSettings.open(target.bootstrapServers()), application);
     }
 
-    /** Runs all steps. */
+    /** Runs all steps in order and returns their results. A step that fails its checks does not stop the run. */
     List<StepResult> run() throws InterruptedException {
         members.awaitListed(Duration.ofSeconds(60));
         awaitClusters();
@@ -174,8 +175,9 @@ final class DemoScenario implements AutoCloseable {
     private void killTheLead() throws InterruptedException {
         String lead = client.lead().orElse("");
         long before = client.now().decisionState().epoch();
-        // The new objective must make components move. A run with simulated users has so few clusters that the failover
-        // has already moved them to the best cluster for energy, so such a run uses cost.
+        // Choose an objective that forces a move, to show that the newly elected lead works. Runs with simulated users
+        // have few clusters, so the earlier failover has already moved the components to the best cluster for energy.
+        // These runs switch to cost instead.
         Objective wish = users == SimulatedUsers.NONE ? Objective.energy : Objective.cost;
         step("lead " + lead + " is killed, and the wish changes to " + wish, Requirements.moved(wish), () -> {
             faults.kill(lead);
@@ -230,7 +232,10 @@ final class DemoScenario implements AutoCloseable {
         }
     }
 
-    /** Returns the savings reported since the simulated sunrise; empty = there was no sunrise. */
+    /**
+     * Returns the savings that QONNECT reported for the last step, in which components move to a low-carbon cluster.
+     * Empty if that step was skipped.
+     */
     Optional<Savings> savings() {
         return Optional.ofNullable(savings);
     }
@@ -253,8 +258,8 @@ final class DemoScenario implements AutoCloseable {
             problems = settle(requirements);
         }
         if (users != SimulatedUsers.NONE) {
-            // wait until the lead marks the copies as Serving, as --wait does; that happens some seconds after the pods
-            // become available
+            // A move is finished only when the placement decision says Serving, some seconds after the pods become
+            // available. Wait for that, so that the step's request counts cover the whole move.
             client.awaitServing(timeout);
         }
         if (!requirements.planned()) {

@@ -12,8 +12,8 @@ import java.util.Set;
 /** Synthetic curves of carbon intensity, in which a sunrise takes a few seconds. */
 final class SimulatedCarbonCurves {
     /**
-     * Carbon intensity of the clusters that run components, in gCO2eq/kWh. The value is lower than that of the other
-     * clusters, so that nothing moves before the simulated sunrise.
+     * Carbon intensity, in gCO2eq/kWh, of the clusters that already run components. It is lower than {@link #OTHERS},
+     * so that the components stay where they are until {@link #sunrise} makes another cluster cleaner.
      */
     private static final double IN_USE = 400;
 
@@ -29,7 +29,11 @@ final class SimulatedCarbonCurves {
 
     private SimulatedCarbonCurves() {}
 
-    /** Returns the readings before the sunrise: a constant carbon intensity for each cluster. */
+    /**
+     * Returns one record for the {@code readings} topic per cluster, each with a constant carbon intensity.
+     *
+     * @param inUse clusters that run components; they get a lower value than the others
+     */
     static List<Map<String, Object>> night(Set<String> clusters, Collection<String> inUse, Instant from) {
         return clusters.stream()
                 .map(cluster -> calendar(cluster, List.of(inUse.contains(cluster) ? IN_USE : OTHERS), from))

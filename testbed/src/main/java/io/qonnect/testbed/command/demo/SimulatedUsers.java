@@ -21,7 +21,7 @@ interface SimulatedUsers extends AutoCloseable {
     record Observations(
             int requests, int failed, long longestSilenceMillis, long slowestMillis, List<String> failures) {}
 
-    /** Returns what users saw since the last call; empty without users. */
+    /** Returns the results of the requests sent since the last call; empty if no requests are being sent. */
     default Optional<Observations> observations() {
         return Optional.empty();
     }

@@ -12,7 +12,10 @@ public final class CamelKFlag {
                             + "them takes a quarter of an hour. The demo then shows examples/sensors.")
     boolean wanted;
 
-    /** Returns whether Camel K is wanted; fails if the clusters cannot run it. */
+    /**
+     * Returns whether {@code --camel-k} was given. Throws a usage error if it was given without
+     * {@code --clusters real}.
+     */
     public boolean isSet(FederationFlags flags) {
         if (wanted && !flags.hasRealClusters()) {
             throw RequestFailed.usage(

@@ -17,7 +17,7 @@ import java.util.TreeMap;
 final class ContextFileWriter {
     private ContextFileWriter() {}
 
-    /** Replaces the file atomically. */
+    /** Writes the federation's addresses, kubeconfig paths and process ids as JSON, replacing the file atomically. */
     static void write(Path file, String name, String profile, String sources, boolean camelK, Federation federation) {
         Map<String, Object> content = new LinkedHashMap<>();
         content.put("name", name);

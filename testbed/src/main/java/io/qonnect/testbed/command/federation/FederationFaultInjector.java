@@ -16,7 +16,7 @@ public final class FederationFaultInjector implements BenchmarkFaultInjector {
         this.federation = federation;
     }
 
-    /** Returns the federation as a measurement target. */
+    /** Returns what a benchmark needs to observe the federation: its Kafka address, kubeconfigs and process ids. */
     public static BenchmarkTarget target(Federation federation) {
         Map<String, Long> pids = new TreeMap<>();
         federation.parts().forEach((part, process) -> pids.put(part, process.pid()));

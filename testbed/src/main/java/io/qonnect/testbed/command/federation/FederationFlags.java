@@ -63,16 +63,17 @@ public final class FederationFlags {
     Integer servers;
 
     /**
-     * Returns the options of the requested federation.
+     * Validates the command-line flags and converts them to {@link FederationOptions}.
      *
-     * @param hint receives a message about other cluster kinds if the user chose none
+     * @param hint receives a message that names the kind of clusters chosen, if {@code --clusters} was omitted
      */
     public FederationOptions options(Path folder, Consumer<String> hint) {
         ClusterKind clusterKind = clusterKind(hint);
         between("--members", members(), 1, maxMembers(clusterKind));
         between("--leads", leads(), 1, clusterKind == ClusterKind.real ? members() : 9);
         checkReplicas(clusterKind);
-        // reject a wrong number of partitions before anything starts
+        // called only for its validation: throws before anything starts if the environment sets an invalid partition
+        // count
         var unused = RequiredTopicCreator.sharedTopics(System.getenv());
         if (!profile().equals("fast") && !profile().equals("default")) {
             throw RequestFailed.usage("--profile is \"" + profile() + "\"; it must be fast or default.");
@@ -86,12 +87,15 @@ public final class FederationFlags {
                 .withClusterKind(clusterKind);
     }
 
-    /** Selects a single Streams instance, which is enough for a command that injects no fault into Streams. */
+    /** Makes {@code --streams} default to 1, for commands that never kill a Kafka Streams instance. */
     public void useOneStreamsInstance() {
         streams = Objects.requireNonNullElse(streams, 1);
     }
 
-    /** Makes three brokers, etcd servers and Streams instances the default, and rejects fewer brokers. */
+    /**
+     * Makes {@code --servers} and {@code --streams} default to 3, for commands that kill a server. Throws a usage error
+     * if the user asked for fewer than three servers or two Streams instances.
+     */
     public void requireReplicas() {
         servers = Objects.requireNonNullElse(servers, 3);
         streams = Objects.requireNonNullElse(streams, 3);
@@ -140,7 +144,7 @@ public final class FederationFlags {
         return ClusterKind.sim;
     }
 
-    /** Fails if the user asked for fewer members or leads than the command needs. */
+    /** Throws a usage error if {@code --members} or {@code --leads} is below the given minimum. */
     public void atLeast(int neededMembers, int neededLeads) {
         if (members() < neededMembers || leads() < neededLeads) {
             throw RequestFailed.usage(
@@ -154,7 +158,7 @@ public final class FederationFlags {
         }
     }
 
-    /** Returns members, leads and profile as command line options. */
+    /** Formats the flags for a command that repeats this run, such as {@code --members 9 --leads 3 --profile fast}. */
     public String text() {
         return "--members " + members() + " --leads " + leads() + " --profile " + profile();
     }
@@ -167,7 +171,7 @@ public final class FederationFlags {
         clusters = ClusterKind.real;
     }
 
-    /** Returns whether the clusters have real nodes. */
+    /** Returns whether {@code --clusters real} is selected, in which case pods run as actual containers. */
     public boolean hasRealClusters() {
         return clusters == ClusterKind.real;
     }

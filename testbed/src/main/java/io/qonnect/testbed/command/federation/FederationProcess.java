@@ -112,7 +112,8 @@ public final class FederationProcess {
     }
 
     /**
-     * Starts the requested optional parts: hub, gateway, signals, Camel K and watchdog. A failure ends the federation.
+     * Starts the optional processes that the flags of {@code qonnect up} ask for. If one fails to start, shuts down the
+     * whole federation and rethrows.
      */
     private void startOptionalParts(Federation federation) {
         try {
@@ -147,7 +148,8 @@ public final class FederationProcess {
     }
 
     /**
-     * Takes a lock that lasts until this process ends. The context file cannot serve as lock, as it does not exist yet.
+     * Locks the federation's folder until this process exits, so that two {@code qonnect up} commands cannot start the
+     * same federation. Returns false if another process holds the lock.
      */
     private boolean tryAcquireLock() {
         try {
@@ -160,8 +162,8 @@ public final class FederationProcess {
     }
 
     /**
-     * Writes the context file again after a process was restarted, because the process id has changed. Synchronized,
-     * because several processes may restart at the same time.
+     * Writes {@code context.json}, from which other commands learn the federation's addresses and process ids. Called
+     * after the start and after each restart of a process. Synchronized, because restarts may overlap.
      */
     private synchronized void writeContext(Federation federation) {
         ContextFileWriter.write(file, name, options.profile(), sources, camelK, federation);

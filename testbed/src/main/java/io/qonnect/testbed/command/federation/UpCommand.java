@@ -41,7 +41,7 @@ import picocli.CommandLine.Option;
 public final class UpCommand extends TestbedCommand.Up {
     private static final Duration TIMEOUT = Duration.ofMinutes(20);
 
-    /** Time limit for the first heartbeats, which are late while all cores are busy. */
+    /** How long to wait for all clusters to report that they are ready, which is slow while the CPU is busy. */
     private static final Duration HEARTBEAT_TIMEOUT = Duration.ofMinutes(1);
 
     @Option(
@@ -210,7 +210,10 @@ public final class UpCommand extends TestbedCommand.Up {
                 .start();
     }
 
-    /** Prints the log of the federation's background process until the context file exists. */
+    /**
+     * Prints the background process's log until that process signals a successful start by writing {@code file}. Throws
+     * if the process exits first or the start times out.
+     */
     private void follow(Process supervisor, Path log, Path file, Console console)
             throws IOException, InterruptedException {
         long end = System.nanoTime() + TIMEOUT.toNanos();

@@ -22,7 +22,7 @@ final class MutationTestRunner {
      * Runs the named mutants, or all of them if no name is given. The table goes to standard output, progress and
      * findings to standard error.
      *
-     * @return 0 if all are found, 1 if one survives, 2 if a name is unknown
+     * @return 0 if every planted bug is detected, 1 if one goes undetected, 2 if a name is unknown
      */
     static int run(List<String> names, SeedRange seeds, Console console) {
         List<Mutant> all = MutantDefinitionReader.read();

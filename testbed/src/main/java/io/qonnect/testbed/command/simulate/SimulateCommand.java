@@ -10,7 +10,10 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Searches for design faults by running simulations from seeds. */
+/**
+ * Implements {@code qonnect simulate}, which checks QONNECT's invariants in simulated runs with random faults. A seed
+ * determines each run, so a failure can be replayed.
+ */
 @Command(
         footer = {
             "",

@@ -66,7 +66,9 @@ final class SimulationBatchTotals {
         return simulated.toMillis() / 3.6e6;
     }
 
-    /** Returns the longest time to converge. */
+    /**
+     * Returns the longest simulated time that a run needed to place all components after its last application change.
+     */
     Duration slowest() {
         return slowest;
     }

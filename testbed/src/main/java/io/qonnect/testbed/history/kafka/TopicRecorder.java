@@ -118,7 +118,7 @@ public final class TopicRecorder implements AutoCloseable {
         return bytes == null ? null : new String(bytes, StandardCharsets.UTF_8);
     }
 
-    /** Returns the lead that wrote the last decision of the newest term. */
+    /** Returns the name of the current leader, that is, the process that wrote the highest epoch read so far. */
     public synchronized String lead() {
         return lead;
     }

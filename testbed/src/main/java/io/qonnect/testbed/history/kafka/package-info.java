@@ -1,4 +1,4 @@
-/** Reads histories from topics. */
+/** Records the Kafka topics of a running federation, so that they can be checked after a test. */
 @NullMarked
 package io.qonnect.testbed.history.kafka;
 

@@ -35,7 +35,9 @@ final class PipeWebhookClient {
         post("publish", "/applications", "application/yaml", application);
     }
 
-    /** Posts the price of a node as a schedule of announced values, which takes effect at once. */
+    /**
+     * Sets the hourly node price of the named cluster for the next 24 hours, by posting it to the {@code prices} Pipe.
+     */
     void price(String name, double eurosPerHour) throws InterruptedException {
         Instant now = Instant.now();
         Map<String, Object> interval =

@@ -19,7 +19,10 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 
-/** Creates the topics of the workflow, and compares the readings that go in with the alerts that come out. */
+/**
+ * Counts the sensors example's high-temperature measurements and the alerts raised for them, to detect lost and
+ * duplicate events. Also creates the example's Kafka topics.
+ */
 final class SensorEventCounter implements AutoCloseable {
     private static final String READINGS = "sensors.readings";
     private static final String HOT = "sensors.hot";
@@ -61,7 +64,10 @@ final class SensorEventCounter implements AutoCloseable {
         }
     }
 
-    /** Returns a condition that holds once every high-temperature reading so far has its alert. */
+    /**
+     * Returns a condition that becomes true when an alert has arrived for every high temperature measured before this
+     * call. Later measurements are ignored, because the sensor keeps producing them.
+     */
     BooleanSupplier allAlertsArrived() {
         follower.readToEnd();
         Set<String> awaited = Set.copyOf(hot);
@@ -79,7 +85,10 @@ final class SensorEventCounter implements AutoCloseable {
                 alerts.values().stream().mapToInt(times -> times - 1).sum());
     }
 
-    /** Whether the example's Pipe that forwards moves has reported a move that contains the given text. */
+    /**
+     * Whether a message in the topic {@code sensors.moves} contains the text. A Camel K Pipe of the example writes
+     * there when a component moves to another cluster.
+     */
     boolean hasMove(String text) {
         follower.readToEnd();
         return moves.stream().anyMatch(move -> move.contains(text));
