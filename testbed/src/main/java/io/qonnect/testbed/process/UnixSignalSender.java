@@ -9,6 +9,10 @@ public final class UnixSignalSender {
 
     /** Sends a signal, named without SIG, for example {@code STOP}; fails if there is no such process. */
     public static void send(String signal, long pid) {
+        // kill reads 0 and negative numbers as groups of processes, and -1 as all processes of the machine
+        if (pid <= 0) {
+            throw new TestbedException("signal " + signal + " was not sent, because the process does not run");
+        }
         try {
             Process kill = new ProcessBuilder(
                             "/bin/sh", "-c", "kill -s \"$1\" \"$2\"", "sh", signal, Long.toString(pid))
