@@ -44,13 +44,17 @@ public final class Ticker implements AutoCloseable {
     }
 
     /** Stops the thread; returns when the current run is over. */
-    @Override
-    public void close() {
+    public void stop() {
         closing.countDown();
         try {
             thread.join();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    @Override
+    public void close() {
+        stop();
     }
 }

@@ -27,7 +27,9 @@ public final class LeadLossBenchmark {
     private final BenchmarkTarget target;
     private final BenchmarkFaultInjector faults;
     private final Consumer<String> progressLog;
-    private String lead = "";
+    private final SmallAppWorkload apps = SmallAppWorkload.fresh(1);
+private final AppKey key = apps.key(0);
+private String lead = "";
     private long decidedAt;
     private long decidedEpoch = -1;
 
@@ -43,8 +45,6 @@ public final class LeadLossBenchmark {
      * @param clean whether the lead gets SIGTERM instead of SIGKILL
      */
     public Map<String, Object> run(int runs, boolean clean) throws InterruptedException {
-        SmallAppWorkload apps = SmallAppWorkload.fresh(1);
-        AppKey key = apps.key(0);
         List<Long> nanos = new ArrayList<>();
         try (MeasurementConditions conditions = MeasurementConditions.of(target, progressLog);
                 EffectiveDecisionReader decisions = new EffectiveDecisionReader(target.bootstrapServers());
@@ -55,7 +55,8 @@ public final class LeadLossBenchmark {
                 nanos.add(measureLoss(decisions, ticker, epoch, clean));
                 progressLog.accept("run " + (run + 1) + ": " + nanos.get(run) / 1_000_000 + " ms, " + lead + " leads");
             }
-            specs.put(key, null);
+            ticker.stop();
+specs.put(key, null);
             return BenchmarkReportFactory.ofRuns(
                     clean ? "leadloss-clean" : "leadloss",
                     "from just before the signal to the arrival of the next term's first effective decision that is no"
@@ -99,7 +100,11 @@ public final class LeadLossBenchmark {
     }
 
     private void take(Decision decision, long atNanos, long above) {
-        lead = decision.lead();
+        // decisions on other applications may be old ones of a former leader
+if (!key.equals(decision.application())) {
+return;
+}
+lead = decision.lead();
         if (decidedEpoch <= above) {
             decidedAt = atNanos;
         }

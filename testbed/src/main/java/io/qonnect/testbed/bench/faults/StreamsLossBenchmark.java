@@ -77,7 +77,8 @@ public final class StreamsLossBenchmark {
                 faults.restart(victim);
                 awaitScored(tail, ticker, generation);
             }
-            for (int app : apps) {
+            ticker.stop();
+for (int app : apps) {
                 specs.put(smallApps.key(app), null);
             }
             return BenchmarkReportFactory.ofRuns(
