@@ -18,11 +18,11 @@ rules:
 - apiGroups: [""]
   resources: ["namespaces"]
   verbs: ["get", "create", "delete"]
-# What a namespace still holds is looked at before it is removed. Without this rule it stays.
+# To check that a namespace is empty before removing it. Without this rule, namespaces stay.
 - apiGroups: ["*"]
   resources: ["*"]
   verbs: ["list"]
-# Capacity, and how copies are.
+# Free capacity, and the health of pods.
 - apiGroups: [""]
   resources: ["nodes", "pods"]
   verbs: ["list", "watch"]
@@ -30,7 +30,7 @@ rules:
 - apiGroups: [""]
   resources: ["pods"]
   verbs: ["get", "delete"]
-# How roll-outs are.
+# The progress of rollouts.
 - apiGroups: ["apps"]
   resources: ["daemonsets", "deployments", "replicasets", "statefulsets"]
   verbs: ["list", "watch"]
@@ -38,11 +38,11 @@ rules:
 - apiGroups: [""]
   resources: ["persistentvolumeclaims"]
   verbs: ["list", "watch"]
-# Why copies are not as they should be: the words of probes, volumes and controllers.
+# Why pods fail: the messages of probes, volumes and controllers.
 - apiGroups: [""]
   resources: ["events"]
   verbs: ["list"]
-# How jobs are.
+# The progress of Jobs.
 - apiGroups: ["batch"]
   resources: ["jobs"]
   verbs: ["list", "watch"]
@@ -58,7 +58,7 @@ rules:
 - apiGroups: [""]
   resources: ["pods/log"]
   verbs: ["get"]
-# What KEDA may put to sleep is held at one pod until that pod has proved itself.
+# To keep KEDA from scaling a new workload to zero until one pod has become stable.
 - apiGroups: ["keda.sh"]
   resources: ["scaledobjects"]
   verbs: ["get", "patch"]
@@ -118,11 +118,11 @@ apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata: {name: qonnect-agent, namespace: qonnect-system}
 rules:
-# What it did last for each component, so that it never acts on an older command.
+# The agent's inventories, which keep it from acting on an outdated command.
 - apiGroups: [""]
   resources: ["configmaps"]
   verbs: ["get", "list", "create", "update", "delete"]
-# By these, agent and watchdog know of each other.
+# Leases through which the agent and the watchdog see that the other one runs.
 - apiGroups: ["coordination.k8s.io"]
   resources: ["leases"]
   verbs: ["get", "create", "update"]
@@ -152,7 +152,7 @@ apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata: {name: qonnect-watchdog}
 rules:
-# Exclusive components are found by their label, and scaled to nothing.
+# Exclusive components are found by their label, and scaled to zero.
 - apiGroups: ["apps"]
   resources: ["deployments", "statefulsets"]
   verbs: ["list", "patch"]
@@ -172,7 +172,7 @@ apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata: {name: qonnect-watchdog, namespace: qonnect-system}
 rules:
-# By these, agent and watchdog know of each other.
+# Leases through which the agent and the watchdog see that the other one runs.
 - apiGroups: ["coordination.k8s.io"]
   resources: ["leases"]
   verbs: ["get", "create", "update"]

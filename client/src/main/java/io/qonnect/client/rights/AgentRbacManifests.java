@@ -198,7 +198,7 @@ public final class AgentRbacManifests {
     private static List<Rule> namespaceRules() {
         return List.of(
                 new Rule(
-                        "What it did last for each component, so that it never acts on an older command.",
+                        "The agent's inventories, which keep it from acting on an outdated command.",
                         List.of(""),
                         List.of("configmaps"),
                         List.of("get", "list", "create", "update", "delete")),
@@ -207,7 +207,7 @@ public final class AgentRbacManifests {
 
     private static Rule leaseRule() {
         return new Rule(
-                "By these, agent and watchdog know of each other.",
+                "Leases through which the agent and the watchdog see that the other one runs.",
                 List.of("coordination.k8s.io"),
                 List.of("leases"),
                 List.of("get", "create", "update"));
@@ -216,7 +216,7 @@ public final class AgentRbacManifests {
     private static List<Rule> watchdogRules() {
         return List.of(
                 new Rule(
-                        "Exclusive components are found by their label, and scaled to nothing.",
+                        "Exclusive components are found by their label, and scaled to zero.",
                         List.of("apps"),
                         List.of("deployments", "statefulsets"),
                         List.of("list", "patch")),
@@ -235,12 +235,12 @@ public final class AgentRbacManifests {
                 List.of("namespaces"),
                 List.of("get", "create", "delete")));
         rules.add(new Rule(
-                "What a namespace still holds is looked at before it is removed. Without this rule it stays.",
+                "To check that a namespace is empty before removing it. Without this rule, namespaces stay.",
                 List.of("*"),
                 List.of("*"),
                 List.of("list")));
         rules.add(new Rule(
-                "Capacity, and how copies are.", List.of(""), List.of("nodes", "pods"), List.of("list", "watch")));
+                "Free capacity, and the health of pods.", List.of(""), List.of("nodes", "pods"), List.of("list", "watch")));
         rules.add(new Rule(
                 "An old pod that is not ready keeps the newest revision of its StatefulSet from starting, and is"
                         + " deleted.",
@@ -248,7 +248,7 @@ public final class AgentRbacManifests {
                 List.of("pods"),
                 List.of("get", "delete")));
         rules.add(new Rule(
-                "How roll-outs are.",
+                "The progress of rollouts.",
                 List.of("apps"),
                 List.of("daemonsets", "deployments", "replicasets", "statefulsets"),
                 List.of("list", "watch")));
@@ -258,11 +258,11 @@ public final class AgentRbacManifests {
                 List.of("persistentvolumeclaims"),
                 List.of("list", "watch")));
         rules.add(new Rule(
-                "Why copies are not as they should be: the words of probes, volumes and controllers.",
+                "Why pods fail: the messages of probes, volumes and controllers.",
                 List.of(""),
                 List.of("events"),
                 List.of("list")));
-        rules.add(new Rule("How jobs are.", List.of("batch"), List.of("jobs"), List.of("list", "watch")));
+        rules.add(new Rule("The progress of Jobs.", List.of("batch"), List.of("jobs"), List.of("list", "watch")));
         rules.add(new Rule(
                 "A CronJob that moves here is told its last run, so that no run is doubled or skipped.",
                 List.of("batch"),
@@ -279,7 +279,7 @@ public final class AgentRbacManifests {
                 List.of("pods/log"),
                 List.of("get")));
         rules.add(new Rule(
-                "What KEDA may put to sleep is held at one pod until that pod has proved itself.",
+                "To keep KEDA from scaling a new workload to zero until one pod has become stable.",
                 List.of("keda.sh"),
                 List.of("scaledobjects"),
                 List.of("get", "patch")));
