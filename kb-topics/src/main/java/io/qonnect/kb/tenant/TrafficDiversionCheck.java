@@ -1,7 +1,7 @@
 package io.qonnect.kb.tenant;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.qonnect.kb.application.reading.manifest.AllowedKind;
+import io.qonnect.kb.application.reading.manifest.Kind;
 import io.qonnect.kb.name.DnsLabel;
 import io.qonnect.kb.reader.ErrorCodes;
 import io.qonnect.kb.reader.Problem;
@@ -73,9 +73,9 @@ final class TrafficDiversionCheck {
     private void byKind() {
         String kind = object.path("kind").asText();
         String group = object.path("apiVersion").asText().replaceFirst("/.*", "");
-        boolean builtIn = !group.equals("camel.apache.org")
-                && AllowedKind.all()
-                        .contains(new AllowedKind(object.path("apiVersion").asText(), kind));
+        boolean builtIn = Kind.of(object.path("apiVersion").asText(), kind)
+                .filter(known -> !known.isThirdParty())
+                .isPresent();
         String name = builtIn ? kind : kind + "." + group;
         switch (name) {
             case "Service" -> service();

@@ -80,6 +80,7 @@ class TenantCheckTest {
             networking.istio.io/v1 ServiceEntry | | spec: {hosts: [bank.example.org]} | ServiceEntry.networking.istio.io
             networking.istio.io/v1alpha3 EnvoyFilter | | spec: {} | EnvoyFilter.networking.istio.io
             traefik.io/v1alpha1 IngressRoute | | spec: {} | IngressRoute.traefik.io
+            autoscaling/v1 HorizontalPodAutoscaler | | spec: {maxReplicas: 2, scaleTargetRef: {kind: Deployment, name: web}} |
             postgresql.cnpg.io/v1 Cluster | | spec: {} |
             rbac.authorization.k8s.io/v1 Role | | rules: [{apiGroups: [''], resources: [services], verbs: [create]}] | allows writing
             rbac.authorization.k8s.io/v1 Role | | rules: [{apiGroups: ['*'], resources: ['*'], verbs: ['*']}] | allows writing
