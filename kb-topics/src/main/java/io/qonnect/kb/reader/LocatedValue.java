@@ -44,6 +44,11 @@ public final class LocatedValue {
         return new LocatedValue(value, position, null, "", -1);
     }
 
+    /** Wraps a value that comes from no document, such as a stored manifest. All its lines and columns are 0. */
+    public static LocatedValue withoutPosition(JsonNode value) {
+        return root(value, SourcePosition.unknown(value));
+    }
+
     public JsonNode value() {
         return value;
     }

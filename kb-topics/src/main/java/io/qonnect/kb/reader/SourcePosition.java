@@ -1,5 +1,6 @@
 package io.qonnect.kb.reader;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,6 +23,16 @@ final class SourcePosition {
         this.line = line;
         this.column = column;
         this.file = file;
+    }
+
+    /** Returns line and column 0 for a value and all its nested values. */
+    static SourcePosition unknown(JsonNode value) {
+        SourcePosition position = new SourcePosition(0, 0);
+        value.properties().forEach(field -> position.fields.put(field.getKey(), unknown(field.getValue())));
+        if (value.isArray()) {
+            value.forEach(item -> position.items.add(unknown(item)));
+        }
+        return position;
     }
 
     /** Returns a copy of this position with a file name, which also applies to nested positions. */

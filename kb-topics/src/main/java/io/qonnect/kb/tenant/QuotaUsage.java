@@ -4,11 +4,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.application.reading.manifest.Kind;
+import io.qonnect.kb.application.reading.manifest.PodRequestCalculator;
 import io.qonnect.kb.cluster.Resources;
 import java.util.stream.Stream;
 
 /**
- * The share of a tenant's quota that applications request. A component with an autoscaler counts with its maximum
+ * The share of a tenant's quota that applications request. A workload with an autoscaler counts with its maximum
  * replicas. A component that runs in two clusters during a move counts once, because the tenant does not decide on
  * moves.
  */
@@ -32,13 +34,42 @@ public record QuotaUsage(int components, long cpuMillis, long memoryBytes) {
     }
 
     private static QuotaUsage of(ComponentSpec component) {
+        Resources request = component.totalRequest();
+        return component.manifests().stream()
+                .map(manifest -> addedByAutoscalers(component, manifest))
+                .reduce(new QuotaUsage(1, request.cpuMillis(), request.memoryBytes()), QuotaUsage::plus);
+    }
+
+    /** Returns the usage of the pods that the component's autoscalers may add to the replicas of one object. */
+    private static QuotaUsage addedByAutoscalers(ComponentSpec component, JsonNode object) {
+        Kind kind = kindOf(object);
+        if (!kind.hasReplicas() && !kind.isIntegration()) {
+            return NONE;
+        }
         long maxReplicas = component.manifests().stream()
+                .filter(manifest -> scales(manifest, kind, object))
                 .mapToLong(QuotaUsage::maxReplicasOf)
                 .max()
                 .orElse(0);
-        Resources each = component.hasOwnReplicas() ? component.request() : component.perReplica();
-        Resources request = component.totalRequest().plus(each.times(Math.max(0, maxReplicas - component.replicas())));
-        return new QuotaUsage(1, request.cpuMillis(), request.memoryBytes());
+        long added = maxReplicas - Math.max(0, object.at("/spec/replicas").asInt(1));
+        if (added <= 0) {
+            return NONE;
+        }
+        Resources pod = PodRequestCalculator.ofAccepted(kind, object);
+        return new QuotaUsage(0, product(pod.cpuMillis(), added), product(pod.memoryBytes(), added));
+    }
+
+    /** An integration matches by name alone, because Camel K gives its name to the objects that run it. */
+    private static boolean scales(JsonNode autoscaler, Kind kind, JsonNode workload) {
+        JsonNode target = autoscaler.at("/spec/scaleTargetRef");
+        String targetKind = target.path("kind").asText("Deployment");
+        return target.path("name").equals(workload.at("/metadata/name"))
+                && (kind.isIntegration() || targetKind.equals(kind.name()));
+    }
+
+    private static Kind kindOf(JsonNode manifest) {
+        String apiVersion = manifest.path("apiVersion").asText();
+        return Kind.of(apiVersion, manifest.path("kind").asText()).orElse(Kind.Custom);
     }
 
     private static long maxReplicasOf(JsonNode manifest) {
@@ -57,6 +88,11 @@ public record QuotaUsage(int components, long cpuMillis, long memoryBytes) {
     /** Adds with saturation, so that huge requests cannot overflow to a small sum. */
     private static long sum(long one, long other) {
         return one < 0 || other < 0 || one + other < 0 ? Long.MAX_VALUE : one + other;
+    }
+
+    /** Multiplies by a positive count, with saturation. */
+    private static long product(long amount, long count) {
+        return amount > Long.MAX_VALUE / count ? Long.MAX_VALUE : amount * count;
     }
 
     /** Returns CPU as Kubernetes writes it. */

@@ -140,6 +140,44 @@ class TenantCheckTest {
                 .isEqualTo("brings the tenant shop to 1100m of CPU");
     }
 
+    @ParameterizedTest
+    @CsvSource({"9, web, 2, 1090", "9, other, 20, 1200", "9, other, 2, 1090", "1, web, 2, 1010", "1, other, 3, 1030"})
+    void countsEachWorkloadWithItsOwnAutoscaler(int otherReplicas, String target, int max, long cpuMillis) {
+        String other = WEB.formatted("cpu: 10m")
+                .replace("web", "other")
+                .replace("{selector", "{replicas: " + otherReplicas + ", selector");
+        String manifests = String.join(
+                ",", WEB.formatted("cpu: 100m"), other, scaledObject("a", "web", 10), scaledObject("b", target, max));
+
+        assertThat(usage(manifests).cpuMillis()).isEqualTo(cpuMillis);
+    }
+
+    @Test
+    void countsAnAutoscaledIntegrationByItsPods() {
+        String integration = """
+                {apiVersion: camel.apache.org/v1, kind: Integration, metadata: {name: web},
+                 spec: {replicas: 2, flows: [{from: {uri: 'timer:x', steps: [{to: 'log:x'}]}}]}},""";
+
+        assertThat(usage(integration + scaledObject("a", "web", 8)).cpuMillis()).isEqualTo(1000);
+    }
+
+    @Test
+    void doesNotOverflowWithAHugeAutoscaler() {
+        String manifests = WEB.formatted("memory: 16Gi") + "," + scaledObject("a", "web", 1 << 30);
+
+        assertThat(usage(manifests).memoryBytes()).isEqualTo(Long.MAX_VALUE);
+    }
+
+    private static QuotaUsage usage(String manifests) {
+        return QuotaUsage.of(application("", manifests).spec());
+    }
+
+    private static String scaledObject(String name, String target, int max) {
+        return """
+                {apiVersion: keda.sh/v1alpha1, kind: ScaledObject, metadata: {name: %s},
+                 spec: {scaleTargetRef: {name: %s}, maxReplicaCount: %d}}""".formatted(name, target, max);
+    }
+
     @Test
     void letsATenantAboveItsQuotaRequestNoMoreThanItDoes() {
         ApplicationSpec spec =

@@ -7,6 +7,7 @@ import io.qonnect.kb.quantity.ParsedQuantity;
 import io.qonnect.kb.reader.DidYouMean;
 import io.qonnect.kb.reader.ErrorCodes;
 import io.qonnect.kb.reader.LocatedValue;
+import io.qonnect.kb.reader.Problems;
 import io.qonnect.kb.reader.ValueChecks;
 import java.util.List;
 import java.util.Optional;
@@ -33,6 +34,19 @@ public final class PodRequestCalculator {
 
     public PodRequestCalculator(ValueChecks checks) {
         this.checks = checks;
+    }
+
+    /** Returns the request of one pod of an object that has already been checked; zero if it describes no pod. */
+    public static Resources ofAccepted(Kind kind, JsonNode manifest) {
+        PodRequestCalculator calculator = new PodRequestCalculator(new ValueChecks(new Problems()));
+        LocatedValue object = LocatedValue.withoutPosition(manifest);
+        if (kind.isIntegration()) {
+            return calculator.ofTrait(CamelTraitReader.container(object));
+        }
+        return kind.template(object)
+                .flatMap(template -> template.field("spec"))
+                .map(calculator::of)
+                .orElse(Resources.ZERO);
     }
 
     /** The request of a pod with this spec. */
