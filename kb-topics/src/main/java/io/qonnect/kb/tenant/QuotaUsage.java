@@ -34,10 +34,18 @@ public record QuotaUsage(int components, long cpuMillis, long memoryBytes) {
     }
 
     private static QuotaUsage of(ComponentSpec component) {
-        Resources request = component.totalRequest();
+        Resources request = component.totalRequest().plus(daemonSetRequest(component));
         return component.manifests().stream()
                 .map(manifest -> addedByAutoscalers(component, manifest))
                 .reduce(new QuotaUsage(1, request.cpuMillis(), request.memoryBytes()), QuotaUsage::plus);
+    }
+
+    /** Returns the request of one pod of each DaemonSet. The component's own request leaves these out. */
+    static Resources daemonSetRequest(ComponentSpec component) {
+        return component.manifests().stream()
+                .filter(manifest -> kindOf(manifest) == Kind.DaemonSet)
+                .map(manifest -> PodRequestCalculator.ofAccepted(Kind.DaemonSet, manifest))
+                .reduce(Resources.ZERO, Resources::plus);
     }
 
     /** Returns the usage of the pods that the component's autoscalers may add to the replicas of one object. */

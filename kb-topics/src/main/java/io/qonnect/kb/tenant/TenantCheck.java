@@ -48,7 +48,7 @@ public final class TenantCheck {
                     "the tenant " + tenant.namespace() + " may use only " + String.join(", ", tenant.clusters()),
                     "Name one of those, or none"));
         }
-        Resources request = component.request();
+        Resources request = component.request().plus(QuotaUsage.daemonSetRequest(component));
         if (request.pods() > 0) {
             requireRequest(path, "CPU", tenant.quota().cpuMillis(), request.cpuMillis());
             requireRequest(path, "memory", tenant.quota().memoryBytes(), request.memoryBytes());

@@ -179,6 +179,17 @@ class TenantCheckTest {
     }
 
     @Test
+    void countsADaemonSetOnceInTheQuotaButNotInPlacement() {
+        String daemonSet = WEB.formatted("cpu: 100m").replace("Deployment", "DaemonSet");
+        ApplicationSpec spec = application("replicas: 3,", daemonSet + "," + WEB.formatted("cpu: 10m"))
+                .spec();
+
+        assertThat(QuotaUsage.of(spec).cpuMillis()).isEqualTo(130);
+        assertThat(spec.components().get(0).totalRequest().cpuMillis()).isEqualTo(30);
+        assertThat(problems("", daemonSet)).extracting(Problem::found).containsExactly("requests no memory");
+    }
+
+    @Test
     void letsATenantAboveItsQuotaRequestNoMoreThanItDoes() {
         ApplicationSpec spec =
                 application("", WEB.formatted("cpu: 100m, memory: 1Mi")).spec();
