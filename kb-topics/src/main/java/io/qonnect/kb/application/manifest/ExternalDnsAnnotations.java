@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Reads and writes the annotations from which external-dns creates the DNS records of an Ingress, route or load
@@ -49,14 +50,36 @@ public final class ExternalDnsAnnotations {
     public static Duration propagationTime(List<JsonNode> manifests) {
         return manifests.stream()
                 .filter(EntryPointObjectFinder::isEntryPoint)
-                .flatMap(object -> PREFIXES.stream()
-                        .map(prefix -> object.at("/metadata/annotations").path(prefix + "ttl")))
-                .map(ttl -> DurationParser.parse(ttl.asText().replaceFirst("^[0-9]+$", "$0s"))
-                        .value())
-                .flatMap(Optional::stream)
-                .filter(ttl -> !ttl.isZero())
+                .flatMap(object -> timeToLive(object).stream())
                 .max(Comparator.naturalOrder())
                 .orElse(DEFAULT_TTL)
                 .plus(TWO_INTERVALS);
+    }
+
+    /** Returns the TTL of an object's DNS records; empty if it specifies none and cannot have a DNS name. */
+    private static Optional<Duration> timeToLive(JsonNode object) {
+        return annotations(object, "ttl")
+                .map(ttl -> ttl.replaceFirst("^[0-9]+$", "$0s"))
+                .flatMap(ttl -> DurationParser.parse(ttl).value().stream())
+                .filter(ttl -> !ttl.isZero())
+                .max(Comparator.naturalOrder())
+                .or(() -> canHaveDnsName(object) ? Optional.of(DEFAULT_TTL) : Optional.empty());
+    }
+
+    /** A Service gets its DNS name from an annotation. In the Gateway API, the names belong to the routes. */
+    private static boolean canHaveDnsName(JsonNode object) {
+        return switch (object.path("kind").asText()) {
+            case "Service" ->
+                Stream.concat(annotations(object, "hostname"), annotations(object, "internal-hostname"))
+                        .anyMatch(name -> !name.isEmpty());
+            case "Gateway" -> !object.path("apiVersion").asText().startsWith("gateway.networking.k8s.io/");
+            default -> true;
+        };
+    }
+
+    /** Returns the value of an annotation under each prefix; an absent one is the empty text. */
+    private static Stream<String> annotations(JsonNode object, String name) {
+        JsonNode all = object.at("/metadata/annotations");
+        return PREFIXES.stream().map(prefix -> all.path(prefix + name).asText());
     }
 }

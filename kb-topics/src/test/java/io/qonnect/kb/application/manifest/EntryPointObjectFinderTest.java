@@ -79,6 +79,25 @@ class EntryPointObjectFinderTest {
         assertThat(ExternalDnsAnnotations.propagationTime(List.of(ingress))).isEqualTo(remembered);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        networking.k8s.io/v1 | Ingress | {rules: [{host: b.example.org}]} | another | PT7M
+        gateway.networking.k8s.io/v1 | HTTPRoute | {parentRefs: [{name: g}]} | another | PT7M
+        gateway.networking.k8s.io/v1 | Gateway | {} | another | PT3M
+        v1 | Service | {type: LoadBalancer} | external-dns.kubernetes.io/hostname | PT7M
+        v1 | Service | {type: NodePort} | another | PT3M
+        """)
+    void appliesTheDefaultTimeToLiveToEachObjectThatCanHaveADnsName(
+            String version, String kind, String spec, String annotation, Duration remembered) {
+        ObjectNode ingress = object("networking.k8s.io/v1", "Ingress", "web", "{}");
+        ingress.withObject("/metadata/annotations").put("external-dns.kubernetes.io/ttl", "60");
+        ObjectNode other = object(version, kind, "other", spec);
+        other.withObject("/metadata/annotations").put(annotation, "b.example.org");
+        List<JsonNode> manifests = List.of(ingress, other);
+
+        assertThat(ExternalDnsAnnotations.propagationTime(manifests)).isEqualTo(remembered);
+    }
+
     private static ObjectNode object(String version, String kind, String name, String spec) {
         String yaml = "{apiVersion: %s, kind: %s, metadata: {name: %s, namespace: shop}, spec: %s}"
                 .formatted(version, kind, name, spec);
