@@ -8,6 +8,7 @@ import io.qonnect.client.RequestFailed;
 import io.qonnect.client.versions.SpecDiffGenerator;
 import io.qonnect.client.versions.VersionHistory;
 import io.qonnect.client.view.FederationView;
+import io.qonnect.client.view.SpecAcceptancePredictor;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.name.AppKey;
@@ -116,18 +117,23 @@ public final class DiffCommand extends BaseCommand {
             throw RequestFailed.usage(
                     "The file is of the application " + key + ", but another name or namespace is given.");
         }
-        return SpecDiffGenerator.of(key, published(key), new SpecDiffGenerator.Side("to publish", file.spec()));
+        FederationView view = connection.view(ConnectionOptions.ViewTopic.Applications);
+        return ofFile(view, file);
     }
 
-    private SpecDiffGenerator.Side published(AppKey key) {
+    /** Compares a published version with the file as it would be stored, restricted to the clusters of its tenant. */
+    String ofFile(FederationView view, Application file) {
+        Application accepted = SpecAcceptancePredictor.accepted(view, file);
+        return SpecDiffGenerator.of(
+                file.key(), published(view, file.key()), new SpecDiffGenerator.Side("to publish", accepted.spec()));
+    }
+
+    private SpecDiffGenerator.Side published(FederationView view, AppKey key) {
         if (from != null) {
             VersionHistory versions = VersionHistory.of(connection.versions(key, new FederationView()), key);
             return versions.side(versions.at(from));
         }
-        Wish wish = connection
-                .view(ConnectionOptions.ViewTopic.Applications)
-                .wishes()
-                .get(key);
+        Wish wish = view.wishes().get(key);
         return wish == null
                 ? new SpecDiffGenerator.Side("not published", null)
                 : SpecDiffGenerator.Side.of(wish.generation(), wish.spec());
