@@ -1,6 +1,7 @@
 package io.qonnect.client.publish;
 
 import io.qonnect.client.view.FederationView;
+import io.qonnect.client.view.SpecAcceptancePredictor;
 import io.qonnect.client.view.TopicRecord;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ApplicationSpecHasher;
@@ -64,7 +65,7 @@ public final class NewestSpecFinder {
     /**
      * Returns the newest version of the application.
      *
-     * @param view contains the accepted application versions and the refused records
+     * @param view contains the accepted application versions, the tenants and the refused records
      * @param records records of the {@code specs} topic from {@link #firstPendingOffset} on, oldest first
      */
     public static NewestSpec newest(FederationView view, AppKey key, List<TopicRecord> records) {
@@ -78,7 +79,7 @@ public final class NewestSpecFinder {
                 continue;
             }
             last = entry.value();
-            Wish wish = wish(key, entry).orElse(null);
+            Wish wish = wish(view, key, entry).orElse(null);
             // skip a record with unchanged content: the Streams process does not count it as a new version either
             if (wish != null && !wish.hash().equals(newest == null ? ApplicationSpecHasher.DELETED : newest.hash())) {
                 newest = wish;
@@ -107,7 +108,7 @@ public final class NewestSpecFinder {
     /**
      * Returns the application version in a record; empty = the record is invalid, or belongs to another application.
      */
-    private static Optional<Wish> wish(AppKey key, TopicRecord entry) {
+    private static Optional<Wish> wish(FederationView view, AppKey key, TopicRecord entry) {
         byte[] value = entry.value();
         DocumentParseResult document = value == null ? null : StrictDocumentParser.inspect(value);
         if (document == null || OrphanDeletionFormat.isOrphan(document)) {
@@ -118,6 +119,7 @@ public final class NewestSpecFinder {
         return ApplicationReader.read(document)
                 .value()
                 .filter(application -> application.key().equals(key))
+                .map(application -> SpecAcceptancePredictor.accepted(view, application))
                 .map(application -> application.wish(entry.offset()));
     }
 

@@ -14,6 +14,7 @@ import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.record.DeadLetter;
 import io.qonnect.kb.record.ExpectedGeneration;
 import io.qonnect.kb.record.Json;
+import io.qonnect.kb.tenant.Tenant;
 import io.qonnect.kb.topic.Topics;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -102,6 +103,20 @@ class NewestSpecFinderTest {
                 .published(null, Instant.EPOCH);
         view.accept(new TopicRecord(Topics.APPLICATIONS, 1, 0, 0, "bank/bank", Json.bytes(later)));
         assertThat(newest()).contains("web:1");
+    }
+
+    @Test
+    void restrictsWaitingSpecsToTheClustersOfTheTenant() {
+        Tenant tenant = new Tenant("shop", 1, false, List.of("edge"), List.of(), List.of(), Tenant.Quota.NONE);
+        Wish stored = tenant.restrictToClusters(shop("web:1")).wish(7);
+        view.accept(new TopicRecord(Topics.TENANTS, 0, 0, 0, "shop", Json.bytes(tenant)));
+        view.accept(new TopicRecord(Topics.APPLICATIONS, 0, 1, 0, "shop/shop", Json.bytes(stored)));
+
+        publish("shop", "web:1");
+        assertThat(NewestSpecFinder.newest(view, SHOP, inbox).expected()).isEqualTo(ExpectedGeneration.of(7));
+        publish("shop", "web:2");
+        assertThat(NewestSpecFinder.newest(view, SHOP, inbox).wish())
+                .isEqualTo(tenant.restrictToClusters(shop("web:2")).wish(9));
     }
 
     private void publish(@Nullable String key, String image) {

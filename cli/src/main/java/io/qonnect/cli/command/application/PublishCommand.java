@@ -11,8 +11,8 @@ import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.PublishWarnings;
 import io.qonnect.client.view.QualifiedNames;
+import io.qonnect.client.view.SpecAcceptancePredictor;
 import io.qonnect.kb.application.Application;
-import io.qonnect.kb.application.ApplicationSpecHasher;
 import io.qonnect.kb.application.FormatConversion;
 import io.qonnect.kb.record.ExpectedGeneration;
 import io.qonnect.kb.topic.Topics;
@@ -111,12 +111,7 @@ public final class PublishCommand extends BaseCommand {
         }
         if (dryRun == DryRun.server) {
             if (expected != null) {
-                Application application = published.application();
-                generation.check(
-                        connection,
-                        connection.view(ConnectionOptions.ViewTopic.Applications),
-                        application.key(),
-                        ApplicationSpecHasher.of(application.spec()));
+                checkGeneration(connection.view(ConnectionOptions.ViewTopic.Applications), published.application());
             }
             preview(published);
             return ExitCode.OK;
@@ -136,9 +131,13 @@ public final class PublishCommand extends BaseCommand {
             console().message("This Kafka user may not read, so nothing is known of what this version deletes.");
             return;
         }
-        generation.check(connection, view.get(), application.key(), ApplicationSpecHasher.of(application.spec()));
+        checkGeneration(view.get(), application);
         takeOver.check(view.get(), application);
         ChangePreviewPrinter.warn(console(), application, view.get());
+    }
+
+    private void checkGeneration(FederationView view, Application application) {
+        generation.check(connection, view, application.key(), SpecAcceptancePredictor.hash(view, application));
     }
 
     private void preview(PreparedApplication published) {

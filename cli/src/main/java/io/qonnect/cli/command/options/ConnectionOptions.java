@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -270,13 +271,13 @@ public final class ConnectionOptions {
     /**
      * Reads the kept versions of an application.
      *
-     * @param view receives the accepted versions of all applications, from the same read
+     * @param view receives the accepted versions of all applications and the tenants, from the same read
      */
     public ApplicationVersionCollector versions(AppKey application, FederationView view) {
         ApplicationVersionCollector collector = new ApplicationVersionCollector(application);
         Consumer<TopicRecord> sink = collector::accept;
-        try (TopicFollower follower =
-                new TopicFollower(kafka(), ApplicationVersionCollector::reads, sink.andThen(view::accept))) {
+        Predicate<String> topics = topic -> ApplicationVersionCollector.reads(topic) || topic.equals(Topics.TENANTS);
+        try (TopicFollower follower = new TopicFollower(kafka(), topics, sink.andThen(view::accept))) {
             readToEnd(follower);
         }
         if (collector.of(application).isEmpty()) {
