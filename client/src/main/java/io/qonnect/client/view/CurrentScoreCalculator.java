@@ -6,9 +6,10 @@ import io.qonnect.kb.application.RankingAlgorithm;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.cluster.Fact;
 import io.qonnect.kb.decision.ClusterChoice;
+import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.name.AppKey;
-import io.qonnect.kb.placement.Placement;
 import io.qonnect.kb.score.Candidate;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.kb.score.ScoreSheet;
@@ -57,16 +58,16 @@ final class CurrentScoreCalculator {
         }
         Map<String, Set<String>> present = new HashMap<>();
         Map<String, Duration> moveTimes = new HashMap<>();
-        for (ComponentSpec component : spec.components()) {
-            Placement placement = view.placements().get(key.component(component.name()));
-            if (placement != null) {
+        Decision decision = view.decisionState().decision(key).orElse(null);
+        if (decision != null) {
+            for (ComponentSpec component : spec.components()) {
                 present.put(
                         component.name(),
-                        placement.copies().stream()
+                        decision.copiesOf(component.name()).stream()
                                 .filter(copy -> copy.state() != CopyState.Retired)
-                                .map(Placement.PlacedCopy::cluster)
+                                .map(Copy::cluster)
                                 .collect(Collectors.toSet()));
-                Optional.ofNullable(placement.moveSeconds())
+                Optional.ofNullable(decision.lastMove(component.name()).seconds())
                         .ifPresent(seconds -> moveTimes.put(component.name(), Duration.ofSeconds(seconds)));
             }
         }

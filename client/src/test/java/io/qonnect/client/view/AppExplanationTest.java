@@ -4,11 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.cluster.ClusterProfile;
+import io.qonnect.kb.cluster.Fact;
 import io.qonnect.kb.cluster.Resources;
+import io.qonnect.kb.cluster.ValueTrend;
 import io.qonnect.kb.decision.ClusterChoice;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.LastMove;
 import io.qonnect.kb.fixture.Bookinfo;
 import io.qonnect.kb.fixture.PaperTestbed;
 import io.qonnect.kb.name.Stamp;
@@ -17,13 +21,19 @@ import io.qonnect.kb.report.BatchJobStatus;
 import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.kb.report.Report;
+import io.qonnect.kb.score.ScoreSheet;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.qos.sheet.ScoreRequest;
 import io.qonnect.qos.sheet.Scorer;
+import io.qonnect.qos.sheet.ScoringTimeContext;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class AppExplanationTest {
@@ -49,6 +59,50 @@ class AppExplanationTest {
     void saysNothingOfTheRunOfACronJobWhichHoldsNoMove() {
         assertThat(now("fog-energy", new BatchJobStatus.Run("bill-29454360", "bill", null, false)))
                 .isEmpty();
+    }
+
+    /** The gateway does not read the {@code placements} topic. */
+    @Test
+    void takesTheCurrentClusterAndMoveTimeFromTheDecision() {
+        Wish wish = Bookinfo.wish(1, Objective.cost);
+        put(Topics.APPLICATIONS, Bookinfo.KEY.toString(), wish);
+        for (ClusterProfile profile : PaperTestbed.profiles()) {
+            Map<String, Fact> facts = new HashMap<>(profile.facts());
+            facts.replaceAll((metric, fact) -> reading(fact));
+            put(Topics.CLUSTER_PROFILES, profile.cluster(), profile.withFacts(facts));
+        }
+        put(Topics.DECISIONS, "", Decision.barrier(new Stamp(5, 0), "t", "s", AT, "lead-1"));
+        put(
+                Topics.DECISIONS,
+                Bookinfo.KEY.toString(),
+                Decision.change(STAMP, "t", "s", AT, "lead-1")
+                        .application(Bookinfo.KEY, 1)
+                        .copies(List.of(Copy.builder("details", "fog-energy", CopyState.Serving, STAMP)
+                                .generation(1)
+                                .size(1, Resources.ZERO)
+                                .build()))
+                        .moves(Map.of("details", new LastMove(AT, 777L, false)))
+                        .build());
+        ScoreSheet sheet = Scorer.score(new ScoreRequest(
+                Bookinfo.KEY,
+                1,
+                wish.wanted().orElseThrow(),
+                view.profiles().values(),
+                0,
+                Map.of("details", Set.of("fog-energy")),
+                Map.of(),
+                new ScoringTimeContext(AT, Map.of("details", Duration.ofSeconds(777)), Map.of())));
+
+        assertThat(CurrentScoreCalculator.of(view, sheet, AT))
+                .isNotSameAs(sheet)
+                .isEqualTo(sheet);
+    }
+
+    private static Fact reading(Fact fact) {
+        ValueTrend.Range exact = ValueTrend.Range.of(Objects.requireNonNullElse(fact.value(), 0.0));
+        Instant until = AT.plusSeconds(3600);
+        ValueTrend trend = new ValueTrend(until, exact, exact, null, ValueTrend.Outlook.Calendar, List.of());
+        return new Fact(fact.value(), fact.unit(), fact.state(), "feed", AT, null, trend, null);
     }
 
     private List<String> now(String cluster, BatchJobStatus.Run run) {

@@ -58,7 +58,6 @@ public final class ExplainCommand extends BaseCommand {
                 ConnectionOptions.ViewTopic.Decisions,
                 ConnectionOptions.ViewTopic.Sheets,
                 ConnectionOptions.ViewTopic.Profiles,
-                ConnectionOptions.ViewTopic.Placements,
                 ConnectionOptions.ViewTopic.Reports);
         AppExplanation explanation = AppExplanation.at(Instant.now(), view, key, Optional.ofNullable(component));
         if (explanation.components().isEmpty()) {
