@@ -44,7 +44,6 @@ public final class FederationView {
     private final Map<AppKey, Wish> wishes = new TreeMap<>();
     private final Map<String, ClusterRegistration> clusters = new TreeMap<>();
     private final Map<String, ClusterProfile> profiles = new TreeMap<>();
-    private final Map<ComponentKey, Placement> placements = new TreeMap<>();
     private final Map<AppKey, ScoreSheet> sheets = new TreeMap<>();
 
     /**
@@ -182,13 +181,7 @@ public final class FederationView {
     }
 
     private void acceptPlacement(TopicRecord entry) {
-        if (entry.value() == null && entry.key() != null) {
-            placements.remove(ComponentKey.parse(entry.key()));
-        }
-        read(entry, Placement.class).ifPresent(p -> {
-            recordStamp(p.stamp(), "the placement of " + p.component());
-            placements.merge(p.component(), p, (old, now) -> now.stamp().isBelow(old.stamp()) ? old : now);
-        });
+        read(entry, Placement.class).ifPresent(p -> recordStamp(p.stamp(), "the placement of " + p.component()));
     }
 
     private void recordStamp(Stamp stamp, String by) {
@@ -250,10 +243,6 @@ public final class FederationView {
 
     public Map<String, ClusterProfile> profiles() {
         return Collections.unmodifiableMap(profiles);
-    }
-
-    public Map<ComponentKey, Placement> placements() {
-        return Collections.unmodifiableMap(placements);
     }
 
     public Optional<ScoreSheet> sheet(AppKey application) {

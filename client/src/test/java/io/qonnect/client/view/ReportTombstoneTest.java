@@ -1,10 +1,13 @@
 package io.qonnect.client.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.topic.Topics;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -31,6 +34,28 @@ class ReportTombstoneTest {
 
         add("links/team/shop", null);
         assertThat(view.network().links("edge")).isEmpty();
+    }
+
+    @Test
+    void ignoresTombstonesWithMalformedKeysInEveryTopic() {
+        for (String topic : List.of(
+                Topics.APPLICATIONS,
+                Topics.TENANTS,
+                Topics.CLUSTERS,
+                Topics.CLUSTER_PROFILES,
+                Topics.SCORE_SHEETS,
+                Topics.DECISIONS,
+                Topics.EVENTS,
+                Topics.reports("edge"),
+                Topics.deadLetters(Topics.SPECS),
+                Topics.PLACEMENTS)) {
+            FederationView empty = new FederationView();
+            long offset = 0;
+            for (String key : Arrays.asList(null, "", "shop", "team/NO NAME/web", "a/b/c/d")) {
+                TopicRecord tombstone = new TopicRecord(topic, 0, offset++, 0, key, null);
+                assertThatCode(() -> empty.accept(tombstone)).as(topic).doesNotThrowAnyException();
+            }
+        }
     }
 
     private void add(@Nullable String key, @Nullable String body) {
