@@ -74,6 +74,12 @@ public final class OutputReconciler {
      */
     private final Map<OutputKey, Command> withCronJobs = new HashMap<>();
 
+    /**
+     * The trace context of a deleted application's last decision, for each of its keys that is still in a topic. The
+     * application itself is forgotten before the tombstones are sent.
+     */
+    private final Map<OutputKey, String> tombstoneTraces = new HashMap<>();
+
     /** The newest version and decision of one application. */
     private static final class ApplicationRecords {
         private @Nullable Wish wish;
@@ -108,6 +114,16 @@ public final class OutputReconciler {
         ApplicationRecords subject = subject(key);
         touch(key, subject.decision);
         touch(key, effective);
+        // A version that is not a deletion stays: the application may have been published again.
+        if (effective.isLast() && (subject.wish == null || subject.wish.deleted())) {
+            subjects.remove(key);
+            for (OutputKey outputKey : keys(key, subject.decision)) {
+                if (trace != null && tails.containsKey(outputKey)) {
+                    tombstoneTraces.put(outputKey, trace);
+                }
+            }
+            return;
+        }
         subject.decision = effective.isLast() ? null : effective;
         subject.trace = trace;
     }
@@ -121,6 +137,7 @@ public final class OutputReconciler {
         existingKeys.addAll(sent.keySet());
         existingKeys.removeIf(outputKey -> !outputKey.cluster().equals(cluster));
         tails.keySet().removeAll(existingKeys);
+        tombstoneTraces.keySet().removeAll(existingKeys);
         sent.keySet().removeAll(existingKeys);
         verified.keySet().removeAll(existingKeys);
         dirty.addAll(existingKeys);
@@ -175,6 +192,7 @@ public final class OutputReconciler {
         LatestRecord awaited = sent.get(outputKey);
         if (tail == null) {
             tails.remove(outputKey);
+            tombstoneTraces.remove(outputKey);
         } else {
             tails.put(outputKey, tail);
         }
@@ -296,7 +314,7 @@ public final class OutputReconciler {
     private @Nullable OutgoingRecord difference(OutputKey outputKey) {
         ApplicationRecords subject = subjects.get(outputKey.key().application());
         Decision decision = subject == null ? null : subject.decision;
-        String trace = subject == null ? null : subject.trace;
+        String trace = subject == null ? tombstoneTraces.get(outputKey) : subject.trace;
         return outputKey.isPlacement()
                 ? placement(outputKey, decision, trace)
                 : command(outputKey, subject, decision, trace);
@@ -406,15 +424,21 @@ public final class OutputReconciler {
     }
 
     private void touch(AppKey key, @Nullable Decision decision) {
+        dirty.addAll(keys(key, decision));
+    }
+
+    private static List<OutputKey> keys(AppKey key, @Nullable Decision decision) {
+        List<OutputKey> keys = new ArrayList<>();
         if (decision == null) {
-            return;
+            return keys;
         }
         for (Copy copy : decision.copies()) {
-            dirty.add(new OutputKey(key.component(copy.component()), copy.cluster()));
-            dirty.add(new OutputKey(key.component(copy.component()), ""));
+            keys.add(new OutputKey(key.component(copy.component()), copy.cluster()));
+            keys.add(new OutputKey(key.component(copy.component()), ""));
         }
-        decision.choices().forEach(c -> dirty.add(new OutputKey(key.component(c.component()), "")));
-        decision.pending().forEach(p -> dirty.add(new OutputKey(key.component(p.component()), "")));
+        decision.choices().forEach(c -> keys.add(new OutputKey(key.component(c.component()), "")));
+        decision.pending().forEach(p -> keys.add(new OutputKey(key.component(p.component()), "")));
+        return keys;
     }
 
     private ApplicationRecords subject(AppKey key) {

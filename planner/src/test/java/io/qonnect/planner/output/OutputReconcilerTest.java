@@ -19,6 +19,7 @@ import io.qonnect.planner.lead.LeadFixture;
 import io.qonnect.planner.lead.ShopWishes;
 import java.lang.management.ManagementFactory;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -173,6 +174,37 @@ class OutputReconcilerTest {
         assertThat(texts(gone)).containsExactlyInAnyOrder("placements front tombstone", "a front tombstone");
         gone.forEach(this::echo);
         assertThat(next()).isEmpty();
+    }
+
+    @Test
+    void forgetsDeletedApplication() {
+        deleteUntilLastDecision();
+
+        List<OutgoingRecord> gone = next();
+        assertThat(gone).hasSize(2).extracting(OutgoingRecord::trace).containsOnly("trace-" + (carried - 1));
+        gone.forEach(this::echo);
+        assertThat(reconciler).extracting("subjects").isEqualTo(Map.of());
+        assertThat(reconciler).extracting("tombstoneTraces").isEqualTo(Map.of());
+    }
+
+    @Test
+    void keepsVersionPublishedBeforeLastDecisionIsRead() {
+        deleteUntilLastDecision();
+        reconciler.wish(ShopWishes.wish(ShopWishes.one(), 3));
+        next().forEach(this::echo);
+
+        lead.wish(ShopWishes.wish(ShopWishes.one(), 3));
+        lead.sheet("front a=0.9 b=0.5");
+        assertThat(texts(next())).anyMatch(text -> text.startsWith("a front 5."));
+    }
+
+    private void deleteUntilLastDecision() {
+        next().forEach(this::echo);
+        reconciler.wish(SpecBuilder.deleted(LeadFixture.APP, 2));
+        lead.wish(SpecBuilder.deleted(LeadFixture.APP, 2));
+        lead.drain();
+        next().forEach(this::echo);
+        lead.says("front", "a", CopyCondition.Gone);
     }
 
     @Test
