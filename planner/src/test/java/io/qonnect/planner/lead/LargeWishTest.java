@@ -7,9 +7,14 @@ import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.Dependency;
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.cluster.Tier;
+import io.qonnect.kb.decision.CopyObjects;
+import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.fixture.SpecBuilder;
+import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.record.Json;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -69,5 +74,16 @@ class LargeWishTest {
         assertThat(lead.decision().choices().get(0).why())
                 .contains("Passed over: " + closed.get(0) + " is cordoned", "Passed over: 27 more");
         assertThat(Json.bytes(lead.decision())).hasSizeLessThan(4 * 1024);
+    }
+
+    @Test
+    void countsObjectsInSizeOfDecision() {
+        List<String> ids = Collections.nCopies(20_000, "x".repeat(250));
+        Decision large = Decision.change(new Stamp(5, 1), "term", "system", Instant.EPOCH, "lead")
+                .application(LeadFixture.APP, 1)
+                .objects(List.of(new CopyObjects("front", "a", ids, List.of(), false)))
+                .build();
+
+        assertThat(DecisionSizeCheck.sizeIfTooLarge(large)).isGreaterThan(DecisionSizeCheck.MAX_BYTES);
     }
 }
