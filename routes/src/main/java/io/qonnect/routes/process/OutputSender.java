@@ -53,8 +53,11 @@ final class OutputSender {
      */
     private final Set<String> isolatedClusters = new HashSet<>();
 
-    /** Isolated clusters that have a batch of their own in flight. */
-    private final Set<String> separateInFlight = new HashSet<>();
+    /**
+     * The batch of its own that an isolated cluster has in flight. Shared batches that were sent before the isolation
+     * may be in flight too, even with equal records.
+     */
+    private final Map<String, List<OutputRecord>> separateInFlight = new HashMap<>();
 
     private int listsInFlight;
     private boolean sending;
@@ -89,10 +92,12 @@ final class OutputSender {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality") // a result carries the same list object that was sent
     void onSendResult(LeadLoopMessage.SendResult sendResult, long now) {
         String cluster = sendResult.list().get(0).cluster();
         boolean failed = sendResult.failure() != null;
-        if (cluster != null && separateInFlight.remove(cluster)) {
+        if (cluster != null && separateInFlight.get(cluster) == sendResult.list()) {
+            separateInFlight.remove(cluster);
             if (!failed) {
                 isolatedClusters.remove(cluster);
             }
@@ -142,7 +147,7 @@ final class OutputSender {
             String cluster = outgoing.cluster();
             if (cluster == null || (clusters.contains(cluster) && !isolatedClusters.contains(cluster))) {
                 list.add(outgoing);
-            } else if (clusters.contains(cluster) && !separateInFlight.contains(cluster)) {
+            } else if (clusters.contains(cluster) && !separateInFlight.containsKey(cluster)) {
                 alone.computeIfAbsent(cluster, c -> new ArrayList<>()).add(outgoing);
             } else {
                 waiting.computeIfAbsent(cluster, c -> new ArrayList<>()).add(outgoing);
@@ -153,7 +158,7 @@ final class OutputSender {
             output.send(list);
         }
         alone.forEach((cluster, commands) -> {
-            separateInFlight.add(cluster);
+            separateInFlight.put(cluster, commands);
             output.send(commands);
         });
     }

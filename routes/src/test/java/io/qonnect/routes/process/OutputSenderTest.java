@@ -8,6 +8,7 @@ import io.qonnect.planner.output.LinkReconciler;
 import io.qonnect.planner.output.OutputReconciler;
 import io.qonnect.planner.output.OutputRecord;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -64,6 +65,25 @@ class OutputSenderTest {
         answer(null);
         wish(3);
         assertThat(clusters()).as("both are well again").containsExactly(Set.of("a", "b"));
+    }
+
+    @Test
+    void keepsClusterIsolatedWhenEarlierSharedBatchSucceeds() {
+        carry();
+        answer(null);
+        wish(2);
+        List<OutputRecord> shared = sent.remove(0);
+        shared.sort(Comparator.comparing(outgoing -> !"a".equals(outgoing.cluster())));
+        wish(3);
+        answer("no leader");
+        carry();
+        assertThat(clusters(sent.remove(1))).containsExactly("a");
+        answer(null);
+
+        sender.onSendResult(new LeadLoopMessage.SendResult(shared, null), now);
+        wish(4);
+
+        assertThat(clusters()).containsExactly(Set.of("b"));
     }
 
     private void wish(int generation) {
