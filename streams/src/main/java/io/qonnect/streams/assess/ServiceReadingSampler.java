@@ -11,15 +11,20 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reduces the service-level measurements of a component, such as its response time, to one per {@link #INTERVAL} before
  * they are sent to the leader. Only the lowest (best) value is sent, because the leader only needs to know whether the
- * target was met at any time.
+ * target was met at any time. A value that expires before it can be sent is dropped.
  */
 final class ServiceReadingSampler {
 
     private static final Duration INTERVAL = Duration.ofSeconds(5);
+
+    /** After this long without sending, a skipped value is dropped. Its own validity is an hour by default. */
+    private static final Duration MAX_WAIT = Duration.ofMinutes(1);
+
     private static final int MAX_SERIES = 50_000;
 
     private record Key(ReadingSubject subject, String metric) {}
@@ -28,9 +33,9 @@ final class ServiceReadingSampler {
      * The sampling state of one metric of one component.
      *
      * @param at when a value was last sent to the leader
-     * @param best the lowest value that has arrived since then; infinite if there is none
+     * @param best the lowest value that has arrived since then; null if there is none
      */
-    private record SeriesState(Instant at, double best) {}
+    private record SeriesState(Instant at, Reading.@Nullable Interval best) {}
 
     private final Map<Key, SeriesState> sent = new HashMap<>();
     private final List<ServiceReading> due = new ArrayList<>();
@@ -45,16 +50,24 @@ final class ServiceReadingSampler {
             if (!reading.measured() || !now.isBefore(interval.until())) {
                 continue;
             }
-            SeriesState last = sent.getOrDefault(key, new SeriesState(Instant.EPOCH, Double.POSITIVE_INFINITY));
-            double best = Math.min(last.best(), interval.value());
+            SeriesState last = sent.getOrDefault(key, new SeriesState(Instant.EPOCH, null));
+            Reading.Interval best = now.isBefore(last.at().plus(MAX_WAIT)) ? last.best() : null;
+            if (best == null || !now.isBefore(best.until()) || interval.value() <= best.value()) {
+                best = interval;
+            }
             if (now.isBefore(last.at().plus(INTERVAL))) {
                 sent.put(key, new SeriesState(last.at(), best));
             } else {
-                sent.put(key, new SeriesState(now, Double.POSITIVE_INFINITY));
+                sent.put(key, new SeriesState(now, null));
                 long valid =
                         Duration.between(now, interval.until()).plus(INTERVAL).toSeconds();
                 due.add(new ServiceReading(
-                        component, reading.subject().cluster(), reading.metric(), best, valid, reading.source()));
+                        component,
+                        reading.subject().cluster(),
+                        reading.metric(),
+                        best.value(),
+                        valid,
+                        reading.source()));
             }
         }
     }

@@ -193,6 +193,22 @@ class ReadingsTest {
                 .containsExactly(300.0, 100.0);
     }
 
+    @ParameterizedTest
+    @CsvSource({"45s, 50", "1h, 70"})
+    void dropsASkippedServiceReadingThatIsExpiredOrOld(String validFor, int seconds) {
+        for (String value : List.of("300 ms", "100 ms")) {
+            signals.write("{component: shop/web, metric: service.latency.p95, source: mesh, value: %s, validFor: %s}"
+                    .formatted(value, validFor));
+        }
+        signals.pass(Duration.ofSeconds(seconds));
+        signals.write("{component: shop/web, metric: service.latency.p95, source: mesh, value: 500 ms}");
+        signals.tick();
+
+        assertThat(signals.assess.takeServiceReadings())
+                .extracting(ServiceReading::value)
+                .containsExactly(300.0, 500.0);
+    }
+
     @Test
     void endsAProblemOfAllClustersWithTheFirstValue() {
         signals.write("{selector: {}, metric: carbon, problem: no connection, source: meter}");
