@@ -10,9 +10,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Checks, creates and removes the namespaces of applications. Once a namespace is known to allow applications, this
+ * Checks, creates and removes the namespaces of applications. Once a namespace is known to be QONNECT's own, this
  * result is cached until an operation in the namespace fails. Such a failure is also how the agent notices a deleted
- * namespace. Thread safe.
+ * namespace. Other namespaces are read at every check, as administrators may remove their label. Thread safe.
  */
 public final class ApplicationNamespaceManager {
     /** Label with which cluster administrators allow applications in a namespace that QONNECT did not create. */
@@ -55,8 +55,8 @@ public final class ApplicationNamespaceManager {
         if (Reconciler.isDeleted(namespace.get())) {
             throw ApiFailure.stillTerminating("namespace " + name);
         }
-        if (!OwnershipLabeler.isOurs(namespace.get()) && !isAllowed(namespace.get())) {
-            return NamespaceState.Closed;
+        if (!OwnershipLabeler.isOurs(namespace.get())) {
+            return isAllowed(namespace.get()) ? NamespaceState.Open : NamespaceState.Closed;
         }
         seen.add(name);
         return NamespaceState.Open;
@@ -87,7 +87,7 @@ public final class ApplicationNamespaceManager {
     }
 
     /**
-     * Removes a namespace from the cache of allowed namespaces after an operation in it has failed, as the namespace
+     * Removes a namespace from the cache of QONNECT's namespaces after an operation in it has failed, as the namespace
      * may have been deleted.
      */
     void forget(String name) {

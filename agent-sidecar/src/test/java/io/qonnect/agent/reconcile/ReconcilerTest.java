@@ -119,6 +119,18 @@ class ReconcilerTest {
     }
 
     @Test
+    void noticesAClosedNamespaceWithoutARestart() {
+        api.namespaces.add("shop");
+        api.allowed.add("shop");
+        act(run(1, "Deployment"));
+        api.allowed.clear();
+        api.objects.clear();
+
+        assertThat(act(run(2, "Deployment")).reason()).isEqualTo("NamespaceNotAllowed");
+        assertThat(api.objects).isEmpty();
+    }
+
+    @Test
     void dropsAStaleCommand() {
         act(run(5, "Deployment"));
         api.writes.clear();
