@@ -16,7 +16,7 @@ import io.qonnect.agent.link.ProbeServer;
 import io.qonnect.agent.loop.AgentLoop;
 import io.qonnect.agent.loop.ThreadedAgentTaskExecutor;
 import io.qonnect.agent.operators.OperatorDiscovery;
-import io.qonnect.agent.reconcile.Reconciler;
+import io.qonnect.agent.reconcile.ComponentReconciler;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.agent.reconcile.links.ClusterLinkApplier;
@@ -116,7 +116,7 @@ final class Agent implements AutoCloseable {
         this.reports = new ReportProducer(
                 settings.kafka(), settings.cluster(), incarnation, this::onHeartbeatAcknowledged, traces);
         OwnershipLabeler labels = new OwnershipLabeler(settings.systemId());
-        Reconciler reconciler = new Reconciler(api, labels, fencing);
+        ComponentReconciler reconciler = new ComponentReconciler(api, labels, fencing);
         this.loop = new AgentLoop(reconciler, threads, reports, Clock.systemUTC(), settings.namespaceStays());
         this.watch = new MemberClusterWatch(
                 clients.watches(), threads, loop, this::onWatchesListed, this::onClusterRestored);

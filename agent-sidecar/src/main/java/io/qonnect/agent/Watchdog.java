@@ -3,7 +3,7 @@ package io.qonnect.agent;
 import io.qonnect.agent.fence.AgentSilenceTimer;
 import io.qonnect.agent.kubernetes.ExclusiveWorkloadStopper;
 import io.qonnect.agent.kubernetes.client.KubeClients;
-import io.qonnect.agent.kubernetes.client.KubeHttp;
+import io.qonnect.agent.kubernetes.client.KubeHttpClient;
 import io.qonnect.agent.kubernetes.stores.FenceLeaseStore;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import java.io.IOException;
@@ -60,7 +60,7 @@ final class Watchdog implements Runnable {
         this.name = kubeconfig == null ? "this cluster" : kubeconfig.toString();
         this.fence = fence;
         this.onWatching = onWatching;
-        KubeHttp http = KubeClients.ofWatchdog(kubeconfig);
+        KubeHttpClient http = KubeClients.ofWatchdog(kubeconfig);
         leases = new FenceLeaseStore(http);
         exclusives = new ExclusiveWorkloadStopper(http);
         silence = new AgentSilenceTimer(fence.toNanos(), System.nanoTime());

@@ -48,7 +48,7 @@ public final class Main {
                 Runtime.getRuntime().halt(FAILED);
             }
         });
-        Replica replica = new Replica(config.get(), failure -> fail(ending, failure));
+        LeadReplica replica = new LeadReplica(config.get(), failure -> fail(ending, failure));
         health.setChecks(replica::isLive, replica::isReady);
         Runtime.getRuntime()
                 .addShutdownHook(new Thread(

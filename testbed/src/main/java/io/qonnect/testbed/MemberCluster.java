@@ -1,6 +1,6 @@
 package io.qonnect.testbed;
 
-import io.qonnect.testbed.kubernetes.ClusterView;
+import io.qonnect.testbed.kubernetes.ClusterApiClient;
 import io.qonnect.testbed.process.ChildProcess;
 import java.nio.file.Path;
 import java.util.List;
@@ -25,7 +25,7 @@ public interface MemberCluster extends AutoCloseable {
     String token();
 
     /** Returns a view of the cluster's objects, read from its API server. */
-    ClusterView view();
+    ClusterApiClient view();
 
     /** Returns the processes that belong to this cluster alone; empty if several clusters share one process. */
     List<ChildProcess> processes();

@@ -1,7 +1,7 @@
 package io.qonnect.agent.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.qonnect.agent.kubernetes.client.KubeHttp;
+import io.qonnect.agent.kubernetes.client.KubeHttpClient;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.kb.cluster.ServedApi;
 import io.qonnect.kb.record.Json;
@@ -29,14 +29,14 @@ public final class ApiDiscovery {
             + "application/json;g=apidiscovery.k8s.io;v=v2beta1;as=APIGroupDiscoveryList,application/json";
     private static final int NOT_MODIFIED = 304;
 
-    private final KubeHttp http;
+    private final KubeHttpClient http;
     private @Nullable ServedApi known;
     private String knownTag = "";
 
     /** The response of {@code /apis}, and a tag that changes whenever the response does. */
     private record Groups(JsonNode list, String tag) {}
 
-    public ApiDiscovery(KubeHttp http) {
+    public ApiDiscovery(KubeHttpClient http) {
         this.http = http;
     }
 
@@ -73,14 +73,14 @@ public final class ApiDiscovery {
             ResponseBody body = response.body();
             byte[] bytes = body == null ? new byte[0] : body.bytes();
             if (!response.isSuccessful()) {
-                throw KubeHttp.refused(response, bytes);
+                throw KubeHttpClient.refused(response, bytes);
             }
             String now = Objects.requireNonNullElseGet(response.header("ETag"), () -> '"' + Sha256.hex(bytes) + '"');
             return now.equals(tag)
                     ? Optional.empty()
                     : Optional.of(new Groups(Json.mapper().readTree(bytes), now));
         } catch (IOException unanswered) {
-            throw KubeHttp.unanswered(unanswered);
+            throw KubeHttpClient.unanswered(unanswered);
         }
     }
 

@@ -2,7 +2,7 @@ package io.qonnect.agent.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.agent.inventory.ObjectRef;
-import io.qonnect.agent.kubernetes.client.KubeHttp;
+import io.qonnect.agent.kubernetes.client.KubeHttpClient;
 import io.qonnect.agent.observe.ObjectOwner;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
@@ -23,7 +23,7 @@ public final class ClusterLinkObjectFinder {
      * Returns the objects by application. Kinds that the cluster does not serve, or that the agent may not list, are
      * skipped.
      */
-    public static Map<AppKey, List<ObjectRef>> find(KubeHttp http) throws ApiFailure {
+    public static Map<AppKey, List<ObjectRef>> find(KubeHttpClient http) throws ApiFailure {
         Map<AppKey, List<ObjectRef>> found = new TreeMap<>();
         for (LinkObjectKind kind : LinkObjectKind.values()) {
             String path = (kind.group().isEmpty() ? "/api/" : "/apis/") + kind.apiVersion() + "/" + kind.resource()

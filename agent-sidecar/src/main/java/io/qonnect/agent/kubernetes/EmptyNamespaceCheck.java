@@ -2,7 +2,7 @@ package io.qonnect.agent.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.agent.kubernetes.client.ApiPathResolver;
-import io.qonnect.agent.kubernetes.client.KubeHttp;
+import io.qonnect.agent.kubernetes.client.KubeHttpClient;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import java.time.Duration;
 import java.time.Instant;
@@ -63,10 +63,10 @@ final class EmptyNamespaceCheck {
      */
     private static final Duration SAME_TIME = Duration.ofSeconds(30);
 
-    private final KubeHttp http;
+    private final KubeHttpClient http;
     private final ApiPathResolver kinds;
 
-    EmptyNamespaceCheck(KubeHttp http, ApiPathResolver kinds) {
+    EmptyNamespaceCheck(KubeHttpClient http, ApiPathResolver kinds) {
         this.http = http;
         this.kinds = kinds;
     }

@@ -3,7 +3,7 @@ package io.qonnect.agent.kubernetes;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.qonnect.agent.kubernetes.client.KubeHttp;
+import io.qonnect.agent.kubernetes.client.KubeHttpClient;
 import io.qonnect.agent.kubernetes.client.QueryParameter;
 import io.qonnect.agent.operators.OperatorManagedKind.Resource;
 import io.qonnect.agent.operators.OperatorManagedKinds;
@@ -31,9 +31,9 @@ public final class ExclusiveWorkloadStopper {
             .objectNode()
             .set("spec", JsonNodeFactory.instance.objectNode().put("replicas", 0));
 
-    private final KubeHttp http;
+    private final KubeHttpClient http;
 
-    public ExclusiveWorkloadStopper(KubeHttp http) {
+    public ExclusiveWorkloadStopper(KubeHttpClient http) {
         this.http = http;
     }
 

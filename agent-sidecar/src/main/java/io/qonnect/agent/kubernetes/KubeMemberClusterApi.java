@@ -7,7 +7,7 @@ import io.qonnect.agent.inventory.AppInventory;
 import io.qonnect.agent.inventory.InventoryCodec;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.kubernetes.client.ApiPathResolver;
-import io.qonnect.agent.kubernetes.client.KubeHttp;
+import io.qonnect.agent.kubernetes.client.KubeHttpClient;
 import io.qonnect.agent.kubernetes.client.QueryParameter;
 import io.qonnect.agent.loop.WorkerPools;
 import io.qonnect.agent.reconcile.api.ApiFailure;
@@ -56,15 +56,15 @@ public final class KubeMemberClusterApi implements MemberClusterApi {
     private static final String INVENTORIES = NAMESPACES + NAMESPACE + "/configmaps?labelSelector="
             + InventoryCodec.LABEL.replace("/", "%2F") + "%3Dtrue";
 
-    private final KubeHttp http;
-    private final KubeHttp writes;
+    private final KubeHttpClient http;
+    private final KubeHttpClient writes;
     private final ApiPathResolver kinds;
     private final EmptyNamespaceCheck emptyNamespaceCheck;
     private final KubeUpdateApi updateApi;
     private final ExecutorService readers = WorkerPools.of(READERS, "reader");
     private final ExecutorService writers = WorkerPools.withoutQueue(WRITERS, "writer");
 
-    public KubeMemberClusterApi(KubeHttp http) {
+    public KubeMemberClusterApi(KubeHttpClient http) {
         this.http = http;
         this.writes = http.withTimeout(ADMISSION_TIMEOUT);
         this.kinds = new ApiPathResolver(http);

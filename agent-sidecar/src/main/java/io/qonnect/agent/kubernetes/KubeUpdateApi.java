@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.agent.drift.AgentOwnedFields;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.kubernetes.client.ApiPathResolver;
-import io.qonnect.agent.kubernetes.client.KubeHttp;
+import io.qonnect.agent.kubernetes.client.KubeHttpClient;
 import io.qonnect.agent.kubernetes.client.QueryParameter;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.agent.reconcile.api.ObjectUpdateApi;
@@ -22,7 +22,7 @@ final class KubeUpdateApi implements ObjectUpdateApi {
     private static final QueryParameter AGENT = new QueryParameter("fieldManager", AgentOwnedFields.MANAGER);
     private static final QueryParameter FORCE = new QueryParameter("force", "true");
 
-    private final KubeHttp http;
+    private final KubeHttpClient http;
     private final ApiPathResolver kinds;
 
     /**
@@ -30,7 +30,7 @@ final class KubeUpdateApi implements ObjectUpdateApi {
      *
      * @param http client whose timeout allows for admission webhooks
      */
-    KubeUpdateApi(KubeHttp http, ApiPathResolver kinds) {
+    KubeUpdateApi(KubeHttpClient http, ApiPathResolver kinds) {
         this.http = http;
         this.kinds = kinds;
     }

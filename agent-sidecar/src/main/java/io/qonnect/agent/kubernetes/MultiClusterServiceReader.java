@@ -1,7 +1,7 @@
 package io.qonnect.agent.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.qonnect.agent.kubernetes.client.KubeHttp;
+import io.qonnect.agent.kubernetes.client.KubeHttpClient;
 import io.qonnect.agent.kubernetes.views.ExportedServiceMapper;
 import io.qonnect.agent.link.MultiClusterServiceState;
 import io.qonnect.agent.reconcile.api.ApiFailure;
@@ -26,7 +26,7 @@ public final class MultiClusterServiceReader {
 
     private MultiClusterServiceReader() {}
 
-    public static MultiClusterServiceState read(KubeHttp http) throws ApiFailure {
+    public static MultiClusterServiceState read(KubeHttpClient http) throws ApiFailure {
         List<JsonNode> exports = new ArrayList<>();
         List<JsonNode> imports = new ArrayList<>();
         List<JsonNode> slices = new ArrayList<>();
@@ -55,7 +55,7 @@ public final class MultiClusterServiceReader {
         return forbidden && !readable ? new MultiClusterServiceState(null, state.refusals()) : state;
     }
 
-    private static void list(KubeHttp http, String path, Consumer<JsonNode> items) throws ApiFailure {
+    private static void list(KubeHttpClient http, String path, Consumer<JsonNode> items) throws ApiFailure {
         String next = "";
         do {
             next = http.page(path, next, items).path("continue").asText();

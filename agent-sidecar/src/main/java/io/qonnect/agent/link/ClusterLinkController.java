@@ -9,8 +9,8 @@ import io.qonnect.agent.reconcile.links.ClusterLinkApplier;
 import io.qonnect.agent.reconcile.links.ClusterLinkNamespaceManager;
 import io.qonnect.agent.reconcile.links.StandInServiceRegistry;
 import io.qonnect.kb.link.Links;
-import io.qonnect.kb.link.Route;
 import io.qonnect.kb.link.ServiceEndpoints;
+import io.qonnect.kb.link.ServiceRoute;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.report.LinkReport;
@@ -67,7 +67,7 @@ public final class ClusterLinkController {
         private @Nullable Links tried;
 
         /** The routes of the last cross-cluster links that were applied completely; null = no attempt has ended yet. */
-        private @Nullable List<Route> routes;
+        private @Nullable List<ServiceRoute> routes;
 
         private @Nullable String problem;
         private @Nullable LinkReport reported;

@@ -11,7 +11,7 @@ import io.qonnect.agent.observe.ObservedCluster;
 import io.qonnect.agent.operators.OperatorManagedKinds;
 import io.qonnect.agent.reconcile.CommandOutcome;
 import io.qonnect.agent.reconcile.CommandOutcome.Phase;
-import io.qonnect.agent.reconcile.Reconciler;
+import io.qonnect.agent.reconcile.ComponentReconciler;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.kb.command.Command;
@@ -42,7 +42,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class AgentLoop {
     private static final Logger LOG = LoggerFactory.getLogger(AgentLoop.class);
-    private final Reconciler reconciler;
+    private final ComponentReconciler reconciler;
     private final AgentTaskExecutor taskExecutor;
     private final Clock clock;
     private final ObservedCluster observed;
@@ -66,7 +66,7 @@ public final class AgentLoop {
      * @param namespaceStays how long an empty namespace is kept after its components moved away, as they may come back
      */
     public AgentLoop(
-            Reconciler reconciler,
+            ComponentReconciler reconciler,
             AgentTaskExecutor taskExecutor,
             ReportSink reports,
             Clock clock,

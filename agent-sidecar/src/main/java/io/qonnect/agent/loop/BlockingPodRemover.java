@@ -5,7 +5,7 @@ import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.observe.ComponentConditionEvaluator;
 import io.qonnect.agent.observe.ObservedCluster;
 import io.qonnect.agent.observe.PodView;
-import io.qonnect.agent.reconcile.Reconciler;
+import io.qonnect.agent.reconcile.ComponentReconciler;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.kb.name.ComponentKey;
 import java.util.Collection;
@@ -22,14 +22,14 @@ import org.slf4j.LoggerFactory;
 final class BlockingPodRemover {
     private static final Logger LOG = LoggerFactory.getLogger(BlockingPodRemover.class);
 
-    private final Reconciler reconciler;
+    private final ComponentReconciler reconciler;
     private final AgentTaskExecutor taskExecutor;
     private final ObservedCluster observed;
 
     /** Pods whose deletion is under way or was forbidden. */
     private final Set<ObjectRef> requested = new HashSet<>();
 
-    BlockingPodRemover(Reconciler reconciler, AgentTaskExecutor taskExecutor, ObservedCluster observed) {
+    BlockingPodRemover(ComponentReconciler reconciler, AgentTaskExecutor taskExecutor, ObservedCluster observed) {
         this.reconciler = reconciler;
         this.taskExecutor = taskExecutor;
         this.observed = observed;

@@ -7,7 +7,7 @@ import io.qonnect.agent.inventory.InventoryEntry;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.observe.ObservedCluster;
 import io.qonnect.agent.reconcile.CommandOutcome;
-import io.qonnect.agent.reconcile.Reconciler;
+import io.qonnect.agent.reconcile.ComponentReconciler;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.event.EventReasons;
@@ -129,7 +129,7 @@ final class DriftCorrector {
 
     /** Starts tracking a command's objects before they are applied, so that no change by others is missed. */
     void onApplyStarted(Command command) {
-        detector.onApplyStarted(command.component(), Reconciler.refs(command));
+        detector.onApplyStarted(command.component(), ComponentReconciler.refs(command));
     }
 
     /**

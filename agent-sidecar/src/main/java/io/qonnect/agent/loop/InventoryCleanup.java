@@ -1,7 +1,7 @@
 package io.qonnect.agent.loop;
 
 import io.qonnect.agent.inventory.AppInventory;
-import io.qonnect.agent.reconcile.Reconciler;
+import io.qonnect.agent.reconcile.ComponentReconciler;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
@@ -24,7 +24,7 @@ final class InventoryCleanup {
     private static final Duration RETENTION = Duration.ofDays(30);
     private static final Duration INTERVAL = Duration.ofDays(1);
 
-    private final Reconciler reconciler;
+    private final ComponentReconciler reconciler;
     private final AgentTaskExecutor taskExecutor;
     private final Clock clock;
     private final Map<AppKey, AppInventory> inventories;
@@ -37,7 +37,7 @@ final class InventoryCleanup {
      * @param forgotten called with each component that is in no inventory any more
      */
     InventoryCleanup(
-            Reconciler reconciler,
+            ComponentReconciler reconciler,
             AgentTaskExecutor taskExecutor,
             Clock clock,
             Map<AppKey, AppInventory> inventories,

@@ -7,7 +7,7 @@ import io.qonnect.agent.inventory.JobResult;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.observe.JobCompletionEvaluator;
 import io.qonnect.agent.observe.ObservedCluster;
-import io.qonnect.agent.reconcile.Reconciler;
+import io.qonnect.agent.reconcile.ComponentReconciler;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.kb.name.AppKey;
@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
 final class JobResultRecorder {
     private static final Logger LOG = LoggerFactory.getLogger(JobResultRecorder.class);
 
-    private final Reconciler reconciler;
+    private final ComponentReconciler reconciler;
     private final AgentTaskExecutor taskExecutor;
     private final ObservedCluster observed;
     private final Map<AppKey, AppInventory> inventories;
@@ -38,7 +38,7 @@ final class JobResultRecorder {
      * @param inventories the event loop's cache of the stored inventories
      */
     JobResultRecorder(
-            Reconciler reconciler,
+            ComponentReconciler reconciler,
             AgentTaskExecutor taskExecutor,
             ObservedCluster observed,
             Map<AppKey, AppInventory> inventories) {

@@ -1,7 +1,7 @@
 package io.qonnect.agent.loop;
 
 import io.qonnect.agent.inventory.AppInventory;
-import io.qonnect.agent.reconcile.Reconciler;
+import io.qonnect.agent.reconcile.ComponentReconciler;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.KeyRanges;
@@ -35,7 +35,7 @@ final class NamespaceCleanup {
      */
     private static final int MAX_NOT_EMPTY_ATTEMPTS = 4;
 
-    private final Reconciler reconciler;
+    private final ComponentReconciler reconciler;
     private final AgentTaskExecutor taskExecutor;
     private final NamespaceLocks locks;
     private final NavigableMap<AppKey, AppInventory> inventories;
@@ -62,7 +62,7 @@ final class NamespaceCleanup {
      *     Kubernetes five seconds or more
      */
     NamespaceCleanup(
-            Reconciler reconciler,
+            ComponentReconciler reconciler,
             AgentTaskExecutor taskExecutor,
             NamespaceLocks locks,
             NavigableMap<AppKey, AppInventory> inventories,

@@ -4,7 +4,7 @@ import io.qonnect.agent.inventory.AppInventory;
 import io.qonnect.agent.inventory.InventoryEntry;
 import io.qonnect.agent.observe.ComponentConditionEvaluator;
 import io.qonnect.agent.observe.ObservedCluster;
-import io.qonnect.agent.reconcile.Reconciler;
+import io.qonnect.agent.reconcile.ComponentReconciler;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.agent.scaling.Autoscaler;
 import io.qonnect.agent.scaling.KedaAutoscalerPauser;
@@ -40,7 +40,7 @@ final class ScaleToZeroController {
     /** Reason of a pod that fails its readiness probe, as it does while it starts. */
     private static final String UNREADY = "Unhealthy";
 
-    private final Reconciler reconciler;
+    private final ComponentReconciler reconciler;
     private final AgentTaskExecutor taskExecutor;
     private final Clock clock;
     private final ObservedCluster observed;
@@ -65,7 +65,7 @@ final class ScaleToZeroController {
      * @param recheck reports the current state of a component, if the state has changed
      */
     ScaleToZeroController(
-            Reconciler reconciler,
+            ComponentReconciler reconciler,
             AgentTaskExecutor taskExecutor,
             Clock clock,
             ObservedCluster observed,

@@ -1,7 +1,7 @@
 package io.qonnect.agent.observe;
 
 import io.qonnect.agent.inventory.ObjectRef;
-import io.qonnect.kb.application.reading.manifest.Kind;
+import io.qonnect.kb.application.reading.manifest.ManifestKind;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.report.CopyCondition;
 import java.util.Collection;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ComponentConditionEvaluator {
     /** Kinds whose rollout has to finish. */
-    public static final Set<String> WORKLOADS = Kind.names(Kind::isWorkload);
+    public static final Set<String> WORKLOADS = ManifestKind.names(ManifestKind::isWorkload);
 
     private final ObservedCluster observed;
     private final ObjectOwner owner;

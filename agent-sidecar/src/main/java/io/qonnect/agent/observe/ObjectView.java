@@ -1,7 +1,7 @@
 package io.qonnect.agent.observe;
 
 import io.qonnect.agent.inventory.ObjectRef;
-import io.qonnect.kb.application.reading.manifest.Kind;
+import io.qonnect.kb.application.reading.manifest.ManifestKind;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +31,7 @@ public record ObjectView(
         @Nullable List<String> addresses,
         @Nullable CronJobView cronJob) {
     /** Built-in kinds that are healthy as soon as they exist. */
-    private static final Set<String> HEALTHY_ONCE_CREATED = Kind.names(Kind::isHealthyOnceCreated);
+    private static final Set<String> HEALTHY_ONCE_CREATED = ManifestKind.names(ManifestKind::isHealthyOnceCreated);
 
     /** Health of an object, in the terms of kstatus. */
     public enum Health {

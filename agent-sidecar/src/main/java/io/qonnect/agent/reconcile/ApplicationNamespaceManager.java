@@ -52,7 +52,7 @@ public final class ApplicationNamespaceManager {
         if (namespace.isEmpty()) {
             return NamespaceState.Missing;
         }
-        if (Reconciler.isDeleted(namespace.get())) {
+        if (ComponentReconciler.isDeleted(namespace.get())) {
             throw ApiFailure.stillTerminating("namespace " + name);
         }
         if (!OwnershipLabeler.isOurs(namespace.get())) {
@@ -104,7 +104,9 @@ public final class ApplicationNamespaceManager {
      */
     public boolean remove(String name, boolean forGood) throws ApiFailure {
         Optional<JsonNode> namespace = api.namespace(name);
-        if (namespace.isEmpty() || Reconciler.isDeleted(namespace.get()) || !OwnershipLabeler.isOurs(namespace.get())) {
+        if (namespace.isEmpty()
+                || ComponentReconciler.isDeleted(namespace.get())
+                || !OwnershipLabeler.isOurs(namespace.get())) {
             return true;
         }
         if ((!forGood && !OwnershipLabeler.hasOriginalLabels(namespace.get())) || !api.holdsOnlyDefaults(name)) {

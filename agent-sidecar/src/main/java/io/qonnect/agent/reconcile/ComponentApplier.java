@@ -41,7 +41,7 @@ final class ComponentApplier {
     private final MemberClusterApi api;
     private final OwnershipLabeler objectLabels;
     private final ExclusiveWorkloadStartGuard exclusive;
-    private final PreflightCheck preflightCheck;
+    private final CommandConflictChecker preflightCheck;
     private final InventoryWriter inventoryWriter;
     private final StandInServiceRegistry linked;
 
@@ -54,7 +54,7 @@ final class ComponentApplier {
         this.api = api;
         this.objectLabels = objectLabels;
         this.exclusive = new ExclusiveWorkloadStartGuard(api, objectLabels, permit);
-        this.preflightCheck = new PreflightCheck(api, objectLabels);
+        this.preflightCheck = new CommandConflictChecker(api, objectLabels);
         this.inventoryWriter = new InventoryWriter(api);
     }
 
@@ -254,7 +254,7 @@ final class ComponentApplier {
         private Map<ObjectRef, Optional<JsonNode>> readObjects() throws ApiFailure {
             Map<ObjectRef, Optional<JsonNode>> live = new LinkedHashMap<>();
             ApiFailure notServed = null;
-            for (ObjectRef ref : Reconciler.refs(command)) {
+            for (ObjectRef ref : ComponentReconciler.refs(command)) {
                 if (linked.has(command.component().application(), ref)) {
                     continue;
                 }

@@ -42,7 +42,7 @@ final class InventoryWriter {
             Set<ObjectRef> alreadyRead)
             throws ApiFailure {
         boolean runs = command.action() == Command.Action.Run;
-        Set<ObjectRef> mayExist = new TreeSet<>(Reconciler.refs(command));
+        Set<ObjectRef> mayExist = new TreeSet<>(ComponentReconciler.refs(command));
         if (before != null) {
             mayExist.addAll(before.objects());
         }
@@ -52,7 +52,7 @@ final class InventoryWriter {
         }
         boolean stays = before != null && !runs && before.stamp().equals(command.stamp());
         boolean keepsRunning = before != null && runs && before.action() == Command.Action.Run;
-        List<ObjectRef> refs = Reconciler.refs(command);
+        List<ObjectRef> refs = ComponentReconciler.refs(command);
         InventoryEntry entry = new InventoryEntry(
                 command.stamp(),
                 command.generation(),

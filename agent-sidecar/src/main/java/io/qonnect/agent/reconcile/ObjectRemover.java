@@ -109,7 +109,7 @@ final class ObjectRemover {
         if (!objectLabels.belongsToAnyComponent(live, application) || isOfNewerCommand(live)) {
             return false;
         }
-        if (Reconciler.isDeleted(live)) {
+        if (ComponentReconciler.isDeleted(live)) {
             return true;
         }
         if (command.action() == Command.Action.Release || (!movesAway() && HelmResourcePolicy.keeps(live))) {

@@ -3,7 +3,7 @@ package io.qonnect.agent.reconcile;
 import io.qonnect.agent.inventory.InventoryEntry;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.reconcile.claims.VolumeClaimManager;
-import io.qonnect.kb.application.reading.manifest.Kind;
+import io.qonnect.kb.application.reading.manifest.ManifestKind;
 import io.qonnect.kb.command.Command;
 import java.util.List;
 
@@ -17,7 +17,7 @@ public final class ObsoleteObjectFinder {
      * returned.
      */
     public static List<ObjectRef> of(Command command, InventoryEntry entry) {
-        List<ObjectRef> wanted = Reconciler.refs(command);
+        List<ObjectRef> wanted = ComponentReconciler.refs(command);
         return entry.objects().stream()
                 .filter(ref -> wanted.stream().noneMatch(ref::isSameObjectAs)
                         && !command.keep().contains(ref.id()))
@@ -26,7 +26,9 @@ public final class ObsoleteObjectFinder {
 
     /** Returns whether the object is a long-running workload, such as a Deployment. */
     public static boolean isWorkload(ObjectRef ref) {
-        return Kind.of(ref.apiVersion(), ref.kind()).filter(Kind::isLongRunning).isPresent();
+        return ManifestKind.of(ref.apiVersion(), ref.kind())
+                .filter(ManifestKind::isLongRunning)
+                .isPresent();
     }
 
     /**
@@ -36,8 +38,8 @@ public final class ObsoleteObjectFinder {
      */
     public static boolean mayKeepServing(ObjectRef ref, InventoryEntry entry) {
         boolean claims = !entry.claimed().isEmpty() || entry.objects().stream().anyMatch(VolumeClaimManager::isClaim);
-        boolean needed = Kind.of(ref.apiVersion(), ref.kind())
-                .filter(Kind::isNeededToServe)
+        boolean needed = ManifestKind.of(ref.apiVersion(), ref.kind())
+                .filter(ManifestKind::isNeededToServe)
                 .isPresent();
         return isWorkload(ref) ? !claims : needed;
     }

@@ -8,7 +8,7 @@ import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.agent.reconcile.api.MemberClusterApi;
 import io.qonnect.agent.reconcile.api.ObjectUpdateApi;
 import io.qonnect.agent.reconcile.replace.ObjectReplacer;
-import io.qonnect.kb.application.reading.manifest.Kind;
+import io.qonnect.kb.application.reading.manifest.ManifestKind;
 import io.qonnect.kb.command.Command;
 import java.util.Optional;
 import java.util.Set;
@@ -20,7 +20,7 @@ import java.util.function.Supplier;
  * under a separate field manager, which owns the count until the autoscaler changes it.
  */
 public final class ReplicaCountPreserver {
-    private static final Set<String> SCALED = Kind.names(Kind::hasReplicas);
+    private static final Set<String> SCALED = ManifestKind.names(ManifestKind::hasReplicas);
     private static final String REPLICAS = "replicas";
 
     private final MemberClusterApi api;

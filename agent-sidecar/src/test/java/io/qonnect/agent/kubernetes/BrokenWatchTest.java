@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.qonnect.agent.kubernetes.client.KubeHttp;
+import io.qonnect.agent.kubernetes.client.KubeHttpClient;
 import io.qonnect.agent.kubernetes.watch.ListWatch;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -66,7 +66,7 @@ class BrokenWatchTest {
      * @param silenceMillis read timeout of the watch
      */
     private ListWatch<String> watch(int silenceMillis) {
-        KubeHttp http = FakeApiServer.http(server, silenceMillis);
+        KubeHttpClient http = FakeApiServer.http(server, silenceMillis);
         return new ListWatch<>(
                 http, "/api/v1/pods", pod -> pod.at("/metadata/name").asText(), new Changed());
     }

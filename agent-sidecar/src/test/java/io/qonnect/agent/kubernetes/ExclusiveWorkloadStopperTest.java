@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.qonnect.agent.kubernetes.client.KubeHttp;
+import io.qonnect.agent.kubernetes.client.KubeHttpClient;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.kb.record.Json;
 import java.io.IOException;
@@ -84,8 +84,8 @@ class ExclusiveWorkloadStopperTest {
         });
         server.start();
         try {
-            KubeHttp http =
-                    new KubeHttp("http://127.0.0.1:" + server.getAddress().getPort(), new OkHttpClient());
+            KubeHttpClient http =
+                    new KubeHttpClient("http://127.0.0.1:" + server.getAddress().getPort(), new OkHttpClient());
 
             assertThat(new ExclusiveWorkloadStopper(http).stop("1")).containsExactly("shop/clock");
             assertThat(patched)
@@ -109,8 +109,8 @@ class ExclusiveWorkloadStopperTest {
         });
         server.start();
         try {
-            KubeHttp http =
-                    new KubeHttp("http://127.0.0.1:" + server.getAddress().getPort(), new OkHttpClient());
+            KubeHttpClient http =
+                    new KubeHttpClient("http://127.0.0.1:" + server.getAddress().getPort(), new OkHttpClient());
 
             assertThat(new ExclusiveWorkloadStopper(http).mayStopOperated()).isEqualTo(may);
         } finally {
@@ -123,7 +123,7 @@ class ExclusiveWorkloadStopperTest {
         private Stop() {}
 
         public static void main(String[] args) throws ApiFailure {
-            new ExclusiveWorkloadStopper(new KubeHttp(args[0], new OkHttpClient())).stop("1");
+            new ExclusiveWorkloadStopper(new KubeHttpClient(args[0], new OkHttpClient())).stop("1");
         }
     }
 

@@ -2,7 +2,7 @@ package io.qonnect.agent.kubernetes;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.qonnect.agent.kubernetes.client.KubeHttp;
+import io.qonnect.agent.kubernetes.client.KubeHttpClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -31,7 +31,7 @@ public final class FakeApiServer implements AutoCloseable {
         server.start();
     }
 
-    public KubeHttp http() {
+    public KubeHttpClient http() {
         return http(server, 10_000);
     }
 
@@ -40,8 +40,8 @@ public final class FakeApiServer implements AutoCloseable {
      *
      * @param silenceMillis read timeout; 0 = none
      */
-    public static KubeHttp http(HttpServer server, int silenceMillis) {
-        return new KubeHttp(
+    public static KubeHttpClient http(HttpServer server, int silenceMillis) {
+        return new KubeHttpClient(
                 "http://127.0.0.1:" + server.getAddress().getPort(),
                 new OkHttpClient.Builder()
                         .readTimeout(Duration.ofMillis(silenceMillis))

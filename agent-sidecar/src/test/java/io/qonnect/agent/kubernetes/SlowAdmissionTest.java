@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.qonnect.agent.kubernetes.client.KubeHttp;
+import io.qonnect.agent.kubernetes.client.KubeHttpClient;
 import io.qonnect.kb.record.Json;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -50,7 +50,7 @@ class SlowAdmissionTest {
      */
     @Test
     void waitsLongerForWritesThanForReads() throws Exception {
-        KubeHttp http = FakeApiServer.http(server, 300);
+        KubeHttpClient http = FakeApiServer.http(server, 300);
         KubeMemberClusterApi api = new KubeMemberClusterApi(http);
         ObjectNode config =
                 Json.mapper().createObjectNode().put("apiVersion", "v1").put("kind", "ConfigMap");

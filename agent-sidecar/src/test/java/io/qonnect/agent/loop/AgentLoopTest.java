@@ -7,8 +7,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.agent.inventory.AppInventory;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.observe.PodView;
+import io.qonnect.agent.reconcile.ComponentReconciler;
 import io.qonnect.agent.reconcile.InMemoryMemberApi;
-import io.qonnect.agent.reconcile.Reconciler;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.kb.cluster.Resources;
@@ -178,7 +178,7 @@ class AgentLoopTest {
         threads.pass(100);
         assertThat(api.namespace("shared")).isPresent();
         AgentLoop next = new AgentLoop(
-                new Reconciler(api, new OwnershipLabeler("qonnect")),
+                new ComponentReconciler(api, new OwnershipLabeler("qonnect")),
                 threads,
                 recorded,
                 Clock.systemUTC(),

@@ -6,15 +6,15 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.link.ClusterLinkController;
+import io.qonnect.agent.reconcile.ComponentReconciler;
 import io.qonnect.agent.reconcile.InMemoryMemberApi;
-import io.qonnect.agent.reconcile.Reconciler;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.agent.reconcile.links.ClusterLinkApplier;
 import io.qonnect.agent.reconcile.links.ClusterLinkNamespaceManager;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.link.Links;
-import io.qonnect.kb.link.Route;
+import io.qonnect.kb.link.ServiceRoute;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.record.Json;
@@ -37,7 +37,7 @@ class ClusterLinkControllerTest {
     private final SimulatedThreads threads = new SimulatedThreads();
     private final RecordedReports reports = new RecordedReports();
     private final OwnershipLabeler labels = new OwnershipLabeler("qonnect");
-    private final Reconciler reconciler = new Reconciler(api, labels);
+    private final ComponentReconciler reconciler = new ComponentReconciler(api, labels);
     private final AgentLoop loop = new AgentLoop(reconciler, threads, reports, threads.clock(), Duration.ofMinutes(1));
     private final ClusterLinkController controller = new ClusterLinkController(
             loop,
@@ -72,8 +72,8 @@ class ClusterLinkControllerTest {
     }
 
     private void links(String to, JsonNode... objects) {
-        controller.accept(
-                new Links(SHOP, new Stamp(1, ++seq), List.of(new Route("back", "back", to, "way")), List.of(objects)));
+        controller.accept(new Links(
+                SHOP, new Stamp(1, ++seq), List.of(new ServiceRoute("back", "back", to, "way")), List.of(objects)));
         threads.pass(1_000);
     }
 
@@ -125,14 +125,15 @@ class ClusterLinkControllerTest {
                 403, "Forbidden", "endpointslices is forbidden: User agent cannot patch resource endpointslices"));
         links("other", link(SLICE).put("addressType", "IPv4"), link(BACK));
         assertThat(reports.links.orElseThrow().routes())
-                .extracting(Route::cluster)
+                .extracting(ServiceRoute::cluster)
                 .containsExactly("far");
         assertThat(reports.links.orElseThrow().problem()).contains("is forbidden", "rbac --connectivity");
 
         api.refuse(null);
         threads.pass(10_000);
         assertThat(reports.links)
-                .contains(new LinkReport(SHOP, List.of(new Route("back", "back", "other", "way")), Map.of(), null));
+                .contains(new LinkReport(
+                        SHOP, List.of(new ServiceRoute("back", "back", "other", "way")), Map.of(), null));
     }
 
     @Test

@@ -7,9 +7,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.agent.inventory.AppInventory;
 import io.qonnect.agent.inventory.InventoryEntry;
 import io.qonnect.agent.inventory.ObjectRef;
+import io.qonnect.agent.reconcile.ComponentReconciler;
 import io.qonnect.agent.reconcile.InMemoryMemberApi;
 import io.qonnect.agent.reconcile.InMemoryMemberApi.Died;
-import io.qonnect.agent.reconcile.Reconciler;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.name.ComponentKey;
@@ -111,7 +111,7 @@ class CrashPointTest {
     private static void tell(InMemoryMemberApi api, List<Command> commands) {
         SimulatedThreads threads = new SimulatedThreads();
         AgentLoop loop = new AgentLoop(
-                new Reconciler(api, new OwnershipLabeler("qonnect")),
+                new ComponentReconciler(api, new OwnershipLabeler("qonnect")),
                 threads,
                 new RecordedReports(),
                 threads.clock(),

@@ -29,7 +29,7 @@ class AtomicUpdateTest {
     private static final String UNTOUCHED = "; nothing was changed, and the previous version keeps running";
 
     private final InMemoryMemberApi api = new InMemoryMemberApi();
-    private final Reconciler reconciler = new Reconciler(api, new OwnershipLabeler("qonnect"));
+    private final ComponentReconciler reconciler = new ComponentReconciler(api, new OwnershipLabeler("qonnect"));
 
     @Test
     void changesNothingIfOneObjectIsRefused() {

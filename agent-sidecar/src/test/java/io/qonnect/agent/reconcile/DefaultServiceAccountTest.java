@@ -19,7 +19,7 @@ class DefaultServiceAccountTest {
     private static final ObjectRef ACCOUNT = new ObjectRef("v1", "ServiceAccount", "shop", "default");
 
     private final InMemoryMemberApi api = new InMemoryMemberApi();
-    private final Reconciler reconciler = new Reconciler(api, new OwnershipLabeler("qonnect"));
+    private final ComponentReconciler reconciler = new ComponentReconciler(api, new OwnershipLabeler("qonnect"));
 
     /** Changing the default service account is the usual way to configure a private registry. */
     @Test

@@ -22,7 +22,7 @@ class EnlargedClaimTest {
     private static final ObjectRef DATABASE = new ObjectRef("apps/v1", "Deployment", "shop", "db");
 
     private final InMemoryMemberApi api = new InMemoryMemberApi();
-    private final Reconciler reconciler = new Reconciler(api, new OwnershipLabeler("qonnect"));
+    private final ComponentReconciler reconciler = new ComponentReconciler(api, new OwnershipLabeler("qonnect"));
 
     @Test
     void keepsItsSizeWhenANewerCommandComes() {

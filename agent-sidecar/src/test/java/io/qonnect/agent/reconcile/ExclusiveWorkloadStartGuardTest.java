@@ -26,8 +26,8 @@ class ExclusiveWorkloadStartGuardTest {
     private static final ObjectRef REF = ObjectRef.of(workload());
 
     private final InMemoryMemberApi api = new InMemoryMemberApi();
-    private final Reconciler reconciler =
-            new Reconciler(api, new OwnershipLabeler("qonnect"), new ExclusiveComponentWriteGuard() {
+    private final ComponentReconciler reconciler =
+            new ComponentReconciler(api, new OwnershipLabeler("qonnect"), new ExclusiveComponentWriteGuard() {
                 @Override
                 public boolean hasRecentAck() {
                     return heard;

@@ -31,7 +31,7 @@ class LocalCommandAdjusterTest {
 
     private final InMemoryMemberApi api = new InMemoryMemberApi();
     private final OwnershipLabeler labels = new OwnershipLabeler("qonnect");
-    private final Reconciler reconciler = new Reconciler(api, labels);
+    private final ComponentReconciler reconciler = new ComponentReconciler(api, labels);
 
     @ParameterizedTest
     @CsvSource({"apps/v1, Deployment, /spec/template", "batch/v1, CronJob, /spec/jobTemplate/spec/template"})

@@ -14,7 +14,7 @@ import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.decision.ClusterChoice;
 import io.qonnect.kb.name.AppKey;
-import io.qonnect.kb.record.Author;
+import io.qonnect.kb.record.AuthorNameSanitizer;
 import io.qonnect.kb.report.CopyCondition;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -81,7 +81,8 @@ public final class AppDescriptionFormatter {
         Instant at = wish == null ? null : wish.at();
         String origin = wish == null || at == null
                 ? ""
-                : Author.by(Author.of(wish.author())) + " at " + at.truncatedTo(ChronoUnit.SECONDS);
+                : AuthorNameSanitizer.by(AuthorNameSanitizer.of(wish.author())) + " at "
+                        + at.truncatedTo(ChronoUnit.SECONDS);
         if (spec.isEmpty()) {
             return List.of("Deleted" + origin + ".");
         }
@@ -91,7 +92,8 @@ public final class AppDescriptionFormatter {
         }
         Optional.ofNullable(wish)
                 .map(Wish::owner)
-                .ifPresent(owner -> lines.add("Belongs to its Application resource in " + Author.of(owner) + "."));
+                .ifPresent(owner ->
+                        lines.add("Belongs to its Application resource in " + AuthorNameSanitizer.of(owner) + "."));
         return lines;
     }
 

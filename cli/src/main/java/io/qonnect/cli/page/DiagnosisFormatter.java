@@ -3,7 +3,7 @@ package io.qonnect.cli.page;
 import io.qonnect.client.doctor.Diagnosis;
 import io.qonnect.client.doctor.Finding;
 import io.qonnect.client.doctor.Finding.Level;
-import io.qonnect.client.doctor.Runbook;
+import io.qonnect.client.doctor.RunbookEntry;
 import io.qonnect.client.text.DisplayFormatter;
 import java.util.Locale;
 
@@ -28,7 +28,7 @@ public final class DiagnosisFormatter {
             if (action != null) {
                 page.append(INDENT).append("do: ").append(plain(action)).append('\n');
             }
-            Runbook runbook = finding.runbook();
+            RunbookEntry runbook = finding.runbook();
             if (runbook != null) {
                 page.append(INDENT)
                         .append("see: docs/runbook.md#")

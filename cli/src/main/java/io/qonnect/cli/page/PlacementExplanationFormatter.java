@@ -9,7 +9,7 @@ import io.qonnect.kb.application.FormatConversion;
 import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.application.reading.ApplicationReader;
 import io.qonnect.kb.cluster.FactState;
-import io.qonnect.kb.score.Candidate;
+import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.kb.score.ClusterRejection;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.kb.score.ScoreTerm;
@@ -85,7 +85,7 @@ public final class PlacementExplanationFormatter {
         }
         objectives.forEach(o -> titles.add(o.name().toUpperCase(Locale.ROOT)));
         Table table = new Table(titles);
-        for (Candidate candidate : scores.candidates()) {
+        for (CandidateCluster candidate : scores.candidates()) {
             List<String> row = new ArrayList<>();
             row.add((candidate.cluster().equals(chosen) ? "* " : "  ") + candidate.cluster());
             row.add(String.format(Locale.ROOT, "%.3f", candidate.total()));

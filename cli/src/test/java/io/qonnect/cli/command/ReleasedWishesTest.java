@@ -12,7 +12,7 @@ import io.qonnect.kb.application.reading.ApplicationReader;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.topic.Topics;
-import io.qonnect.planner.output.OutgoingRecord;
+import io.qonnect.planner.output.ComponentOutputRecord;
 import io.qonnect.planner.output.OutputReconciler;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -40,7 +40,7 @@ class ReleasedWishesTest {
         view.wishes().values().forEach(output::wish);
         view.decisionState().decisions().values().forEach(decision -> output.decision(decision, null));
         Map<String, List<JsonNode>> rendered = new TreeMap<>();
-        for (OutgoingRecord record : output.next(Integer.MAX_VALUE)) {
+        for (ComponentOutputRecord record : output.next(Integer.MAX_VALUE)) {
             String cluster = record.cluster();
             if (cluster != null) {
                 rendered.put(Topics.commands(cluster) + " " + record.key(), objects(record.value()));

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.cli.page.DryRunFormatter;
 import io.qonnect.cli.page.PlacementExplanationFormatter;
 import io.qonnect.client.RequestFailed;
-import io.qonnect.client.dryrun.FederationState;
+import io.qonnect.client.dryrun.DryRunSnapshot;
 import io.qonnect.client.dryrun.ServerDryRun;
 import io.qonnect.client.view.DryRunResult;
 import io.qonnect.client.view.FederationView;
@@ -174,7 +174,7 @@ class ServerDryRunTest {
     }
 
     private ServerDryRun.Result ask(ApplicationSpec wanted) {
-        return new ServerDryRun(FederationState.of(view)).run(Bookinfo.KEY, wanted);
+        return new ServerDryRun(DryRunSnapshot.of(view)).run(Bookinfo.KEY, wanted);
     }
 
     private DryRunResult outlook(ApplicationSpec wanted) {

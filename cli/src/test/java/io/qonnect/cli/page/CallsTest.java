@@ -23,9 +23,9 @@ import io.qonnect.kb.fixture.Bookinfo;
 import io.qonnect.kb.fixture.SpecBuilder;
 import io.qonnect.kb.link.Connectivity;
 import io.qonnect.kb.link.Endpoint;
-import io.qonnect.kb.link.Route;
 import io.qonnect.kb.link.ServiceEndpoints;
 import io.qonnect.kb.link.ServiceExposureMode;
+import io.qonnect.kb.link.ServiceRoute;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.record.Json;
@@ -48,7 +48,7 @@ import org.junit.jupiter.api.Test;
  */
 class CallsTest {
     private static final AppKey SHOP = AppKey.parse("shop");
-    private static final Route TO_B = new Route("api", "api", "b", "load balancer");
+    private static final ServiceRoute TO_B = new ServiceRoute("api", "api", "b", "load balancer");
     private static final List<Endpoint> SOME = List.of(new Endpoint("192.0.2.7", Map.of("http", 9080)));
     private static final ComponentSpec API = Bookinfo.component("api", Tier.fog);
 
@@ -117,7 +117,10 @@ class CallsTest {
     }
 
     private void links(
-            String cluster, List<Route> routes, Map<String, ServiceEndpoints> exports, @Nullable String problem) {
+            String cluster,
+            List<ServiceRoute> routes,
+            Map<String, ServiceEndpoints> exports,
+            @Nullable String problem) {
         put(
                 Topics.reports(cluster),
                 Report.LINKS_KEY + Bookinfo.KEY,
@@ -131,7 +134,7 @@ class CallsTest {
     @Test
     void showsQuotaUntilCallsArrive() {
         serve(Bookinfo.KEY, Map.of("a", caller("http://api"), "b", API));
-        links("a", List.of(new Route("api", "api", "b", "load balancer", true, false)), Map.of(), null);
+        links("a", List.of(new ServiceRoute("api", "api", "b", "load balancer", true, false)), Map.of(), null);
         links("b", List.of(), Map.of(), "exceeded quota");
         assertThat(state(Bookinfo.KEY)).isEqualTo(AppState.Disconnected);
         assertThat(AppStatus.of(view, Bookinfo.KEY).troubles())

@@ -12,7 +12,7 @@ import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.PendingComponent;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.Stamp;
-import io.qonnect.kb.score.Candidate;
+import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.kb.score.ClusterRejection;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.kb.score.ScoreSheet;
@@ -91,7 +91,9 @@ class DryRunResultTest {
     void showsNumberOfBrokenPreferredLimits() {
         ComponentScores scores = new ComponentScores(
                 "web",
-                List.of(new Candidate("fog-1", 0.5, 0, List.of()), new Candidate("fog-2", 1, 0, List.of(), 2)),
+                List.of(
+                        new CandidateCluster("fog-1", 0.5, 0, List.of()),
+                        new CandidateCluster("fog-2", 1, 0, List.of(), 2)),
                 2,
                 Map.of(),
                 List.of());

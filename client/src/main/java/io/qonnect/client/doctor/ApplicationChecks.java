@@ -32,11 +32,11 @@ final class ApplicationChecks {
      * The event reasons with which the leader reports that a component became unavailable or available in a cluster.
      */
     private static final Set<String> AVAILABILITY_EVENTS =
-            Set.of(Runbook.COPY_NOT_AVAILABLE.heading(), EventReasons.COPY_SERVING, EventReasons.COPY_RETURNED);
+            Set.of(RunbookEntry.COPY_NOT_AVAILABLE.heading(), EventReasons.COPY_SERVING, EventReasons.COPY_RETURNED);
 
     private ApplicationChecks() {}
 
-    static List<Finding> of(FederationSnapshot snapshot) {
+    static List<Finding> of(DiagnosisInput snapshot) {
         List<Finding> findings = new ArrayList<>();
         int serving = 0;
         List<Finding> waiting = new ArrayList<>();
@@ -56,13 +56,13 @@ final class ApplicationChecks {
                     Area.applications,
                     (waiting.size() - MAX_LISTED) + " more are pending, failed or stuck.",
                     "`" + snapshot.commands().of("get components") + "` lists all.",
-                    Runbook.UNSCHEDULABLE));
+                    RunbookEntry.UNSCHEDULABLE));
         }
         return findings;
     }
 
     /** Returns all findings about the application of a placement decision. */
-    static List<Finding> of(Decision decision, FederationSnapshot snapshot) {
+    static List<Finding> of(Decision decision, DiagnosisInput snapshot) {
         String app = DisplayFormatter.app(Objects.requireNonNull(decision.application()));
         List<Finding> findings = new ArrayList<>();
         decision.pending().forEach(p -> findings.add(pending(app, decision, p, snapshot)));
@@ -70,14 +70,13 @@ final class ApplicationChecks {
         return findings;
     }
 
-    private static Finding pending(
-            String app, Decision decision, PendingComponent pending, FederationSnapshot snapshot) {
+    private static Finding pending(String app, Decision decision, PendingComponent pending, DiagnosisInput snapshot) {
         if (PlacementBlockers.awaitsFence(pending)) {
             return Finding.warning(
                     Area.applications,
                     app + ": " + DisplayFormatter.plain(pending.message()),
                     "Bring the cluster back, or wait.",
-                    Runbook.FENCE_AWAITED);
+                    RunbookEntry.FENCE_AWAITED);
         }
         if (PlacementBlockers.isPinnedByData(pending)) {
             return Finding.warning(
@@ -85,7 +84,7 @@ final class ApplicationChecks {
                     app + ": " + DisplayFormatter.plain(pending.message()),
                     "Bring its cluster back, or end its drain; else copy what you need, and exclude the cluster or"
                             + " delete it.",
-                    Runbook.DATA_KEPT);
+                    RunbookEntry.DATA_KEPT);
         }
         boolean leftAlone = PlacementBlockers.hasExhaustedRetries(pending);
         return Finding.warning(
@@ -96,7 +95,7 @@ final class ApplicationChecks {
                         ? "Publish a corrected wish, or `" + snapshot.commands().of("resume " + app) + "`."
                         : "`" + snapshot.commands().of("explain " + app + " " + pending.component())
                                 + "`; then make room, or relax a limit.",
-                leftAlone ? Runbook.REPEATEDLY_FAILED : Runbook.UNSCHEDULABLE);
+                leftAlone ? RunbookEntry.REPEATEDLY_FAILED : RunbookEntry.UNSCHEDULABLE);
     }
 
     private static String place(Decision decision, PendingComponent pending) {
@@ -107,7 +106,7 @@ final class ApplicationChecks {
                 .orElse("is placed nowhere");
     }
 
-    private static Optional<Finding> copy(String app, Decision decision, Copy copy, FederationSnapshot snapshot) {
+    private static Optional<Finding> copy(String app, Decision decision, Copy copy, DiagnosisInput snapshot) {
         FederationView view = snapshot.view();
         Optional<ComponentReport> report = view.report(
                         copy.cluster(),
@@ -125,11 +124,11 @@ final class ApplicationChecks {
                     where + " is " + refusalReport.condition()
                             + (message == null ? "." : ": " + DisplayFormatter.plain(message)),
                     describe,
-                    Runbook.ofComponent(refusalReport.reason())
+                    RunbookEntry.ofComponent(refusalReport.reason())
                             .orElse(
                                     refusalReport.condition() == CopyCondition.Failed
-                                            ? Runbook.COPY_FAILED
-                                            : Runbook.ALREADY_EXISTS)));
+                                            ? RunbookEntry.COPY_FAILED
+                                            : RunbookEntry.ALREADY_EXISTS)));
         }
         Optional<ComponentReport> starting = report.filter(r -> r.condition() == CopyCondition.Progressing);
         if (copy.state() == CopyState.Serving && starting.isPresent() && wasReported(snapshot, decision, copy)) {
@@ -139,7 +138,7 @@ final class ApplicationChecks {
                     where + " serves, but has not been Available for a while"
                             + (message == null ? "." : ": " + DisplayFormatter.plain(message)),
                     describe,
-                    Runbook.COPY_NOT_AVAILABLE));
+                    RunbookEntry.COPY_NOT_AVAILABLE));
         }
         Duration since = Duration.between(decision.at(), snapshot.at());
         if (copy.state() != CopyState.Serving && since.compareTo(STUCK_AFTER) > 0) {
@@ -148,7 +147,7 @@ final class ApplicationChecks {
                     where + " is " + copy.state() + " for " + DisplayFormatter.span(since) + ": "
                             + DisplayFormatter.plain(copy.reason()),
                     describe,
-                    copy.state() == CopyState.Stranded ? Runbook.COPY_STRANDED : Runbook.COPY_STUCK));
+                    copy.state() == CopyState.Stranded ? RunbookEntry.COPY_STRANDED : RunbookEntry.COPY_STUCK));
         }
         return Optional.empty();
     }
@@ -160,7 +159,7 @@ final class ApplicationChecks {
      * <p>If a new spec was accepted after that report, returns false for {@link #STUCK_AFTER}, which gives the roll-out
      * time to fix the component.
      */
-    private static boolean wasReported(FederationSnapshot snapshot, Decision decision, Copy copy) {
+    private static boolean wasReported(DiagnosisInput snapshot, Decision decision, Copy copy) {
         String app = String.valueOf(decision.application());
         Instant rollOut = snapshot.at().minus(STUCK_AFTER);
         return snapshot.view().events().stream()
@@ -168,7 +167,7 @@ final class ApplicationChecks {
                 .filter(e ->
                         isOf(copy, e) || (e.reason().equals(EventReasons.SPEC_ACCEPTED) && e.at().isAfter(rollOut)))
                 .reduce((older, newer) -> newer)
-                .filter(e -> e.reason().equals(Runbook.COPY_NOT_AVAILABLE.heading()))
+                .filter(e -> e.reason().equals(RunbookEntry.COPY_NOT_AVAILABLE.heading()))
                 .isPresent();
     }
 

@@ -24,7 +24,7 @@ final class ClusterChecks {
 
     private ClusterChecks() {}
 
-    static List<Finding> of(FederationSnapshot snapshot) {
+    static List<Finding> of(DiagnosisInput snapshot) {
         FederationView view = snapshot.view();
         List<Finding> findings = new ArrayList<>();
         PlacementBlockers.massFailure(view)
@@ -33,7 +33,7 @@ final class ClusterChecks {
                         "Copies of lost clusters are not replaced: " + message + ".",
                         "Look for what the silent clusters share. If they are really gone: `"
                                 + snapshot.commands().of("resume") + "`.",
-                        Runbook.MASS_FAILURE)));
+                        RunbookEntry.MASS_FAILURE)));
         List<ClusterStatus> clusters = ClusterStatus.all(view);
         int healthyCount = 0;
         for (ClusterStatus cluster : clusters) {
@@ -46,7 +46,7 @@ final class ClusterChecks {
                     Area.clusters,
                     "No cluster is registered, so nothing can be placed.",
                     "`" + snapshot.commands().of("join NAME --tier cloud") + "`.",
-                    Runbook.NOT_REGISTERED));
+                    RunbookEntry.NOT_REGISTERED));
         } else if (healthyCount > 0) {
             findings.add(Finding.ok(
                     Area.clusters,
@@ -55,13 +55,13 @@ final class ClusterChecks {
         return findings;
     }
 
-    private static Optional<Finding> finding(ClusterStatus cluster, FederationSnapshot snapshot) {
+    private static Optional<Finding> finding(ClusterStatus cluster, DiagnosisInput snapshot) {
         if (cluster.lastReport() == null && cluster.state() != ClusterStatus.State.Unregistered) {
             return Optional.of(Finding.warning(
                     Area.clusters,
                     cluster.cluster() + " has joined, but has never reported.",
                     "Start its agent, as `" + snapshot.commands().of("join") + "` said.",
-                    Runbook.NOT_READY));
+                    RunbookEntry.NOT_READY));
         }
         Optional<Event> lost = snapshot.view()
                 .lastEventOf(
@@ -77,7 +77,7 @@ final class ClusterChecks {
                     cluster.cluster() + " is lost: " + lost.get().message() + ". " + copies(cluster),
                     "Bring it or its agent back. Gone for good: `"
                             + snapshot.commands().of("remove " + cluster.cluster() + " --forget") + "`.",
-                    Runbook.CLUSTER_LOST));
+                    RunbookEntry.CLUSTER_LOST));
         }
         return switch (cluster.state()) {
             case Ready -> late(cluster, snapshot);
@@ -95,13 +95,13 @@ final class ClusterChecks {
                         cluster.cluster() + " reports, and is not registered.",
                         "`" + snapshot.commands().of("join " + cluster.cluster() + " --tier TIER")
                                 + "`, or stop its agent.",
-                        Runbook.NOT_REGISTERED));
+                        RunbookEntry.NOT_REGISTERED));
             case Silent, NotReady ->
                 Optional.of(Finding.problem(
                         Area.clusters,
                         cluster.cluster() + " is not ready: " + reason(cluster) + " " + copies(cluster),
                         "See whether its agent and its API server run.",
-                        Runbook.NOT_READY));
+                        RunbookEntry.NOT_READY));
         };
     }
 
@@ -119,7 +119,7 @@ final class ClusterChecks {
                 && lastReportAt.isAfter(lost.at().plus(LATE_AFTER));
     }
 
-    private static Optional<Finding> late(ClusterStatus cluster, FederationSnapshot snapshot) {
+    private static Optional<Finding> late(ClusterStatus cluster, DiagnosisInput snapshot) {
         Instant lastReportAt = cluster.lastReport();
         if (lastReportAt == null
                 || Duration.between(lastReportAt, snapshot.at()).compareTo(LATE_AFTER) <= 0) {
@@ -131,7 +131,7 @@ final class ClusterChecks {
                         + DisplayFormatter.span(Duration.between(lastReportAt, snapshot.at())) + " ago. "
                         + copies(cluster),
                 "See whether its agent runs, and reaches Kafka.",
-                Runbook.CLUSTER_SUSPECTED));
+                RunbookEntry.CLUSTER_SUSPECTED));
     }
 
     private static String reason(ClusterStatus cluster) {

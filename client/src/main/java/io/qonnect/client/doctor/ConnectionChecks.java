@@ -8,7 +8,7 @@ import io.qonnect.client.view.ServiceCallLister;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.ServedApi;
 import io.qonnect.kb.link.AddressRange;
-import io.qonnect.kb.link.Driver;
+import io.qonnect.kb.link.ConnectivityDriverType;
 import io.qonnect.kb.link.LinkObjectKind;
 import io.qonnect.kb.link.ProbePeers;
 import io.qonnect.kb.name.AppKey;
@@ -32,19 +32,19 @@ final class ConnectionChecks {
     /** Number of failed connections that are shown one by one. */
     private static final int MAX_SHOWN = 12;
 
-    private final FederationSnapshot snapshot;
+    private final DiagnosisInput snapshot;
     private final FederationView view;
     private final List<Finding> findings = new ArrayList<>();
     private final List<Finding> failed = new ArrayList<>();
     private final List<Double> connectMillis = new ArrayList<>();
     private final Set<String> unchecked = new TreeSet<>();
 
-    private ConnectionChecks(FederationSnapshot snapshot) {
+    private ConnectionChecks(DiagnosisInput snapshot) {
         this.snapshot = snapshot;
         this.view = snapshot.view();
     }
 
-    static List<Finding> of(FederationSnapshot snapshot) {
+    static List<Finding> of(DiagnosisInput snapshot) {
         return new ConnectionChecks(snapshot).check();
     }
 
@@ -57,7 +57,8 @@ final class ConnectionChecks {
                 .collect(Collectors.toSet());
         List<ClusterNetwork> linked = view.clusters().values().stream()
                 .map(ClusterNetwork::of)
-                .filter(network -> network.driver() != Driver.VALUES && !silent.contains(network.cluster()))
+                .filter(network ->
+                        network.driver() != ConnectivityDriverType.VALUES && !silent.contains(network.cluster()))
                 .filter(this::checkAgent)
                 .toList();
         for (ClusterNetwork from : linked) {
@@ -121,7 +122,7 @@ final class ConnectionChecks {
                         Area.connections,
                         found,
                         ConnectivityHints.limitSources(cluster, snapshot.commands()),
-                        Runbook.OPEN_LOAD_BALANCERS)));
+                        RunbookEntry.OPEN_LOAD_BALANCERS)));
     }
 
     private void checkConnection(ClusterNetwork from, ClusterNetwork to) {
@@ -191,7 +192,7 @@ final class ConnectionChecks {
                         Area.connections,
                         DisplayFormatter.app(application) + ": " + obstacle,
                         "See `" + snapshot.commands().of("describe app " + DisplayFormatter.app(application)) + "`.",
-                        Runbook.NOT_CONNECTED)));
+                        RunbookEntry.NOT_CONNECTED)));
     }
 
     private void summarize() {
@@ -201,7 +202,7 @@ final class ConnectionChecks {
                     "Connections to " + String.join(", ", unchecked)
                             + " are not checked: no address of the agent's probe port is known yet.",
                     "Install the agent's chart with connectivity.driver and connectivity.expose as the cluster declares them.",
-                    Runbook.NOT_CONNECTED));
+                    RunbookEntry.NOT_CONNECTED));
         }
         if (!connectMillis.isEmpty()) {
             findings.add(Finding.ok(
@@ -217,6 +218,6 @@ final class ConnectionChecks {
     }
 
     private static Finding problem(String found, String action) {
-        return Finding.problem(Area.connections, found, action, Runbook.NOT_CONNECTED);
+        return Finding.problem(Area.connections, found, action, RunbookEntry.NOT_CONNECTED);
     }
 }

@@ -4,7 +4,7 @@ import io.qonnect.client.SuggestedCommandFormatter;
 import io.qonnect.client.publish.ClusterConnectivityEditor;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.link.Connectivity;
-import io.qonnect.kb.link.Driver;
+import io.qonnect.kb.link.ConnectivityDriverType;
 import io.qonnect.kb.link.LoadBalancerSettings;
 import io.qonnect.kb.link.ServiceExposureMode;
 import java.util.List;
@@ -32,7 +32,7 @@ public final class ConnectivityHints {
         Connectivity declared = cluster.connectivityOrNone();
         LoadBalancerSettings settings = declared.loadBalancerOrNone();
         boolean limited = settings.limitsSources() || isInternal(settings);
-        return declared.effectiveDriver() != Driver.SERVICE
+        return declared.effectiveDriver() != ConnectivityDriverType.SERVICE
                         || declared.expose() != ServiceExposureMode.LOAD_BALANCER
                         || limited
                 ? Optional.empty()
@@ -64,7 +64,7 @@ public final class ConnectivityHints {
      * Kubernetes and Istio provide all kinds that the driver needs.
      */
     public static Optional<String> definitions(Connectivity declared) {
-        Driver driver = declared.effectiveDriver();
+        ConnectivityDriverType driver = declared.effectiveDriver();
         List<String> needed = driver.kinds().stream()
                 .flatMap(kind -> kind.definedBy().map(source -> kind.kind() + " from " + source).stream())
                 .toList();

@@ -14,7 +14,7 @@ import java.util.List;
 final class DecisionLogChecks {
     private DecisionLogChecks() {}
 
-    static List<Finding> of(FederationSnapshot snapshot) {
+    static List<Finding> of(DiagnosisInput snapshot) {
         FederationView view = snapshot.view();
         List<Finding> findings = new ArrayList<>();
         checkTruncation(snapshot, findings);
@@ -31,7 +31,7 @@ final class DecisionLogChecks {
      * Adds a problem if the {@code decisions} topic has lost its newest records. The loss shows when an agent's report
      * or a record in the {@code placements} topic refers to a decision beyond the last one in {@code decisions}.
      */
-    private static void checkTruncation(FederationSnapshot snapshot, List<Finding> findings) {
+    private static void checkTruncation(DiagnosisInput snapshot, List<Finding> findings) {
         FederationView.ReferencedStamp cited = snapshot.cited();
         Stamp end = snapshot.view().decisionState().last();
         if (cited.stamp().isAbove(end)) {
@@ -41,7 +41,7 @@ final class DecisionLogChecks {
                             + cited.stamp().text() + ": the log lost its end, or was replaced.",
                     "Keep the leads stopped and bring the log back; a lead that starts on it knows nothing of what"
                             + " is missing.",
-                    Runbook.LOG_BEHIND));
+                    RunbookEntry.LOG_BEHIND));
         }
     }
 
@@ -54,7 +54,7 @@ final class DecisionLogChecks {
                             + view.decisionState().systemId().orElse("")
                             + "\": two groups of leads write to one Kafka.",
                     "Stop the leads that are wrong here, or give them their own Kafka. Do not adopt.",
-                    Runbook.EPOCH_FLOOR));
+                    RunbookEntry.EPOCH_FLOOR));
         }
     }
 
@@ -66,7 +66,7 @@ final class DecisionLogChecks {
                     unreadable
                             + " records in the log of decisions cannot be read by this version; they are passed over.",
                     "Bring all parts to one version; find out who else writes to the topic.",
-                    Runbook.RECORD_UNREADABLE));
+                    RunbookEntry.RECORD_UNREADABLE));
         }
     }
 
@@ -77,7 +77,7 @@ final class DecisionLogChecks {
                         Area.log,
                         "The log of decisions grows: " + e.message() + ".",
                         "Give the leads the right to delete its records.",
-                        Runbook.LOG_TRIM_FAILED)));
+                        RunbookEntry.LOG_TRIM_FAILED)));
         view.lastEvent(EventReasons.LOG_CUT, EventReasons.LOG_TRIMMED)
                 .filter(e -> e.reason().equals(EventReasons.LOG_CUT))
                 .ifPresent(e -> findings.add(Finding.problem(
@@ -85,12 +85,12 @@ final class DecisionLogChecks {
                         "Records of the log of decisions were deleted: " + e.message() + ".",
                         "Keep that lead running until its event `LogTrimmed`. Set retention.ms and retention.bytes of "
                                 + Topics.DECISIONS + " to -1.",
-                        Runbook.LOG_CUT)));
+                        RunbookEntry.LOG_CUT)));
     }
 
-    private static String healthySummary(FederationSnapshot snapshot) {
+    private static String healthySummary(DiagnosisInput snapshot) {
         FederationView view = snapshot.view();
-        FederationSnapshot.OffsetRange extent = snapshot.kafka().decisions();
+        DiagnosisInput.OffsetRange extent = snapshot.kafka().decisions();
         String records = extent == null ? "" : DisplayFormatter.count(extent.end() - extent.begin(), "record") + ", ";
         String overtaken = view.refused(Verdict.StaleEpoch) == 0
                 ? ""

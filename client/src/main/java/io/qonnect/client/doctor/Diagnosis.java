@@ -16,7 +16,7 @@ public record Diagnosis(List<Finding> findings) {
     }
 
     /** Runs all checks. The checks that need Kafka are left out when Kafka does not answer. */
-    public static Diagnosis of(FederationSnapshot snapshot) {
+    public static Diagnosis of(DiagnosisInput snapshot) {
         List<Finding> findings = new ArrayList<>(KafkaChecks.of(snapshot.kafka(), snapshot.started()));
         boolean readable = snapshot.kafka().fault() == null;
         if (readable) {
@@ -39,7 +39,7 @@ public record Diagnosis(List<Finding> findings) {
      * Runs only the checks of member clusters. They use the records already read, and need no inspection of the brokers
      * or etcd.
      */
-    public static List<Finding> ofClusters(FederationSnapshot snapshot) {
+    public static List<Finding> ofClusters(DiagnosisInput snapshot) {
         return ClusterChecks.of(snapshot);
     }
 
@@ -47,7 +47,7 @@ public record Diagnosis(List<Finding> findings) {
      * Returns every finding about one application. In contrast, {@link #of} lists only the first few findings across
      * all applications.
      */
-    public static List<Finding> ofApplication(FederationSnapshot snapshot, AppKey application) {
+    public static List<Finding> ofApplication(DiagnosisInput snapshot, AppKey application) {
         return snapshot.view()
                 .decisionState()
                 .decision(application)

@@ -12,7 +12,7 @@ final class EtcdChecks {
 
     private EtcdChecks() {}
 
-    static List<Finding> of(FederationSnapshot snapshot) {
+    static List<Finding> of(DiagnosisInput snapshot) {
         List<Finding> findings = new ArrayList<>();
         snapshot.etcd().forEach(member -> checkReachable(member, snapshot, findings));
         snapshot.etcd().stream()
@@ -22,21 +22,23 @@ final class EtcdChecks {
         return findings;
     }
 
-    private static void checkReachable(
-            FederationSnapshot.Etcd member, FederationSnapshot snapshot, List<Finding> findings) {
+    private static void checkReachable(DiagnosisInput.Etcd member, DiagnosisInput snapshot, List<Finding> findings) {
         if (member.fault() != null) {
             boolean others = snapshot.etcd().stream().anyMatch(m -> m.fault() == null);
             String found = "etcd at " + member.endpoint() + " does not answer: " + member.fault() + ".";
             findings.add(
                     others
                             ? Finding.warning(
-                                    Area.etcd, found, "Bring it back before another one fails.", Runbook.TERM_ENDED)
+                                    Area.etcd,
+                                    found,
+                                    "Bring it back before another one fails.",
+                                    RunbookEntry.TERM_ENDED)
                             : Finding.problem(
                                     Area.etcd,
                                     found,
                                     "Start it. Until then nobody can lead anew; the member clusters keep running what"
                                             + " they have.",
-                                    Runbook.TERM_ENDED));
+                                    RunbookEntry.TERM_ENDED));
             return;
         }
         alarms(member, findings);
@@ -45,7 +47,7 @@ final class EtcdChecks {
         }
     }
 
-    private static void alarms(FederationSnapshot.Etcd member, List<Finding> findings) {
+    private static void alarms(DiagnosisInput.Etcd member, List<Finding> findings) {
         for (String alarm : member.alarms()) {
             boolean space = alarm.equals("NOSPACE");
             findings.add(Finding.problem(
@@ -55,11 +57,11 @@ final class EtcdChecks {
                     space
                             ? "Compact and defragment it, or raise --quota-backend-bytes; then `etcdctl alarm disarm`."
                             : "See etcd's own documentation of that alarm before anything else.",
-                    space ? Runbook.NOSPACE : null));
+                    space ? RunbookEntry.NOSPACE : null));
         }
     }
 
-    private static Finding size(FederationSnapshot.Etcd member) {
+    private static Finding size(DiagnosisInput.Etcd member) {
         if (member.version().isEmpty()) {
             return Finding.ok(Area.etcd, "etcd at " + member.endpoint() + "; only root may read its size.");
         }
@@ -70,7 +72,7 @@ final class EtcdChecks {
                     Area.etcd,
                     found + String.format(Locale.ROOT, " of %.1f MiB that it may use.", member.quotaBytes() / MIB),
                     "Compact and defragment it, or raise --quota-backend-bytes, before it refuses to write.",
-                    Runbook.NOSPACE);
+                    RunbookEntry.NOSPACE);
         }
         return Finding.ok(Area.etcd, found + ".");
     }
@@ -80,9 +82,9 @@ final class EtcdChecks {
      * of etcd. Readers would ignore the decisions of such a leader. An epoch is the creation revision of the leader key
      * plus a base that is stored in etcd.
      */
-    private static void epochs(FederationSnapshot.Etcd member, FederationSnapshot snapshot, List<Finding> findings) {
+    private static void epochs(DiagnosisInput.Etcd member, DiagnosisInput snapshot, List<Finding> findings) {
         long highest = snapshot.view().decisionState().epoch();
-        FederationSnapshot.LeaseHolder holder = member.lead();
+        DiagnosisInput.LeaseHolder holder = member.lead();
         long epoch = member.base() + (holder == null ? member.revision() + 1 : holder.revision());
         boolean behind = holder == null ? epoch <= highest : epoch < highest;
         if (behind) {
@@ -95,7 +97,7 @@ final class EtcdChecks {
                     "See that this is the etcd you mean and that nobody uses the old one; then `"
                             + snapshot.commands().of("adopt-etcd " + systemId + " --etcd " + member.endpoint())
                             + "`.",
-                    Runbook.EPOCH_FLOOR));
+                    RunbookEntry.EPOCH_FLOOR));
         }
     }
 }

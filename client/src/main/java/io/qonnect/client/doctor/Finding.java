@@ -16,7 +16,7 @@ public record Finding(
         Level level,
         String found,
         @Nullable String action,
-        @Nullable Runbook runbook) {
+        @Nullable RunbookEntry runbook) {
     /**
      * The parts of a federation, in the order in which their findings are shown. Each part comes after the parts that
      * it depends on.
@@ -48,11 +48,11 @@ public record Finding(
         return new Finding(area, Level.ok, found, null, null);
     }
 
-    static Finding warning(Area area, String found, String action, @Nullable Runbook runbook) {
+    static Finding warning(Area area, String found, String action, @Nullable RunbookEntry runbook) {
         return new Finding(area, Level.warning, found, action, runbook);
     }
 
-    static Finding problem(Area area, String found, String action, @Nullable Runbook runbook) {
+    static Finding problem(Area area, String found, String action, @Nullable RunbookEntry runbook) {
         return new Finding(area, Level.problem, found, action, runbook);
     }
 }

@@ -20,14 +20,14 @@ final class KafkaChecks {
      *
      * @param oneMachine whether the federation runs on one machine, where topics cannot have replicas
      */
-    static List<Finding> of(FederationSnapshot.Kafka kafka, boolean oneMachine) {
+    static List<Finding> of(DiagnosisInput.Kafka kafka, boolean oneMachine) {
         if (kafka.refused()) {
             return List.of(Finding.problem(
                     Area.kafka,
                     "Kafka at " + kafka.bootstrap() + " does not let the command line in: " + kafka.fault() + ".",
                     "Give valid client settings with --kafka-config. Leads, Streams and agents have settings of their"
                             + " own; their logs say whether Kafka accepts them.",
-                    Runbook.NOT_LET_IN));
+                    RunbookEntry.NOT_LET_IN));
         }
         if (kafka.fault() != null) {
             return List.of(Finding.problem(
@@ -35,7 +35,7 @@ final class KafkaChecks {
                     "No broker answers at " + kafka.bootstrap() + ": " + kafka.fault() + ".",
                     "Start the brokers, or name others with --bootstrap-servers. The member clusters keep running what"
                             + " they have; nothing is decided meanwhile.",
-                    Runbook.NO_BROKER));
+                    RunbookEntry.NO_BROKER));
         }
         if (kafka.topics() == 0) {
             return List.of(Finding.problem(
@@ -43,7 +43,7 @@ final class KafkaChecks {
                     "There is no topic of QONNECT at " + kafka.bootstrap() + ".",
                     "See that this is the Kafka you mean, and that this user may see its topics. Leads and Streams"
                             + " instances create them when they start.",
-                    Runbook.KAFKA_SET_UP));
+                    RunbookEntry.KAFKA_SET_UP));
         }
         List<Finding> findings = new ArrayList<>();
         List<TopicFinding> avoidable = kafka.findings().stream()
@@ -77,9 +77,10 @@ final class KafkaChecks {
                 ? "Missing: " + places + "."
                 : places + ": " + what.setting() + " is " + what.found() + "; it must be " + what.wanted() + ".";
         if (what.severity() == TopicFinding.Severity.Warning) {
-            return Finding.warning(Area.kafka, found, "Set it before anything depends on it.", Runbook.KAFKA_SET_UP);
+            return Finding.warning(
+                    Area.kafka, found, "Set it before anything depends on it.", RunbookEntry.KAFKA_SET_UP);
         }
-        return Finding.problem(Area.kafka, found, remedy(what, where), Runbook.KAFKA_SET_UP);
+        return Finding.problem(Area.kafka, found, remedy(what, where), RunbookEntry.KAFKA_SET_UP);
     }
 
     private static String remedy(TopicFinding what, List<String> where) {

@@ -28,9 +28,9 @@ final class LeadChecks {
 
     private LeadChecks() {}
 
-    static List<Finding> of(FederationSnapshot snapshot) {
+    static List<Finding> of(DiagnosisInput snapshot) {
         List<Finding> findings = new ArrayList<>();
-        Optional<FederationSnapshot.Etcd> member =
+        Optional<DiagnosisInput.Etcd> member =
                 snapshot.etcd().stream().filter(m -> m.fault() == null).findFirst();
         List<Term> terms = snapshot.view().terms();
         Optional<Term> newest = terms.isEmpty() ? Optional.empty() : Optional.of(terms.get(terms.size() - 1));
@@ -50,18 +50,15 @@ final class LeadChecks {
     }
 
     private static void lease(
-            FederationSnapshot.Etcd member,
-            Optional<Term> newest,
-            FederationSnapshot snapshot,
-            List<Finding> findings) {
-        FederationSnapshot.LeaseHolder holder = member.lead();
+            DiagnosisInput.Etcd member, Optional<Term> newest, DiagnosisInput snapshot, List<Finding> findings) {
+        DiagnosisInput.LeaseHolder holder = member.lead();
         if (holder == null) {
             findings.add(Finding.problem(
                     Area.lead,
                     "Nobody leads: no lead holds the lease in etcd at " + member.endpoint() + ".",
                     "Look again in some seconds. If it stays so, see whether a lead runs, and what it says: "
                             + snapshot.logLocation("lead-1") + ".",
-                    Runbook.TERM_ENDED));
+                    RunbookEntry.TERM_ENDED));
             return;
         }
         long epoch = member.epoch();
@@ -71,7 +68,7 @@ final class LeadChecks {
                     holder.name() + " holds the lease of epoch " + epoch + ", and has not begun its term.",
                     "Look again in some seconds. If it stays so, see what it says: "
                             + snapshot.logLocation(holder.name()) + ".",
-                    Runbook.TERM_ENDED));
+                    RunbookEntry.TERM_ENDED));
         }
     }
 
@@ -79,7 +76,7 @@ final class LeadChecks {
      * Adds a problem if a recent {@code epoch-floor} event shows that a replica is barred from leading, for example
      * because etcd was restored and gave it too low an epoch.
      */
-    private static void excludedLead(FederationSnapshot snapshot, List<Finding> findings) {
+    private static void excludedLead(DiagnosisInput snapshot, List<Finding> findings) {
         Optional<Event> last = snapshot.view().lastEvent(EventReasons.EPOCH_FLOOR, EventReasons.LEADER_CHANGED);
         last.filter(e -> e.reason().equals(EventReasons.EPOCH_FLOOR))
                 .filter(e -> Duration.between(e.at(), snapshot.at()).compareTo(REPEATED_WITHIN) <= 0)
@@ -87,10 +84,10 @@ final class LeadChecks {
                         Area.lead,
                         "A lead is blocked: " + e.message() + ".",
                         "There are two possible causes; the runbook tells how to distinguish and resolve them.",
-                        Runbook.EPOCH_FLOOR)));
+                        RunbookEntry.EPOCH_FLOOR)));
     }
 
-    private static void frequentTerms(List<Term> terms, FederationSnapshot snapshot, List<Finding> findings) {
+    private static void frequentTerms(List<Term> terms, DiagnosisInput snapshot, List<Finding> findings) {
         long recent = terms.stream()
                 .filter(t -> t.since().isAfter(snapshot.at().minus(RECENTLY)))
                 .count();
@@ -99,11 +96,11 @@ final class LeadChecks {
                     Area.lead,
                     recent + " terms began within " + DisplayFormatter.span(RECENTLY) + ".",
                     "`" + snapshot.commands().of("events") + "` says why each of them ended; look at Kafka and etcd.",
-                    Runbook.TERM_ENDED));
+                    RunbookEntry.TERM_ENDED));
         }
     }
 
-    private static String ago(Term term, FederationSnapshot snapshot) {
+    private static String ago(Term term, DiagnosisInput snapshot) {
         return DisplayFormatter.span(Duration.between(term.since(), snapshot.at()));
     }
 }

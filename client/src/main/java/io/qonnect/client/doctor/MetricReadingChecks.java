@@ -30,7 +30,7 @@ final class MetricReadingChecks {
      * Returns the findings about metric sources and currencies. The list is empty if no source publishes values and all
      * prices are in one currency.
      */
-    static List<Finding> of(FederationSnapshot snapshot) {
+    static List<Finding> of(DiagnosisInput snapshot) {
         Map<String, List<ReportedMetric>> bySource = new TreeMap<>();
         Map<String, String> currencies = new TreeMap<>();
         snapshot.view().profiles().values().stream()
@@ -56,7 +56,10 @@ final class MetricReadingChecks {
                 .lastEvent(EventReasons.READING_REFUSED)
                 .filter(event -> event.at().plus(RECENT).isAfter(snapshot.at()))
                 .ifPresent(event -> findings.add(Finding.warning(
-                        Area.signals, event.message(), "Correct what the source writes.", Runbook.READING_REFUSED)));
+                        Area.signals,
+                        event.message(),
+                        "Correct what the source writes.",
+                        RunbookEntry.READING_REFUSED)));
         if (currencies.size() > 1) {
             String all = currencies.entrySet().stream()
                     .map(one -> one.getKey() + " (" + one.getValue() + ")")
@@ -86,6 +89,6 @@ final class MetricReadingChecks {
                                         : "")
                                 + ": " + first.fact.problem() + ".",
                         "Repair the source. Until then its last values are compared, and no component moves to their clusters for them.",
-                        Runbook.SOURCE_SILENT));
+                        RunbookEntry.SOURCE_SILENT));
     }
 }

@@ -28,7 +28,7 @@ final class ScoringChecks {
 
     private ScoringChecks() {}
 
-    static List<Finding> of(FederationSnapshot snapshot) {
+    static List<Finding> of(DiagnosisInput snapshot) {
         FederationView view = snapshot.view();
         List<Finding> findings = new ArrayList<>();
         snapshot.kafka().groups().forEach(group -> group(snapshot, group).ifPresent(findings::add));
@@ -39,7 +39,7 @@ final class ScoringChecks {
                     DisplayFormatter.count(view.unreadable(), "record")
                             + " from other parts of QONNECT could not be parsed, and has no effect.",
                     "Bring all parts to one version.",
-                    Runbook.RECORD_UNREADABLE));
+                    RunbookEntry.RECORD_UNREADABLE));
         }
         checkSpecsTopic(snapshot, findings);
         refused(snapshot, findings);
@@ -50,7 +50,7 @@ final class ScoringChecks {
      * Returns a finding if the consumer group of a Streams application has no members, lags by more than
      * {@link #BEHIND_AFTER}, or cannot be inspected.
      */
-    private static Optional<Finding> group(FederationSnapshot snapshot, FederationSnapshot.Group group) {
+    private static Optional<Finding> group(DiagnosisInput snapshot, DiagnosisInput.Group group) {
         boolean scores = group.id().equals(Topics.SCORE_GROUP);
         if (group.fault() != null) {
             return Optional.of(Finding.warning(
@@ -60,7 +60,7 @@ final class ScoringChecks {
                             + ". Kafka's answer about the consumer group " + group.id() + ": "
                             + DisplayFormatter.plain(group.fault()) + ".",
                     "Give this user the rights that `" + snapshot.commands().of("acls operator") + "` prints.",
-                    Runbook.NOTHING_SCORED));
+                    RunbookEntry.NOTHING_SCORED));
         }
         Instant since = group.since();
         Duration waits = since == null ? Duration.ZERO : Duration.between(since, snapshot.at());
@@ -82,10 +82,10 @@ final class ScoringChecks {
                 subject + what + " (consumer group " + group.id() + "). " + backlog,
                 "See whether a Streams instance runs, and what it says: " + snapshot.logLocation("streams-1")
                         + ". What runs in the clusters goes on meanwhile.",
-                Runbook.NOTHING_SCORED));
+                RunbookEntry.NOTHING_SCORED));
     }
 
-    private static void unscored(FederationSnapshot snapshot, List<Finding> findings) {
+    private static void unscored(DiagnosisInput snapshot, List<Finding> findings) {
         FederationView view = snapshot.view();
         List<Wish> wanted =
                 view.wishes().values().stream().filter(w -> !w.deleted()).toList();
@@ -113,7 +113,7 @@ final class ScoringChecks {
                             + ".",
                     "Look again in some seconds. If it stays so, see whether a Streams instance runs, and what it says: "
                             + snapshot.logLocation("streams-1") + ".",
-                    Runbook.NOTHING_SCORED));
+                    RunbookEntry.NOTHING_SCORED));
         }
     }
 
@@ -121,7 +121,7 @@ final class ScoringChecks {
      * Reports a {@code specs} topic that was recreated or has lost its newest records. An application's generation is
      * an offset in that topic, so the end offset must be above every generation.
      */
-    private static void checkSpecsTopic(FederationSnapshot snapshot, List<Finding> findings) {
+    private static void checkSpecsTopic(DiagnosisInput snapshot, List<Finding> findings) {
         long end = snapshot.kafka().specsEnd();
         long newest = snapshot.view().wishes().values().stream()
                 .mapToLong(Wish::generation)
@@ -134,11 +134,11 @@ final class ScoringChecks {
                             + " was accepted from it: it was made anew, or lost its end, and changes of known"
                             + " applications are passed over.",
                     "Fill it up to where it was; the runbook says how. Find out who may delete topics.",
-                    Runbook.INBOX_BEHIND));
+                    RunbookEntry.INBOX_BEHIND));
         }
     }
 
-    private static void refused(FederationSnapshot snapshot, List<Finding> findings) {
+    private static void refused(DiagnosisInput snapshot, List<Finding> findings) {
         List<DeadLetter> deadLetters = snapshot.view().refusedSpecs();
         if (deadLetters.isEmpty()) {
             return;
@@ -158,7 +158,7 @@ final class ScoringChecks {
                         + newest.offset()
                         + ": " + newest.code() + ".",
                 "`" + inspectCommand + "` says why. Accepted wishes stay in force.",
-                Runbook.SPEC_REFUSED));
+                RunbookEntry.SPEC_REFUSED));
     }
 
     /** Returns the application that a key names; null = the key is not a valid name. */

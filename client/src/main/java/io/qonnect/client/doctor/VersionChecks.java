@@ -16,7 +16,7 @@ final class VersionChecks {
 
     private VersionChecks() {}
 
-    static List<Finding> of(FederationSnapshot snapshot) {
+    static List<Finding> of(DiagnosisInput snapshot) {
         Map<String, String> versions = new TreeMap<>(snapshot.view().versions());
         List<StreamsInstanceId> instances = snapshot.kafka().groups().stream()
                 .flatMap(group -> group.members().stream())
@@ -61,6 +61,6 @@ final class VersionChecks {
                 "Behind version " + newest.get() + ": "
                         + behind.stream().limit(MAX_NAMED).collect(Collectors.joining(", ")) + more + ".",
                 "Finish the upgrade. Until then, these processes lack the newer features.",
-                Runbook.VERSIONS_DIFFER));
+                RunbookEntry.VERSIONS_DIFFER));
     }
 }

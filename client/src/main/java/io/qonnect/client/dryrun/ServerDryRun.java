@@ -13,7 +13,7 @@ import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.reader.Problem;
-import io.qonnect.planner.connectivity.UnlinkedCallDetector;
+import io.qonnect.planner.connectivity.UnroutedCallDetector;
 import io.qonnect.planner.dryrun.DryRunInput;
 import io.qonnect.planner.dryrun.DryRunLead;
 import java.time.Instant;
@@ -30,7 +30,7 @@ import java.util.function.BiPredicate;
  * same rules; writes nothing and puts no load on the leader.
  */
 public final class ServerDryRun {
-    private final FederationState state;
+    private final DryRunSnapshot state;
     private final DryRunInput dryRunInput;
 
     /**
@@ -43,7 +43,7 @@ public final class ServerDryRun {
      */
     public record Result(DryRunResult outlook, List<String> replacements, List<String> unlinked) {}
 
-    public ServerDryRun(FederationState state) {
+    public ServerDryRun(DryRunSnapshot state) {
         this.state = state;
         this.dryRunInput = state.situation();
     }
@@ -68,7 +68,7 @@ public final class ServerDryRun {
         return new Result(
                 inForce.map(spec -> result.withRemovals(spec, wanted)).orElse(result),
                 inForce.map(spec -> replacements(spec, wanted, shareCluster)).orElse(List.of()),
-                UnlinkedCallDetector.unlinked(application, wanted, dryRunInput.wishes()));
+                UnroutedCallDetector.unlinked(application, wanted, dryRunInput.wishes()));
     }
 
     private void requireOwnObjects(AppKey application, ApplicationSpec wanted) {

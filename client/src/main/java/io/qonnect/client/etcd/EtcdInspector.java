@@ -3,7 +3,7 @@ package io.qonnect.client.etcd;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.qonnect.client.RequestFailed;
-import io.qonnect.client.doctor.FederationSnapshot;
+import io.qonnect.client.doctor.DiagnosisInput;
 import io.qonnect.kb.access.etcd.LeaderElectionKeys;
 import io.qonnect.kb.record.Json;
 import java.nio.charset.StandardCharsets;
@@ -21,7 +21,7 @@ public final class EtcdInspector {
      *
      * @param systemId the installation whose lease and base epoch are read
      */
-    public static FederationSnapshot.Etcd inspect(EtcdHttpClient gateway, String systemId) {
+    public static DiagnosisInput.Etcd inspect(EtcdHttpClient gateway, String systemId) {
         String endpoint = gateway.endpoint();
         try {
             JsonNode leader = gateway.range(LeaderElectionKeys.leader(systemId));
@@ -30,7 +30,7 @@ public final class EtcdInspector {
                     .orElse(0L);
             JsonNode entry = leader.at("/kvs/0");
             JsonNode status = ifAllowed(gateway::status, MissingNode.getInstance());
-            return new FederationSnapshot.Etcd(
+            return new DiagnosisInput.Etcd(
                     endpoint,
                     null,
                     status.path("version").asText(),
@@ -41,12 +41,12 @@ public final class EtcdInspector {
                     base,
                     entry.isMissingNode()
                             ? null
-                            : new FederationSnapshot.LeaseHolder(
+                            : new DiagnosisInput.LeaseHolder(
                                     holderName(EtcdHttpClient.text(entry)),
                                     entry.path("create_revision").asLong()),
                     ifAllowed(() -> gateway.children(LeaderElectionKeys.standbys(systemId)), Map.of()));
         } catch (RequestFailed e) {
-            return FederationSnapshot.Etcd.unreachable(endpoint, reason(e, endpoint));
+            return DiagnosisInput.Etcd.unreachable(endpoint, reason(e, endpoint));
         }
     }
 

@@ -1,6 +1,6 @@
 package io.qonnect.client.kafka;
 
-import io.qonnect.client.doctor.FederationSnapshot;
+import io.qonnect.client.doctor.DiagnosisInput;
 import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.kb.topic.kafka.GroupBacklog;
@@ -35,11 +35,11 @@ final class ConsumerGroupInspector {
     }
 
     /** Inspects the groups of both Streams applications. */
-    List<FederationSnapshot.Group> all() {
+    List<DiagnosisInput.Group> all() {
         return List.of(of(Topics.SCORE_GROUP), of(Topics.ASSESS_GROUP));
     }
 
-    private FederationSnapshot.Group of(String id) {
+    private DiagnosisInput.Group of(String id) {
         try {
             List<String> members = members(id);
             List<GroupBacklog> behind = laggingPartitions(id);
@@ -50,9 +50,9 @@ final class ConsumerGroupInspector {
             long records = behind.stream().mapToLong(GroupBacklog::waiting).sum();
             Map<TopicPartition, Long> next =
                     behind.stream().collect(Collectors.toMap(GroupBacklog::partition, GroupBacklog::next));
-            return new FederationSnapshot.Group(id, null, members, wishes, records, oldest(next));
+            return new DiagnosisInput.Group(id, null, members, wishes, records, oldest(next));
         } catch (IllegalStateException unknown) {
-            return new FederationSnapshot.Group(id, unknown.getMessage(), List.of(), 0, 0, null);
+            return new DiagnosisInput.Group(id, unknown.getMessage(), List.of(), 0, 0, null);
         }
     }
 

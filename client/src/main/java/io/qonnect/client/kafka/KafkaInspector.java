@@ -1,6 +1,6 @@
 package io.qonnect.client.kafka;
 
-import io.qonnect.client.doctor.FederationSnapshot;
+import io.qonnect.client.doctor.DiagnosisInput;
 import io.qonnect.kb.access.kafka.AuthFailureExplainer;
 import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
 import io.qonnect.kb.topic.TopicFinding;
@@ -34,15 +34,15 @@ public final class KafkaInspector {
     private KafkaInspector() {}
 
     /** Returns the result for a Kafka that does not answer. */
-    public static FederationSnapshot.Kafka unreachable(String bootstrap, String fault) {
-        return new FederationSnapshot.Kafka(bootstrap, fault, false, 0, List.of(), -1, null, List.of());
+    public static DiagnosisInput.Kafka unreachable(String bootstrap, String fault) {
+        return new DiagnosisInput.Kafka(bootstrap, fault, false, 0, List.of(), -1, null, List.of());
     }
 
     /**
      * Finds out why Kafka gave no answer although its address accepts connections. Repeats a request with a short
      * timeout, to detect whether Kafka refuses this client.
      */
-    public static FederationSnapshot.Kafka diagnoseTimeout(KafkaConnectionSettings kafka) {
+    public static DiagnosisInput.Kafka diagnoseTimeout(KafkaConnectionSettings kafka) {
         Map<String, Object> config = Map.of(
                 AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG,
                 SHORT_TIMEOUT_MILLIS,
@@ -53,7 +53,7 @@ public final class KafkaInspector {
         } catch (KafkaException | IllegalStateException e) {
             Optional<String> refusal = AuthFailureExplainer.of(e);
             if (refusal.isPresent()) {
-                return new FederationSnapshot.Kafka(
+                return new DiagnosisInput.Kafka(
                         kafka.bootstrapServers(), refusal.get(), true, 0, List.of(), -1, null, List.of());
             }
         }
@@ -66,7 +66,7 @@ public final class KafkaInspector {
      *
      * @param clusters the clusters whose topics are included
      */
-    public static FederationSnapshot.Kafka inspect(KafkaConnectionSettings kafka, Collection<String> clusters) {
+    public static DiagnosisInput.Kafka inspect(KafkaConnectionSettings kafka, Collection<String> clusters) {
         String bootstrap = kafka.bootstrapServers();
         Map<String, Object> config = Map.of(
                 AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG,
@@ -80,7 +80,7 @@ public final class KafkaInspector {
             Set<String> existingTopics = get(admin.listTopics().names());
             long topics = existingTopics.stream().filter(wanted::contains).count();
             List<TopicFinding> findings = topics == 0 ? List.of() : new TopicAdmin(admin, TIMEOUT).check(specs);
-            return new FederationSnapshot.Kafka(
+            return new DiagnosisInput.Kafka(
                     bootstrap,
                     null,
                     false,
@@ -94,8 +94,8 @@ public final class KafkaInspector {
         }
     }
 
-    private static FederationSnapshot.OffsetRange extent(Admin admin) {
-        return new FederationSnapshot.OffsetRange(
+    private static DiagnosisInput.OffsetRange extent(Admin admin) {
+        return new DiagnosisInput.OffsetRange(
                 offset(admin, Topics.DECISIONS, OffsetSpec.earliest()),
                 offset(admin, Topics.DECISIONS, OffsetSpec.latest()));
     }

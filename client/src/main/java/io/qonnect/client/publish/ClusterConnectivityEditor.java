@@ -3,7 +3,7 @@ package io.qonnect.client.publish;
 import io.qonnect.kb.cluster.Metric;
 import io.qonnect.kb.link.AddressRange;
 import io.qonnect.kb.link.Connectivity;
-import io.qonnect.kb.link.Driver;
+import io.qonnect.kb.link.ConnectivityDriverType;
 import io.qonnect.kb.link.LoadBalancerSettings;
 import io.qonnect.kb.link.ServiceExposureMode;
 import io.qonnect.kb.name.DnsLabel;
@@ -28,7 +28,7 @@ public final class ClusterConnectivityEditor {
 
     private final List<String> problems;
     private final Map<String, String> distances;
-    private @Nullable Driver driver;
+    private @Nullable ConnectivityDriverType driver;
     private @Nullable String network;
     private @Nullable ServiceExposureMode expose;
     private final Map<String, String> annotations;
@@ -54,7 +54,7 @@ public final class ClusterConnectivityEditor {
     /** Applies a change. Returns false if the field is not a connectivity field. */
     boolean setField(String field, String value) {
         if (field.equals("connectivity")) {
-            driver = oneOf(field, value, Driver.byId());
+            driver = oneOf(field, value, ConnectivityDriverType.byId());
         } else if (field.equals("expose")) {
             expose = oneOf(field, value, ServiceExposureMode.byId());
         } else if (field.equals("network")) {

@@ -1,7 +1,7 @@
 package io.qonnect.client.publish;
 
 import io.qonnect.client.view.FederationView;
-import io.qonnect.client.view.SpecAcceptancePredictor;
+import io.qonnect.client.view.TenantLimitPredictor;
 import io.qonnect.client.view.TopicRecord;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ApplicationSpecHasher;
@@ -119,7 +119,7 @@ public final class NewestSpecFinder {
         return ApplicationReader.read(document)
                 .value()
                 .filter(application -> application.key().equals(key))
-                .map(application -> SpecAcceptancePredictor.accepted(view, application))
+                .map(application -> TenantLimitPredictor.accepted(view, application))
                 .map(application -> application.wish(entry.offset()));
     }
 

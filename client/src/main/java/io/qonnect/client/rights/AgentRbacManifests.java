@@ -1,7 +1,7 @@
 package io.qonnect.client.rights;
 
 import io.qonnect.kb.application.reading.manifest.AllowedKind;
-import io.qonnect.kb.link.Driver;
+import io.qonnect.kb.link.ConnectivityDriverType;
 import io.qonnect.kb.link.LinkObjectKind;
 import java.util.ArrayList;
 import java.util.List;
@@ -73,8 +73,8 @@ public final class AgentRbacManifests {
      * Returns an extra ClusterRole and its binding, which let the agent route calls between clusters with the given
      * driver. Returns an empty string if the driver needs no extra permissions.
      */
-    public static String yaml(Driver driver) {
-        if (driver == Driver.VALUES) {
+    public static String yaml(ConnectivityDriverType driver) {
+        if (driver == ConnectivityDriverType.VALUES) {
             return "";
         }
         List<Rule> rules = new ArrayList<>();
@@ -86,14 +86,14 @@ public final class AgentRbacManifests {
         driver.kinds()
                 .forEach(kind -> rules.add(
                         new Rule("Objects of the driver.", List.of(kind.group()), List.of(kind.resource()), WRITE)));
-        if (driver == Driver.SERVICE) {
+        if (driver == ConnectivityDriverType.SERVICE) {
             rules.add(new Rule(
                     "The addresses of headless Services for kube-dns, which reads no EndpointSlices.",
                     List.of(""),
                     List.of("endpoints"),
                     List.of("get", "create", "patch")));
         }
-        if (driver == Driver.MCS) {
+        if (driver == ConnectivityDriverType.MCS) {
             rules.add(new Rule(
                     "The same on GKE, which has a group of its own.",
                     List.of("net.gke.io"),
@@ -105,7 +105,7 @@ public final class AgentRbacManifests {
                     List.of("serviceimports"),
                     List.of("list")));
         }
-        if (driver == Driver.ISTIO || driver == Driver.ISTIO_MULTICLUSTER) {
+        if (driver == ConnectivityDriverType.ISTIO || driver == ConnectivityDriverType.ISTIO_MULTICLUSTER) {
             String why = "The entry of an application for its users, which moves with its component.";
             rules.add(new Rule(why, List.of("gateway.networking.k8s.io"), List.of("gateways", "httproutes"), WRITE));
             rules.add(new Rule(why, List.of("networking.istio.io"), List.of("gateways", "virtualservices"), WRITE));
@@ -240,7 +240,10 @@ public final class AgentRbacManifests {
                 List.of("*"),
                 List.of("list")));
         rules.add(new Rule(
-                "Free capacity, and the health of pods.", List.of(""), List.of("nodes", "pods"), List.of("list", "watch")));
+                "Free capacity, and the health of pods.",
+                List.of(""),
+                List.of("nodes", "pods"),
+                List.of("list", "watch")));
         rules.add(new Rule(
                 "An old pod that is not ready keeps the newest revision of its StatefulSet from starting, and is"
                         + " deleted.",

@@ -70,7 +70,7 @@ public final class ApplicationVersionCollector {
         if (inForce && before != null && before.version().generation() > wish.generation()) {
             return;
         }
-        Version version = Version.of(wish);
+        ApplicationVersionMetadata version = ApplicationVersionMetadata.of(wish);
         known.put(
                 key,
                 known.values().stream()
@@ -80,7 +80,7 @@ public final class ApplicationVersionCollector {
     }
 
     /** Returns the versions of an application, newest first; empty for an unknown one. */
-    public List<Version> of(AppKey application) {
+    public List<ApplicationVersionMetadata> of(AppKey application) {
         return kept(application).map(CompressedApplicationVersion::version).toList();
     }
 

@@ -14,7 +14,7 @@ import java.util.zip.InflaterInputStream;
 
 /** A version of an application as compressed JSON. A gateway holds ten per application, and rarely reads them. */
 final class CompressedApplicationVersion {
-    private final Version version;
+    private final ApplicationVersionMetadata version;
     private final byte[] packed;
 
     /**
@@ -22,7 +22,7 @@ final class CompressedApplicationVersion {
      *
      * @param json the application version as valid JSON
      */
-    CompressedApplicationVersion(Version version, byte[] json) {
+    CompressedApplicationVersion(ApplicationVersionMetadata version, byte[] json) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (OutputStream out = new DeflaterOutputStream(bytes)) {
             out.write(json);
@@ -33,7 +33,7 @@ final class CompressedApplicationVersion {
         this.packed = bytes.toByteArray();
     }
 
-    Version version() {
+    ApplicationVersionMetadata version() {
         return version;
     }
 

@@ -28,10 +28,10 @@ public record HistoryEntry(
 
     /** Returns one entry per kept version of an application, oldest first. */
     public static List<HistoryEntry> of(VersionHistory versions) {
-        List<Version> all = versions.all();
+        List<ApplicationVersionMetadata> all = versions.all();
         List<HistoryEntry> entries = new ArrayList<>();
         for (int i = all.size() - 1; i >= 0; i--) {
-            Version version = all.get(i);
+            ApplicationVersionMetadata version = all.get(i);
             String change = change(versions, version, all.subList(i + 1, all.size()));
             entries.add(new HistoryEntry(
                     version.generation(), version.at(), version.author(), i == 0, version.deleted(), change));
@@ -44,14 +44,15 @@ public record HistoryEntry(
      *
      * @param earlier the versions before it, newest first
      */
-    private static @Nullable String change(VersionHistory versions, Version version, List<Version> earlier) {
+    private static @Nullable String change(
+            VersionHistory versions, ApplicationVersionMetadata version, List<ApplicationVersionMetadata> earlier) {
         if (version.deleted()) {
             return "deleted";
         }
         if (earlier.isEmpty()) {
             return null;
         }
-        for (Version other : earlier) {
+        for (ApplicationVersionMetadata other : earlier) {
             if (other.hash().equals(version.hash())) {
                 return "back to " + other.generation();
             }

@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param bytes the value for {@code specs}; it contains the values of Secrets
  */
 @SuppressWarnings("ArrayRecordComponent") // the array holds bytes for Kafka and is never compared
-public record Rollback(Version from, Version to, Application application, byte[] bytes) {
+public record Rollback(
+        ApplicationVersionMetadata from, ApplicationVersionMetadata to, Application application, byte[] bytes) {
 
     /**
      * Plans a rollback.
@@ -29,7 +30,7 @@ public record Rollback(Version from, Version to, Application application, byte[]
      */
     public static Rollback of(ApplicationVersionCollector collector, AppKey key, @Nullable Long generation) {
         VersionHistory versions = VersionHistory.of(collector, key);
-        Version to = generation == null ? versions.previous() : versions.at(generation);
+        ApplicationVersionMetadata to = generation == null ? versions.previous() : versions.at(generation);
         byte[] bytes = Json.bytes(ApplicationExporter.document(key, versions.content(to)));
         ReadResult<Application> read = ApplicationReader.read(bytes);
         if (!read.isOk()) {

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 public final class VersionHistory {
     private final ApplicationVersionCollector collector;
     private final AppKey application;
-    private final List<Version> all;
+    private final List<ApplicationVersionMetadata> all;
 
     private VersionHistory(ApplicationVersionCollector collector, AppKey application) {
         this.collector = collector;
@@ -33,16 +33,16 @@ public final class VersionHistory {
     }
 
     /** Returns all versions, newest first. */
-    public List<Version> all() {
+    public List<ApplicationVersionMetadata> all() {
         return all;
     }
 
-    public Version current() {
+    public ApplicationVersionMetadata current() {
         return all.get(0);
     }
 
     /** Returns the newest version before the current one, skipping deletions. */
-    public Version previous() {
+    public ApplicationVersionMetadata previous() {
         return all.stream()
                 .skip(1)
                 .filter(version -> !version.deleted())
@@ -51,7 +51,7 @@ public final class VersionHistory {
                         + " before generation " + current().generation() + " is kept."));
     }
 
-    public Version at(long generation) {
+    public ApplicationVersionMetadata at(long generation) {
         return all.stream()
                 .filter(version -> version.generation() == generation)
                 .findFirst()
@@ -65,19 +65,19 @@ public final class VersionHistory {
     }
 
     /** Returns the content of a version; empty for a deletion. */
-    public Optional<ApplicationSpec> spec(Version version) {
+    public Optional<ApplicationSpec> spec(ApplicationVersionMetadata version) {
         return collector.spec(application, version.generation());
     }
 
     /** Returns the content of a version, and fails for a deletion. */
-    public ApplicationSpec content(Version version) {
+    public ApplicationSpec content(ApplicationVersionMetadata version) {
         return spec(version)
                 .orElseThrow(
                         () -> RequestFailed.notAccepted("Generation " + version.generation() + " is the deletion of "
                                 + DisplayFormatter.app(application) + ", and has no content. Choose another one."));
     }
 
-    public SpecDiffGenerator.Side side(Version version) {
+    public SpecDiffGenerator.Side side(ApplicationVersionMetadata version) {
         return SpecDiffGenerator.Side.of(version.generation(), spec(version).orElse(null));
     }
 }

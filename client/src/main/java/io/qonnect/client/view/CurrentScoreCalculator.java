@@ -10,7 +10,7 @@ import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.name.AppKey;
-import io.qonnect.kb.score.Candidate;
+import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.kb.score.ScoreSheet;
 import io.qonnect.qos.explain.PlacementExplainer;
@@ -112,7 +112,7 @@ final class CurrentScoreCalculator {
 
     /** Returns whether the best two clusters have the same total score, and the chosen cluster is one of them. */
     private static boolean isTied(ComponentScores scores, String chosen) {
-        List<Candidate> best = scores.candidates().stream().limit(2).toList();
+        List<CandidateCluster> best = scores.candidates().stream().limit(2).toList();
         return best.size() == 2
                 && best.get(0).total() == best.get(1).total()
                 && best.stream().anyMatch(candidate -> candidate.cluster().equals(chosen));

@@ -10,7 +10,7 @@ import io.qonnect.kb.decision.PendingComponent;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.kb.score.ScoreSheet;
-import io.qonnect.planner.connectivity.UnlinkedCallDetector;
+import io.qonnect.planner.connectivity.UnroutedCallDetector;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -49,7 +49,7 @@ public record DryRunResult(
                 places,
                 explanation,
                 ObjectDeletion.of(inForce, wanted),
-                UnlinkedCallDetector.ended(inForce, wanted));
+                UnroutedCallDetector.ended(inForce, wanted));
     }
 
     /**

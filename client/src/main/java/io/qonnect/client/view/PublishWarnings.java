@@ -8,7 +8,7 @@ import io.qonnect.kb.application.SharedObjectFinder;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.change.ObjectDeletion;
 import io.qonnect.kb.name.AppKey;
-import io.qonnect.planner.connectivity.UnlinkedCallDetector;
+import io.qonnect.planner.connectivity.UnroutedCallDetector;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +42,7 @@ public final class PublishWarnings {
         List<String> remarks = new ArrayList<>();
         currentSpec(application, wishes).ifPresent(before -> {
             ObjectDeletion.dataWarning(ObjectDeletion.of(before, spec)).ifPresent(remarks::add);
-            remarks.addAll(UnlinkedCallDetector.ended(before, spec));
+            remarks.addAll(UnroutedCallDetector.ended(before, spec));
         });
         return remarks;
     }

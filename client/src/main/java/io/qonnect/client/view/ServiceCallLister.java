@@ -8,10 +8,10 @@ import io.qonnect.kb.decision.ClusterChoice;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.ProviderBinding;
-import io.qonnect.kb.link.Route;
+import io.qonnect.kb.link.ServiceRoute;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.planner.connectivity.CallGraph;
-import io.qonnect.planner.connectivity.UnlinkedCallDetector;
+import io.qonnect.planner.connectivity.UnroutedCallDetector;
 import io.qonnect.planner.connectivity.driver.ProvidedService;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -121,8 +121,8 @@ public final class ServiceCallLister {
     private List<Call> all() {
         boolean linked = own.decision().copies().stream().anyMatch(copy -> own.hasDriver(copy.cluster()));
         CallGraph graph = own.graph();
-        List<UnlinkedCallDetector.UnlinkedCall> unlinked =
-                linked ? UnlinkedCallDetector.find(own.key(), own.spec(), view.wishes()) : List.of();
+        List<UnroutedCallDetector.UnlinkedCall> unlinked =
+                linked ? UnroutedCallDetector.find(own.key(), own.spec(), view.wishes()) : List.of();
         List<Call> calls = new ArrayList<>();
         for (Copy caller : own.activeCopies()) {
             ComponentSpec component = own.spec().component(caller.component()).orElse(null);
@@ -185,7 +185,7 @@ public final class ServiceCallLister {
     }
 
     /** Returns a call that QONNECT does not route. It is blocked if caller and callee are in different clusters. */
-    private Optional<Call> unlinked(Copy caller, UnlinkedCallDetector.UnlinkedCall call) {
+    private Optional<Call> unlinked(Copy caller, UnroutedCallDetector.UnlinkedCall call) {
         String from = caller.cluster();
         List<String> places =
                 view.decisionState().decision(Objects.requireNonNullElse(call.application(), own.key())).stream()
@@ -194,8 +194,8 @@ public final class ServiceCallLister {
                         .map(ClusterChoice::cluster)
                         .toList();
         if (places.contains(from)) {
-            return Optional.of(
-                    new Call(caller.component(), from, call.host(), from, Route.LOCAL + ", not linked", null, false));
+            return Optional.of(new Call(
+                    caller.component(), from, call.host(), from, ServiceRoute.LOCAL + ", not linked", null, false));
         }
         if (places.isEmpty() && !call.providers().isEmpty()) {
             return Optional.empty();

@@ -10,8 +10,8 @@ import io.qonnect.kb.decision.ClusterChoice;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
-import io.qonnect.kb.link.Driver;
-import io.qonnect.kb.link.Route;
+import io.qonnect.kb.link.ConnectivityDriverType;
+import io.qonnect.kb.link.ServiceRoute;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.report.LinkReport;
 import io.qonnect.planner.connectivity.CallGraph;
@@ -53,7 +53,7 @@ record ServiceReachabilityCheck(
     }
 
     boolean hasDriver(String cluster) {
-        return network(cluster).driver() != Driver.VALUES;
+        return network(cluster).driver() != ConnectivityDriverType.VALUES;
     }
 
     /**
@@ -79,14 +79,14 @@ record ServiceReachabilityCheck(
                 .findFirst()
                 .orElse(null);
         ReachabilityCheck reachability = routeCheck(from, provider);
-        Route route = reachability.routes(from, service.name()).stream()
+        ServiceRoute route = reachability.routes(from, service.name()).stream()
                 .filter(one -> one.component().equals(provider.name()))
                 .findFirst()
                 .orElse(null);
         boolean foreign = !calling.key.equals(key);
         String name = service.name() + (foreign ? "." + key.namespace() : "");
         String to = route == null ? chosen : route.cluster();
-        String way = route != null ? route.way() : from.equals(chosen) ? Route.LOCAL : null;
+        String way = route != null ? route.way() : from.equals(chosen) ? ServiceRoute.LOCAL : null;
         if (chosen == null || chosen.equals(from)) {
             return new Call(caller.component(), from, name, to, way, null, false);
         }
@@ -136,7 +136,7 @@ record ServiceReachabilityCheck(
         boolean local = decision.choices().stream()
                 .anyMatch(choice -> providers.contains(choice.component())
                         && choice.cluster().equals(from));
-        return local && network(from).driver() == Driver.MCS
+        return local && network(from).driver() == ConnectivityDriverType.MCS
                 ? Optional.of("reach only the pods in " + from + ": with the driver mcs, call " + service.name() + "."
                         + service.namespace() + ".svc.clusterset.local to reach all")
                 : Optional.empty();

@@ -10,7 +10,7 @@ public record TenantStatus(Tenant tenant, QuotaUsage used) {
         return view.tenants().values().stream()
                 .filter(tenant -> !tenant.deleted())
                 .map(tenant -> new TenantStatus(
-                        tenant, QuotaUsage.of(SpecAcceptancePredictor.wishesOf(view, tenant.namespace()))))
+                        tenant, QuotaUsage.of(TenantLimitPredictor.wishesOf(view, tenant.namespace()))))
                 .toList();
     }
 }

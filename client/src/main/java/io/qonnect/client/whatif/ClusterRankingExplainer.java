@@ -8,9 +8,9 @@ import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.PendingComponent;
 import io.qonnect.kb.decision.TrialMove;
 import io.qonnect.kb.quantity.Amount;
-import io.qonnect.kb.score.Candidate;
+import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.kb.score.ComponentScores;
-import io.qonnect.kb.score.Offers;
+import io.qonnect.kb.score.MoveProposals;
 import io.qonnect.qos.explain.PlacementExplainer;
 import io.qonnect.qos.explain.RelativeGainCalculator;
 import java.time.Instant;
@@ -42,7 +42,7 @@ final class ClusterRankingExplainer {
         this.now = now;
     }
 
-    String of(Candidate other) {
+    String of(CandidateCluster other) {
         String name = component.name();
         if (decision == null) {
             return "The lead has not decided on " + name + " yet.";
@@ -74,9 +74,9 @@ final class ClusterRankingExplainer {
                 : Optional.empty();
     }
 
-    private String compared(Candidate other, Decision last) {
+    private String compared(CandidateCluster other, Decision last) {
         String name = component.name();
-        Candidate present = scores.candidates().stream()
+        CandidateCluster present = scores.candidates().stream()
                 .filter(one -> one.cluster().equals(place))
                 .findFirst()
                 .orElse(null);
@@ -96,7 +96,7 @@ final class ClusterRankingExplainer {
         return "It ranks higher, but " + whyNotMoved(other, present, last);
     }
 
-    private String whyNotMoved(Candidate offer, Candidate present, Decision last) {
+    private String whyNotMoved(CandidateCluster offer, CandidateCluster present, Decision last) {
         String name = component.name();
         ClusterChoice choice = last.choice(name);
         if (last.homes().containsKey(name)) {
@@ -108,13 +108,13 @@ final class ClusterRankingExplainer {
         if (choice != null && choice.done() != null) {
             return name + " has done its work.";
         }
-        boolean sameRank = Candidate.RANK.compare(offer, present) == 0;
+        boolean sameRank = CandidateCluster.RANK.compare(offer, present) == 0;
         double gain = RelativeGainCalculator.percent(offer, present);
         if (sameRank && gain < spec.minImprovementPercent()) {
             return "a move would bring " + RelativeGainCalculator.text(gain) + ", and needs "
                     + new Amount(spec.minImprovementPercent(), "%").text() + ".";
         }
-        Offers offers = scores.offers();
+        MoveProposals offers = scores.offers();
         if (sameRank && offers != null && offers.worthwhile().isEmpty()) {
             return "a move does not pay now." + (offers.heldBack() == null ? "" : " " + offers.heldBack());
         }

@@ -1,7 +1,7 @@
 package io.qonnect.client.whatif;
 
 import io.qonnect.client.RequestFailed;
-import io.qonnect.client.dryrun.FederationState;
+import io.qonnect.client.dryrun.DryRunSnapshot;
 import io.qonnect.client.view.PublishWarnings;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSpec;
@@ -58,7 +58,7 @@ public record CurrentClusterRanking(
     public record Rejected(String cluster, String code, String why) {}
 
     /** Ranks the clusters; fails with a {@link RequestFailed} if there is no such component. */
-    public static CurrentClusterRanking of(FederationState state, ComponentKey key, Instant now) {
+    public static CurrentClusterRanking of(DryRunSnapshot state, ComponentKey key, Instant now) {
         DryRunInput dryRunInput = state.situation();
         ApplicationSpec spec = PublishWarnings.currentSpec(key.application(), dryRunInput.wishes())
                 .orElseThrow(() -> RequestFailed.refused("There is no application " + key.application() + "."));

@@ -1,7 +1,7 @@
 package io.qonnect.client.whatif;
 
 import io.qonnect.client.RequestFailed;
-import io.qonnect.client.dryrun.FederationState;
+import io.qonnect.client.dryrun.DryRunSnapshot;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.planner.dryrun.ClusterRecords;
 import io.qonnect.planner.dryrun.DryRunFinalState;
@@ -20,7 +20,7 @@ public final class WhatIfEvaluator {
     private WhatIfEvaluator() {}
 
     /** Returns the answer; fails with a {@link RequestFailed} if the question is invalid, or no dry run is possible. */
-    public static WhatIfAnswer answer(FederationState state, WhatIfQuestion question, Instant now) {
+    public static WhatIfAnswer answer(DryRunSnapshot state, WhatIfQuestion question, Instant now) {
         state.requireUsable();
         WhatIfScenarioBuilder scenario = new WhatIfScenarioBuilder(state, question, now);
         return compare(
@@ -37,7 +37,7 @@ public final class WhatIfEvaluator {
      *
      * @throws RequestFailed if the cluster is not registered, or no dry run is possible
      */
-    public static WhatIfAnswer ifRegistered(FederationState state, ClusterRegistration changed, Instant now) {
+    public static WhatIfAnswer ifRegistered(DryRunSnapshot state, ClusterRegistration changed, Instant now) {
         state.requireUsable();
         ClusterRecords cluster = state.members().get(changed.name());
         if (cluster == null) {

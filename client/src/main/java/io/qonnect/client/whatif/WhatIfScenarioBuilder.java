@@ -3,7 +3,7 @@ package io.qonnect.client.whatif;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.SuggestedCommandFormatter;
-import io.qonnect.client.dryrun.FederationState;
+import io.qonnect.client.dryrun.DryRunSnapshot;
 import io.qonnect.client.publish.ApplicationExporter;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.kb.application.Application;
@@ -52,7 +52,7 @@ final class WhatIfScenarioBuilder {
     private static final int MAX_CHANGES = 200;
     private static final double MAX_FACTOR = 1e6;
 
-    private final FederationState state;
+    private final DryRunSnapshot state;
     private final Instant now;
     private final Set<String> members;
     private final List<String> problems = new ArrayList<>();
@@ -66,7 +66,7 @@ final class WhatIfScenarioBuilder {
      *
      * @throws RequestFailed with every problem of the question
      */
-    WhatIfScenarioBuilder(FederationState state, WhatIfQuestion question, Instant now) {
+    WhatIfScenarioBuilder(DryRunSnapshot state, WhatIfQuestion question, Instant now) {
         this.state = state;
         this.now = now;
         dryRunInput = state.situation();

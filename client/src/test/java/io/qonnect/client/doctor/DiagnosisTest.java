@@ -125,8 +125,7 @@ class DiagnosisTest {
 
     @Test
     void findsFullEtcd() {
-        fixture.etcdIs(
-                Fixture.member(List.of("NOSPACE"), 0, new FederationSnapshot.LeaseHolder("lead-1", Fixture.EPOCH)));
+        fixture.etcdIs(Fixture.member(List.of("NOSPACE"), 0, new DiagnosisInput.LeaseHolder("lead-1", Fixture.EPOCH)));
         assertThat(fixture.complaints())
                 .containsExactly("problem etcd: etcd at http://etcd-1 has the alarm NOSPACE: its database is full, and"
                         + " no lead can campaign. [NOSPACE]");
@@ -134,13 +133,13 @@ class DiagnosisTest {
 
     @Test
     void warnsWhenOneOfSeveralEtcdMembersIsSilent() {
-        FederationSnapshot.Etcd well =
-                Fixture.member(List.of(), 0, new FederationSnapshot.LeaseHolder("lead-1", Fixture.EPOCH));
-        fixture.etcdIs(well, FederationSnapshot.Etcd.unreachable("http://etcd-2", "Connection refused"));
+        DiagnosisInput.Etcd well =
+                Fixture.member(List.of(), 0, new DiagnosisInput.LeaseHolder("lead-1", Fixture.EPOCH));
+        fixture.etcdIs(well, DiagnosisInput.Etcd.unreachable("http://etcd-2", "Connection refused"));
         assertThat(fixture.complaints())
                 .containsExactly(
                         "warning etcd: etcd at http://etcd-2 does not answer: Connection refused. [TermEnded]");
-        fixture.etcdIs(FederationSnapshot.Etcd.unreachable("http://etcd-2", "Connection refused"));
+        fixture.etcdIs(DiagnosisInput.Etcd.unreachable("http://etcd-2", "Connection refused"));
         assertThat(fixture.complaints())
                 .containsExactly(
                         "problem etcd: etcd at http://etcd-2 does not answer: Connection refused. [TermEnded]");
@@ -148,28 +147,26 @@ class DiagnosisTest {
 
     @Test
     void findsEtcdWithTooLowEpochs() {
-        fixture.etcdIs(
-                new FederationSnapshot.Etcd("http://etcd-1", null, "3.6.16", 3, 1, 0, List.of(), 0, null, Map.of()));
+        fixture.etcdIs(new DiagnosisInput.Etcd("http://etcd-1", null, "3.6.16", 3, 1, 0, List.of(), 0, null, Map.of()));
         assertThat(fixture.complaints())
                 .containsExactly(
                         "problem etcd: etcd numbers terms too low: the next one is 4, and the log of decisions has 5"
                                 + " already. It is new, or was restored to an older state. [epoch-floor]",
                         "problem lead: Nobody leads: no lead holds the lease in etcd at http://etcd-1. [TermEnded]");
-        fixture.etcdIs(
-                new FederationSnapshot.Etcd("http://etcd-1", null, "3.6.16", 3, 1, 0, List.of(), 5, null, Map.of()));
+        fixture.etcdIs(new DiagnosisInput.Etcd("http://etcd-1", null, "3.6.16", 3, 1, 0, List.of(), 5, null, Map.of()));
         assertThat(fixture.complaints()).hasSize(1);
     }
 
     /** Some versions of etcd with authentication report their status only to root. */
     @Test
     void acceptsEtcdThatHidesItsSize() {
-        fixture.etcdIs(new FederationSnapshot.Etcd("http://etcd-1", null, "", 40, 0, 0, List.of(), 0, null, Map.of()));
+        fixture.etcdIs(new DiagnosisInput.Etcd("http://etcd-1", null, "", 40, 0, 0, List.of(), 0, null, Map.of()));
         assertThat(fixture.complaints()).noneMatch(complaint -> complaint.contains(" etcd: "));
     }
 
     @Test
     void warnsAboutLeaseWithoutTerm() {
-        fixture.etcdIs(Fixture.member(List.of(), 0, new FederationSnapshot.LeaseHolder("lead-2", 8)));
+        fixture.etcdIs(Fixture.member(List.of(), 0, new DiagnosisInput.LeaseHolder("lead-2", 8)));
         assertThat(fixture.complaints())
                 .containsExactly(
                         "warning lead: lead-2 holds the lease of epoch 8, and has not begun its term. [TermEnded]");
@@ -200,7 +197,7 @@ class DiagnosisTest {
         for (long epoch = 6; epoch < 9; epoch++) {
             fixture.barrier(epoch, "s");
         }
-        fixture.etcdIs(Fixture.member(List.of(), 0, new FederationSnapshot.LeaseHolder("lead-1", 8)));
+        fixture.etcdIs(Fixture.member(List.of(), 0, new DiagnosisInput.LeaseHolder("lead-1", 8)));
         assertThat(fixture.complaints()).containsExactly("warning lead: 4 terms began within 10 min. [TermEnded]");
         fixture.secondsLater(3600);
         assertThat(fixture.complaints()).noneMatch(c -> c.contains("terms began"));
@@ -230,8 +227,8 @@ class DiagnosisTest {
     @Test
     void findsMissingStreamsInstances() {
         fixture.groupsAre(
-                new FederationSnapshot.Group(Topics.SCORE_GROUP, null, List.of(), 2, 9, Fixture.AT.minusSeconds(59)),
-                new FederationSnapshot.Group(Topics.ASSESS_GROUP, null, List.of(), 0, 0, null));
+                new DiagnosisInput.Group(Topics.SCORE_GROUP, null, List.of(), 2, 9, Fixture.AT.minusSeconds(59)),
+                new DiagnosisInput.Group(Topics.ASSESS_GROUP, null, List.of(), 0, 0, null));
         assertThat(fixture.complaints())
                 .containsExactly(
                         "problem scoring: No instance of Streams takes in wishes and scores them (consumer group"
@@ -245,7 +242,7 @@ class DiagnosisTest {
 
     @Test
     void findsHangingStreamsInstance() {
-        fixture.groupsAre(new FederationSnapshot.Group(
+        fixture.groupsAre(new DiagnosisInput.Group(
                 Topics.ASSESS_GROUP, null, List.of("member"), 0, 40, Fixture.AT.minusSeconds(20)));
         assertThat(fixture.complaints()).isEmpty();
         fixture.secondsLater(60);
@@ -258,8 +255,8 @@ class DiagnosisTest {
 
     @Test
     void warnsWhenGroupsCannotBeInspected() {
-        fixture.groupsAre(new FederationSnapshot.Group(
-                Topics.SCORE_GROUP, "Not authorized to access group", List.of(), 0, 0, null));
+        fixture.groupsAre(
+                new DiagnosisInput.Group(Topics.SCORE_GROUP, "Not authorized to access group", List.of(), 0, 0, null));
         assertThat(fixture.complaints())
                 .containsExactly(
                         "warning scoring: Cannot check whether Streams accepts and scores wishes. Kafka's answer about"

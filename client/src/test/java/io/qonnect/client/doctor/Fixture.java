@@ -41,11 +41,11 @@ final class Fixture {
     private final List<TopicFinding> topics = new ArrayList<>();
     private @Nullable String kafkaFault;
     private boolean kafkaRefuses;
-    private List<FederationSnapshot.Etcd> etcd =
-            List.of(member(List.of(), 0, new FederationSnapshot.LeaseHolder("lead-1", EPOCH)));
+    private List<DiagnosisInput.Etcd> etcd =
+            List.of(member(List.of(), 0, new DiagnosisInput.LeaseHolder("lead-1", EPOCH)));
     private Instant now = AT.plusSeconds(1);
     private boolean started = true;
-    private List<FederationSnapshot.Group> groups = List.of(works(Topics.SCORE_GROUP), works(Topics.ASSESS_GROUP));
+    private List<DiagnosisInput.Group> groups = List.of(works(Topics.SCORE_GROUP), works(Topics.ASSESS_GROUP));
     private long specsEnd = 1_000;
     private long offset;
     private long seq;
@@ -64,9 +64,8 @@ final class Fixture {
         return fixture;
     }
 
-    static FederationSnapshot.Etcd member(
-            List<String> alarms, long base, FederationSnapshot.@Nullable LeaseHolder holder) {
-        return new FederationSnapshot.Etcd(
+    static DiagnosisInput.Etcd member(List<String> alarms, long base, DiagnosisInput.@Nullable LeaseHolder holder) {
+        return new DiagnosisInput.Etcd(
                 "http://etcd-1", null, "3.6.16", 40, 1 << 20, 1 << 30, alarms, base, holder, Map.of());
     }
 
@@ -186,7 +185,7 @@ final class Fixture {
         kafkaFault = why;
     }
 
-    void etcdIs(FederationSnapshot.Etcd... members) {
+    void etcdIs(DiagnosisInput.Etcd... members) {
         etcd = List.of(members);
     }
 
@@ -200,11 +199,11 @@ final class Fixture {
     }
 
     /** Returns a consumer group without a backlog. */
-    static FederationSnapshot.Group works(String id) {
-        return new FederationSnapshot.Group(id, null, List.of("member"), 0, 0, null);
+    static DiagnosisInput.Group works(String id) {
+        return new DiagnosisInput.Group(id, null, List.of("member"), 0, 0, null);
     }
 
-    void groupsAre(FederationSnapshot.Group... all) {
+    void groupsAre(DiagnosisInput.Group... all) {
         groups = List.of(all);
     }
 
@@ -213,18 +212,18 @@ final class Fixture {
     }
 
     Diagnosis diagnosis() {
-        return Diagnosis.of(new FederationSnapshot(
+        return Diagnosis.of(new DiagnosisInput(
                 new SuggestedCommandFormatter("./qonnect", ""),
                 started,
                 now,
-                new FederationSnapshot.Kafka(
+                new DiagnosisInput.Kafka(
                         "kafka:9092",
                         kafkaFault,
                         kafkaRefuses,
                         31,
                         topics,
                         specsEnd,
-                        new FederationSnapshot.OffsetRange(0, offset),
+                        new DiagnosisInput.OffsetRange(0, offset),
                         groups),
                 etcd,
                 view,

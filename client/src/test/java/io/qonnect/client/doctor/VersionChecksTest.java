@@ -33,7 +33,7 @@ class VersionChecksTest {
     @Test
     void namesEachStandbyAndStreamsInstance() {
         Fixture fixture = new Fixture();
-        fixture.etcdIs(new FederationSnapshot.Etcd(
+        fixture.etcdIs(new DiagnosisInput.Etcd(
                 "http://etcd-1",
                 null,
                 "3.6.16",
@@ -44,7 +44,7 @@ class VersionChecksTest {
                 0,
                 null,
                 Map.of("lead-2", "1.0.0", "lead-3", "1.1.0")));
-        fixture.groupsAre(new FederationSnapshot.Group(
+        fixture.groupsAre(new DiagnosisInput.Group(
                 Topics.SCORE_GROUP,
                 null,
                 List.of("streams-1-1", "streams-v2-v1.1.0-rc.1-1", "streams-3-v1.1.0-2", ""),

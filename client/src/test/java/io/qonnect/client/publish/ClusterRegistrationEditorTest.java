@@ -7,7 +7,7 @@ import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.NodeAutoscalingLimits;
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.cluster.reading.ClusterReader;
-import io.qonnect.kb.link.Driver;
+import io.qonnect.kb.link.ConnectivityDriverType;
 import io.qonnect.kb.record.Json;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -44,7 +44,7 @@ class ClusterRegistrationEditorTest {
                 ClusterRegistrationEditor.apply(OLD, Map.of("expose", "load-balancer", "distance.edge-1", "12 ms"));
 
         assertThat(ClusterReader.read("fog-cost", Json.bytes(linked)).value()).contains(linked);
-        assertThat(linked.connectivityOrNone().effectiveDriver()).isEqualTo(Driver.SERVICE);
+        assertThat(linked.connectivityOrNone().effectiveDriver()).isEqualTo(ConnectivityDriverType.SERVICE);
         assertThat(ClusterRegistrationEditor.apply(linked, Map.of("expose", "", "distance.edge-1", "")))
                 .isEqualTo(OLD);
         assertThatThrownBy(() -> ClusterRegistrationEditor.apply(OLD, Map.of("expose", "node")))

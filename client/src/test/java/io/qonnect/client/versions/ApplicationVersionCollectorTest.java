@@ -51,7 +51,9 @@ class ApplicationVersionCollectorTest {
     void knowsTheWishInForceWithoutTheTopicOfVersions() {
         inForce(Shop.of("b", "x").wish(9));
         inForce(Shop.of("a", "x").wish(4));
-        assertThat(fold.of(Shop.KEY)).extracting(Version::generation).containsExactly(9L);
+        assertThat(fold.of(Shop.KEY))
+                .extracting(ApplicationVersionMetadata::generation)
+                .containsExactly(9L);
         assertThatThrownBy(() -> Rollback.of(fold, Shop.KEY, null))
                 .hasMessage("No version of shop before generation 9 is kept.");
     }
@@ -63,21 +65,25 @@ class ApplicationVersionCollectorTest {
         }
         inForce(wish(13, "v13"));
         assertThat(fold.of(Shop.KEY))
-                .extracting(Version::generation)
+                .extracting(ApplicationVersionMetadata::generation)
                 .containsExactly(13L, 12L, 11L, 10L, 9L, 8L, 7L, 6L, 5L, 4L);
         assertThat(fold.spec(Shop.KEY, 5)).isEqualTo(wish(5, "v5").wanted());
         assertThat(fold.spec(Shop.KEY, 3)).isEmpty();
         for (int i = 0; i < VersionTopicKeys.COUNT; i++) {
             slot(i, null);
         }
-        assertThat(fold.of(Shop.KEY)).extracting(Version::generation).containsExactly(13L);
+        assertThat(fold.of(Shop.KEY))
+                .extracting(ApplicationVersionMetadata::generation)
+                .containsExactly(13L);
     }
 
     @Test
     void keepsTheAuthorWhenAnOlderStreamsWritesTheWishAgain() {
         accept(wish(4, "a"));
         inForce(wish(4, "a").published(null, null));
-        assertThat(fold.of(Shop.KEY)).extracting(Version::author).containsExactly("ci");
+        assertThat(fold.of(Shop.KEY))
+                .extracting(ApplicationVersionMetadata::author)
+                .containsExactly("ci");
     }
 
     @Test

@@ -2,7 +2,7 @@ package io.qonnect.client.whatif;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.qonnect.client.dryrun.FederationState;
+import io.qonnect.client.dryrun.DryRunSnapshot;
 import io.qonnect.kb.decision.Copy;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
@@ -33,7 +33,7 @@ class LargeFederationTest {
 
     @Test
     void answersEveryKindOfQuestion() {
-        FederationState state = federation();
+        DryRunSnapshot state = federation();
         Map<String, Long> copies = state.situation().decisions().values().stream()
                 .flatMap(decision -> decision.copies().stream())
                 .collect(Collectors.groupingBy(Copy::cluster, TreeMap::new, Collectors.counting()));
@@ -85,7 +85,7 @@ class LargeFederationTest {
      * Builds a federation whose applications request about half of all CPU, so that the better half of the clusters is
      * full.
      */
-    private FederationState federation() {
+    private DryRunSnapshot federation() {
         SettledFederation federation = new SettledFederation();
         for (int i = 0; i < CLUSTERS; i++) {
             federation.cluster(

@@ -1,7 +1,7 @@
 package io.qonnect.client.whatif;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.qonnect.client.dryrun.FederationState;
+import io.qonnect.client.dryrun.DryRunSnapshot;
 import io.qonnect.client.publish.ClusterRegistrationEditor;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ApplicationSpecHasher;
@@ -138,12 +138,12 @@ final class SettledFederation {
         return this;
     }
 
-    FederationState state() {
+    DryRunSnapshot state() {
         Map<String, ClusterRecords> clusters = new TreeMap<>();
         registrations.forEach((name, registration) -> clusters.put(name, records(registration)));
         long epoch =
                 decisions.values().stream().mapToLong(Decision::epoch).max().orElse(-1);
-        return new FederationState(new DryRunInput("qonnect", epoch, clusters, wishes, decisions, Set.of()), true);
+        return new DryRunSnapshot(new DryRunInput("qonnect", epoch, clusters, wishes, decisions, Set.of()), true);
     }
 
     private ClusterRecords records(ClusterRegistration registration) {

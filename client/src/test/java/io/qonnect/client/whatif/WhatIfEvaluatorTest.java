@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.qonnect.client.RequestFailed;
-import io.qonnect.client.dryrun.FederationState;
+import io.qonnect.client.dryrun.DryRunSnapshot;
 import io.qonnect.client.publish.ClusterRegistrationEditor;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.kb.cluster.ClusterRegistration;
@@ -203,7 +203,7 @@ class WhatIfEvaluatorTest {
         facts.put(
                 Metric.COST.id(),
                 new Fact(1.0, "EUR/h", FactState.Fresh, "market", SettledFederation.NOW, null, trend, null));
-        FederationState state = new FederationState(
+        DryRunSnapshot state = new DryRunSnapshot(
                 declared.with(cheap.with(Objects.requireNonNull(cheap.registration()), facts)), true);
 
         WhatIfAnswer answer =
@@ -347,7 +347,7 @@ class WhatIfEvaluatorTest {
 
     @Test
     void answersForAnotherRegistration() {
-        FederationState state = federation.application("shop", 1, "").settle().state();
+        DryRunSnapshot state = federation.application("shop", 1, "").settle().state();
         ClusterRegistration middle = Optional.ofNullable(state.members().get("middle"))
                 .map(ClusterRecords::registration)
                 .orElseThrow();

@@ -2,7 +2,7 @@ package io.qonnect.gateway.access;
 
 import io.qonnect.kb.reader.ErrorCodes;
 import io.qonnect.kb.reader.LocatedValue;
-import io.qonnect.kb.reader.Problems;
+import io.qonnect.kb.reader.ProblemCollector;
 import io.qonnect.kb.reader.ReadResult;
 import io.qonnect.kb.reader.StrictDocumentParser;
 import io.qonnect.kb.reader.ValueChecks;
@@ -40,7 +40,7 @@ public final class Grants {
     /** Returns the grants of a YAML text, or all of its problems. */
     public static ReadResult<Grants> read(String text) {
         return StrictDocumentParser.read(text.getBytes(StandardCharsets.UTF_8)).then(document -> {
-            ValueChecks checks = new ValueChecks(new Problems());
+            ValueChecks checks = new ValueChecks(new ProblemCollector());
             List<Grant> grants = new ArrayList<>();
             if (checks.isObject(document)) {
                 checks.fields(document, List.of("grants"), List.of());

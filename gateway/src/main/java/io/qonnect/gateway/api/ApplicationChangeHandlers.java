@@ -1,12 +1,12 @@
 package io.qonnect.gateway.api;
 
 import io.qonnect.client.publish.ApplicationExporter;
+import io.qonnect.client.versions.ApplicationVersionMetadata;
 import io.qonnect.client.versions.Rollback;
 import io.qonnect.client.versions.SecretValueMasker;
-import io.qonnect.client.versions.Version;
 import io.qonnect.client.view.ComponentStatus;
 import io.qonnect.client.view.PlacementBlockers;
-import io.qonnect.client.view.SpecAcceptancePredictor;
+import io.qonnect.client.view.TenantLimitPredictor;
 import io.qonnect.gateway.access.Rights;
 import io.qonnect.gateway.model.CurrentFederationState;
 import io.qonnect.gateway.model.FederationModel;
@@ -189,20 +189,18 @@ final class ApplicationChangeHandlers {
         if (!preview || !rights.mayView(key.namespace())) {
             requireChange(rights, key);
         }
-        List<Problem> forbidden = model.read(state -> SpecAcceptancePredictor.problems(state.view(), application));
+        List<Problem> forbidden = model.read(state -> TenantLimitPredictor.problems(state.view(), application));
         if (!forbidden.isEmpty()) {
             throw ApiError.refused(forbidden);
         }
         return preview
                 ? ApiReply.json(ApplicationChangePreview.ofVersion(
-                        model,
-                        model.read(state -> SpecAcceptancePredictor.accepted(state.view(), application)),
-                        rights))
+                        model, model.read(state -> TenantLimitPredictor.accepted(state.view(), application)), rights))
                 : write(
                         request,
                         key,
                         bytes,
-                        model.read(state -> SpecAcceptancePredictor.hash(state.view(), application)),
+                        model.read(state -> TenantLimitPredictor.hash(state.view(), application)),
                         expected);
     }
 
@@ -264,7 +262,7 @@ final class ApplicationChangeHandlers {
         // look for this version in the history: a later version may already have replaced it, and a later generation
         // alone does not prove that this version was accepted
         return state.versions().of(key).stream()
-                .map(Version::generation)
+                .map(ApplicationVersionMetadata::generation)
                 .filter(generation -> generation == offset)
                 .findFirst();
     }

@@ -1,6 +1,6 @@
 package io.qonnect.gateway.api;
 
-import io.qonnect.client.dryrun.FederationState;
+import io.qonnect.client.dryrun.DryRunSnapshot;
 import io.qonnect.client.dryrun.ServerDryRun;
 import io.qonnect.client.versions.SpecDiffGenerator;
 import io.qonnect.client.view.AppExplanation;
@@ -14,7 +14,7 @@ import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.change.ObjectDeletion;
 import io.qonnect.kb.name.AppKey;
-import io.qonnect.planner.connectivity.UnlinkedCallDetector;
+import io.qonnect.planner.connectivity.UnroutedCallDetector;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -49,13 +49,13 @@ record ApplicationChangePreview(
 
     /** Previews publishing {@code wanted}, by running the leader's placement code locally on the current state. */
     static ApplicationChangePreview ofVersion(FederationModel model, Application wanted, Rights rights) {
-        record PreviewInput(FederationState federation, Optional<Wish> inForce, Map<AppKey, Wish> visible) {}
+        record PreviewInput(DryRunSnapshot federation, Optional<Wish> inForce, Map<AppKey, Wish> visible) {}
         AppKey key = wanted.key();
         PreviewInput known = model.read(state -> {
             Map<AppKey, Wish> visible = new TreeMap<>(state.view().wishes());
             visible.keySet().removeIf(other -> !rights.mayView(other.namespace()));
             return new PreviewInput(
-                    FederationState.of(state.view()), ApplicationQueryHandlers.wish(state, key), visible);
+                    DryRunSnapshot.of(state.view()), ApplicationQueryHandlers.wish(state, key), visible);
         });
         ServerDryRun.Result answer = new ServerDryRun(known.federation()).run(key, wanted.spec());
         DryRunResult result = answer.outlook();
@@ -72,7 +72,7 @@ record ApplicationChangePreview(
                 answer.replacements(),
                 // the remarks reveal which Services other applications have, so use only the applications that the user
                 // may view
-                UnlinkedCallDetector.unlinked(key, wanted.spec(), known.visible()),
+                UnroutedCallDetector.unlinked(key, wanted.spec(), known.visible()),
                 warnings,
                 diff(key, known.inForce(), wanted.spec()));
     }

@@ -2,11 +2,11 @@ package io.qonnect.gateway.api;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.qonnect.client.RequestFailed;
-import io.qonnect.client.dryrun.FederationState;
+import io.qonnect.client.dryrun.DryRunSnapshot;
 import io.qonnect.client.text.DisplayFormatter;
+import io.qonnect.client.versions.ApplicationVersionMetadata;
 import io.qonnect.client.versions.SecretValueMasker;
 import io.qonnect.client.versions.SpecDiffGenerator;
-import io.qonnect.client.versions.Version;
 import io.qonnect.client.versions.VersionHistory;
 import io.qonnect.client.view.AppExplanation;
 import io.qonnect.client.view.AppState;
@@ -187,27 +187,28 @@ final class ApplicationQueryHandlers {
     ApiReply ranking(ApiRequest request) {
         AppKey key = request.application();
         String component = request.name("component");
-        FederationState federation = models.present().read(state -> {
+        DryRunSnapshot federation = models.present().read(state -> {
             if (wish(state, key)
                     .flatMap(Wish::wanted)
                     .flatMap(spec -> spec.component(component))
                     .isEmpty()) {
                 throw new ApiError(404, "There is no component " + key.component(component) + ".");
             }
-            return FederationState.of(state.view());
+            return DryRunSnapshot.of(state.view());
         });
         return ApiReply.json(CurrentClusterRanking.of(federation, key.component(component), request.now()));
     }
 
     ApiReply versions(ApiRequest request) {
-        List<Version> all = queryVersions(request, VersionHistory::all);
+        List<ApplicationVersionMetadata> all = queryVersions(request, VersionHistory::all);
         return ApiReply.json(new ResultPage<>(all, all.size(), null));
     }
 
     ApiReply spec(ApiRequest request) {
         AppKey key = request.application();
         return queryVersions(request, versions -> {
-            Version version = version(request, "generation", versions).orElseGet(versions::current);
+            ApplicationVersionMetadata version =
+                    version(request, "generation", versions).orElseGet(versions::current);
             ApplicationSpec spec = versions.spec(version)
                     .orElseThrow(() -> new ApiError(
                             404, "Generation " + version.generation() + " is the deletion of " + key + "."));
@@ -218,10 +219,13 @@ final class ApplicationQueryHandlers {
 
     ApiReply diff(ApiRequest request) {
         record ComparedVersions(
-                Version from, Version to, SpecDiffGenerator.Side before, SpecDiffGenerator.Side after) {}
+                ApplicationVersionMetadata from,
+                ApplicationVersionMetadata to,
+                SpecDiffGenerator.Side before,
+                SpecDiffGenerator.Side after) {}
         ComparedVersions sides = queryVersions(request, versions -> {
-            Version from = version(request, "from", versions).orElseGet(versions::previous);
-            Version to = version(request, "to", versions).orElseGet(versions::current);
+            ApplicationVersionMetadata from = version(request, "from", versions).orElseGet(versions::previous);
+            ApplicationVersionMetadata to = version(request, "to", versions).orElseGet(versions::current);
             return new ComparedVersions(from, to, versions.side(from), versions.side(to));
         });
         return ApiReply.json(new VersionDiff(
@@ -230,7 +234,8 @@ final class ApplicationQueryHandlers {
                 SpecDiffGenerator.of(request.application(), sides.before(), sides.after())));
     }
 
-    private static Optional<Version> version(ApiRequest request, String parameter, VersionHistory versions) {
+    private static Optional<ApplicationVersionMetadata> version(
+            ApiRequest request, String parameter, VersionHistory versions) {
         return request.number(parameter, 0, Long.MAX_VALUE).stream()
                 .mapToObj(versions::at)
                 .findFirst();

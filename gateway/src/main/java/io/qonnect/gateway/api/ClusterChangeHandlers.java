@@ -1,6 +1,6 @@
 package io.qonnect.gateway.api;
 
-import io.qonnect.client.dryrun.FederationState;
+import io.qonnect.client.dryrun.DryRunSnapshot;
 import io.qonnect.client.publish.ClusterRegistrationEditor;
 import io.qonnect.client.view.PlacementBlockers;
 import io.qonnect.client.whatif.WhatIfAnswer;
@@ -92,8 +92,8 @@ final class ClusterChangeHandlers {
         return answer(request, WhatIfEvaluator.answer(federation(), question, request.now()));
     }
 
-    private FederationState federation() {
-        return model.read(state -> FederationState.of(state.view()));
+    private DryRunSnapshot federation() {
+        return model.read(state -> DryRunSnapshot.of(state.view()));
     }
 
     private static ApiReply answer(ApiRequest request, WhatIfAnswer answer) {

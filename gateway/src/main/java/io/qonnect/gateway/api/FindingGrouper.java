@@ -1,9 +1,9 @@
 package io.qonnect.gateway.api;
 
 import io.qonnect.client.doctor.Diagnosis;
-import io.qonnect.client.doctor.FederationSnapshot;
+import io.qonnect.client.doctor.DiagnosisInput;
 import io.qonnect.client.doctor.Finding;
-import io.qonnect.client.doctor.Runbook;
+import io.qonnect.client.doctor.RunbookEntry;
 import io.qonnect.client.view.AppState;
 import io.qonnect.client.view.AppStatus;
 import io.qonnect.gateway.model.CurrentFederationState;
@@ -38,7 +38,7 @@ final class FindingGrouper {
             Finding.Level level,
             String cause,
             @Nullable String action,
-            @Nullable Runbook runbook,
+            @Nullable RunbookEntry runbook,
             int count,
             List<String> found,
             List<AppKey> applications) {}
@@ -46,7 +46,7 @@ final class FindingGrouper {
     private record ApplicationFinding(
             Finding finding, @Nullable AppKey application) {
         String cause() {
-            Runbook entry = finding.runbook();
+            RunbookEntry entry = finding.runbook();
             return entry == null ? finding.area().name() : entry.heading();
         }
     }
@@ -56,7 +56,7 @@ final class FindingGrouper {
      * because they may name any application.
      */
     static List<FindingGroup> of(CurrentFederationState state, DoctorFindingsCache findingsCache, ApiRequest request) {
-        FederationSnapshot snapshot = findingsCache.snapshot(state.view(), request.now());
+        DiagnosisInput snapshot = findingsCache.snapshot(state.view(), request.now());
         List<ApplicationFinding> all = new ArrayList<>();
         if (request.rights().view().all()) {
             findingsCache.findings().forEach(finding -> all.add(new ApplicationFinding(finding, null)));

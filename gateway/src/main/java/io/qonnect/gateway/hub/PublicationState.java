@@ -2,7 +2,7 @@ package io.qonnect.gateway.hub;
 
 import io.qonnect.client.view.AppStatus;
 import io.qonnect.client.view.FederationView;
-import io.qonnect.client.view.SpecAcceptancePredictor;
+import io.qonnect.client.view.TenantLimitPredictor;
 import io.qonnect.gateway.model.CachedApplicationStatus;
 import io.qonnect.gateway.model.CurrentFederationState;
 import io.qonnect.kb.application.Wish;
@@ -10,7 +10,7 @@ import io.qonnect.kb.decision.ClusterChoice;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.reader.SafeText;
-import io.qonnect.kb.record.Author;
+import io.qonnect.kb.record.AuthorNameSanitizer;
 import io.qonnect.kb.record.DeadLetter;
 import io.qonnect.kb.tenant.Tenant;
 import java.time.Duration;
@@ -119,7 +119,7 @@ record PublicationState(
                         : ResourceHealth.stalled(
                                 "TakenOver",
                                 "The application was " + (wish.deleted() ? "deleted" : "taken over")
-                                        + Author.by(wish.author()) + " in generation " + wish.generation()
+                                        + AuthorNameSanitizer.by(wish.author()) + " in generation " + wish.generation()
                                         + retryHint));
     }
 
@@ -130,7 +130,7 @@ record PublicationState(
     private static boolean hasChangedSince(FederationView view, String namespace, long offset) {
         Tenant tenant = view.tenants().get(namespace);
         return (tenant != null && tenant.generation() > offset)
-                || SpecAcceptancePredictor.wishesOf(view, namespace).anyMatch(wish -> wish.generation() > offset);
+                || TenantLimitPredictor.wishesOf(view, namespace).anyMatch(wish -> wish.generation() > offset);
     }
 
     private static List<ResourceStatus.Component> components(

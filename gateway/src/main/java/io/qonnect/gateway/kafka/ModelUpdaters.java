@@ -1,7 +1,7 @@
 package io.qonnect.gateway.kafka;
 
 import io.qonnect.client.doctor.Diagnosis;
-import io.qonnect.client.doctor.FederationSnapshot;
+import io.qonnect.client.doctor.DiagnosisInput;
 import io.qonnect.client.kafka.KafkaInspector;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.TopicRecord;
@@ -100,7 +100,7 @@ public final class ModelUpdaters implements AutoCloseable {
         }
         model.refreshAndTrim(Instant.now());
         FederationView.ReferencedStamp cited = model.read(state -> state.view().highestReferencedStamp());
-        FederationSnapshot.Kafka brokers = KafkaInspector.inspect(
+        DiagnosisInput.Kafka brokers = KafkaInspector.inspect(
                 kafka, model.read(state -> List.copyOf(state.view().clusters().keySet())));
         models.checkup()
                 .update(model.read(

@@ -2,7 +2,7 @@ package io.qonnect.gateway.model;
 
 import io.qonnect.client.SuggestedCommandFormatter;
 import io.qonnect.client.doctor.Diagnosis;
-import io.qonnect.client.doctor.FederationSnapshot;
+import io.qonnect.client.doctor.DiagnosisInput;
 import io.qonnect.client.doctor.Finding;
 import io.qonnect.client.view.FederationView;
 import java.time.Instant;
@@ -19,8 +19,8 @@ public final class DoctorFindingsCache {
     /** The areas of findings that this class does not store, because the API checks them anew for each request. */
     private static final Set<Finding.Area> LIVE = Set.of(Finding.Area.clusters, Finding.Area.applications);
 
-    private static final FederationSnapshot.Kafka NOT_INSPECTED =
-            new FederationSnapshot.Kafka("", null, false, 0, List.of(), -1, null, List.of());
+    private static final DiagnosisInput.Kafka NOT_INSPECTED =
+            new DiagnosisInput.Kafka("", null, false, 0, List.of(), -1, null, List.of());
 
     private final boolean startedByUp;
     private List<Finding> previousFindings = List.of();
@@ -34,16 +34,16 @@ public final class DoctorFindingsCache {
      * Returns the input for those {@code doctor} checks that need only the topics' records, and no inspection of the
      * brokers.
      */
-    public FederationSnapshot snapshot(FederationView view, Instant now) {
+    public DiagnosisInput snapshot(FederationView view, Instant now) {
         return snapshot(view, view.highestReferencedStamp(), NOT_INSPECTED, now);
     }
 
     /**
      * Returns the input for all {@code doctor} checks except the checks of etcd, to which the gateway has no access.
      */
-    public FederationSnapshot snapshot(
-            FederationView view, FederationView.ReferencedStamp cited, FederationSnapshot.Kafka kafka, Instant now) {
-        return new FederationSnapshot(COMMANDS, startedByUp, now, kafka, List.of(), view, cited);
+    public DiagnosisInput snapshot(
+            FederationView view, FederationView.ReferencedStamp cited, DiagnosisInput.Kafka kafka, Instant now) {
+        return new DiagnosisInput(COMMANDS, startedByUp, now, kafka, List.of(), view, cited);
     }
 
     /**

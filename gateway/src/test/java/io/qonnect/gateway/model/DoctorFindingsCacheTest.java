@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.client.doctor.Diagnosis;
 import io.qonnect.client.doctor.Finding;
-import io.qonnect.client.doctor.Runbook;
+import io.qonnect.client.doctor.RunbookEntry;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -24,7 +24,7 @@ class DoctorFindingsCacheTest {
     }
 
     private static Diagnosis waiting(String text) {
-        return new Diagnosis(
-                List.of(new Finding(Finding.Area.scoring, Finding.Level.problem, text, null, Runbook.NOTHING_SCORED)));
+        return new Diagnosis(List.of(
+                new Finding(Finding.Area.scoring, Finding.Level.problem, text, null, RunbookEntry.NOTHING_SCORED)));
     }
 }

@@ -9,7 +9,7 @@ import io.qonnect.kb.reader.LocatedValue;
 import io.qonnect.kb.reader.StrictDocumentParser;
 import io.qonnect.testbed.kubernetes.ApiErrorResponseException;
 import io.qonnect.testbed.kubernetes.ApiResource;
-import io.qonnect.testbed.kubernetes.ClusterView;
+import io.qonnect.testbed.kubernetes.ClusterApiClient;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -31,7 +31,7 @@ public final class LeastRights {
      * @param kubeconfig kubeconfig of the agent, whose token is replaced
      * @return the new content of the kubeconfig
      */
-    public static String only(ClusterView administrator, Path kubeconfig) throws IOException {
+    public static String only(ClusterApiClient administrator, Path kubeconfig) throws IOException {
         for (LocatedValue object : StrictDocumentParser.readAll(
                         AgentRbacManifests.yaml().getBytes(StandardCharsets.UTF_8))
                 .orElseThrow()) {
@@ -50,7 +50,7 @@ public final class LeastRights {
         return Files.readString(kubeconfig).replaceFirst("token: \"[^\"]+\"", "token: \"" + token + "\"");
     }
 
-    private static void create(ClusterView administrator, JsonNode object) {
+    private static void create(ClusterApiClient administrator, JsonNode object) {
         String kind = object.path("kind").asText();
         ApiResource resource = new ApiResource(object.path("apiVersion").asText(), kind.toLowerCase(Locale.ROOT) + "s");
         JsonNode namespace = object.at("/metadata/namespace");

@@ -13,7 +13,7 @@ import io.qonnect.kb.topic.kafka.TopicAdmin;
 import io.qonnect.testbed.federation.Distribution;
 import io.qonnect.testbed.kafka.Broker;
 import io.qonnect.testbed.kubernetes.ApiResource;
-import io.qonnect.testbed.kubernetes.ClusterView;
+import io.qonnect.testbed.kubernetes.ClusterApiClient;
 import io.qonnect.testbed.kubernetes.PodBehaviour;
 import io.qonnect.testbed.process.ChildProcess;
 import io.qonnect.testbed.process.ChildProcessSpec;
@@ -55,7 +55,7 @@ class SetBackIT {
             try (var admin = broker.admin()) {
                 new TopicAdmin(admin, PATIENCE).ensure(Topics.ofCluster(CLUSTER));
             }
-            ClusterView view = members.cluster(CLUSTER).view();
+            ClusterApiClient view = members.cluster(CLUSTER).view();
             ChildProcess agent = agent(broker, members);
             send(producer, command(OLD, 1, Command.Action.Run));
             send(producer, command(WEB, 2, Command.Action.Run));
@@ -90,7 +90,7 @@ class SetBackIT {
                 "agent", Distribution.find().agent(), environment, folder.resolve("agent.log"), false));
     }
 
-    private static void awaitThere(ClusterView view, String... names) {
+    private static void awaitThere(ClusterApiClient view, String... names) {
         await().atMost(PATIENCE)
                 .ignoreExceptions()
                 .untilAsserted(() -> assertThat(view.list(ApiResource.CONFIG_MAPS, "shop", "qonnect.io/system"))

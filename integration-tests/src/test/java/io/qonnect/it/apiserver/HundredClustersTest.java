@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.qonnect.testbed.NodeSpec;
 import io.qonnect.testbed.kubernetes.ApiResource;
-import io.qonnect.testbed.kubernetes.ClusterView;
+import io.qonnect.testbed.kubernetes.ClusterApiClient;
 import io.qonnect.testbed.kubernetes.DeploymentAvailability;
 import io.qonnect.testbed.kubernetes.NodeObjectWriter;
 import io.qonnect.testbed.kubernetes.PodBehaviour;
@@ -35,11 +35,11 @@ class HundredClustersTest {
         Path certificate = folder.resolve("ca.crt");
         try (SimClusterHost host = new SimClusterHost(certificate)) {
             long begun = System.nanoTime();
-            List<ClusterView> views = new ArrayList<>();
+            List<ClusterApiClient> views = new ArrayList<>();
             for (int i = 0; i < CLUSTERS; i++) {
                 int port = PortAllocator.free();
                 host.start("c" + i, port, Set.of("token-" + i), QUICK);
-                views.add(new ClusterView("c" + i, "https://127.0.0.1:" + port, "token-" + i, certificate));
+                views.add(new ClusterApiClient("c" + i, "https://127.0.0.1:" + port, "token-" + i, certificate));
             }
             views.forEach(v -> NodeObjectWriter.put(v, new NodeSpec("worker", "4", "8Gi", "8Gi", Map.of())));
             views.forEach(v -> v.create(
@@ -48,7 +48,7 @@ class HundredClustersTest {
             await().atMost(Duration.ofSeconds(60)).until(() -> views.stream().allMatch(HundredClustersTest::available));
             System.out.printf(
                     "%d clusters with a workload each: %.1f s%n", CLUSTERS, (System.nanoTime() - begun) / 1e9);
-            for (ClusterView view : views) {
+            for (ClusterApiClient view : views) {
                 assertThat(view.list(ApiResource.DEPLOYMENTS, null, null))
                         .singleElement()
                         .satisfies(
@@ -57,7 +57,7 @@ class HundredClustersTest {
         }
     }
 
-    private static boolean available(ClusterView view) {
+    private static boolean available(ClusterApiClient view) {
         return view.get(ApiResource.DEPLOYMENTS, "default", view.cluster())
                 .filter(DeploymentAvailability::isAvailable)
                 .isPresent();

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.kb.record.Json;
 import io.qonnect.testbed.kubernetes.ApiResource;
-import io.qonnect.testbed.kubernetes.ClusterView;
+import io.qonnect.testbed.kubernetes.ClusterApiClient;
 import io.qonnect.testbed.kubernetes.PodBehaviour;
 import io.qonnect.testbed.sim.SimClusterProcess;
 import java.nio.file.Files;
@@ -24,8 +24,8 @@ class SimAuditTest {
     @Test
     void logsOnlyWritesOfAgent() throws Exception {
         try (SimClusterProcess process = SimClusterProcess.start(List.of("one"), folder, PodBehaviour.DEFAULT, true)) {
-            ClusterView agent = ClusterView.of(process.cluster("one").agentKubeconfig());
-            ClusterView admin = process.cluster("one").view();
+            ClusterApiClient agent = ClusterApiClient.of(process.cluster("one").agentKubeconfig());
+            ClusterApiClient admin = process.cluster("one").view();
             ObjectNode settings = Json.mapper().createObjectNode();
             settings.put("apiVersion", "v1").put("kind", "ConfigMap");
             settings.putObject("metadata").put("name", "settings");

@@ -9,7 +9,7 @@ import io.qonnect.agent.kubernetes.KubeMemberClusterApi;
 import io.qonnect.agent.kubernetes.client.KubeClients;
 import io.qonnect.agent.reconcile.CommandOutcome;
 import io.qonnect.agent.reconcile.CommandOutcome.Phase;
-import io.qonnect.agent.reconcile.Reconciler;
+import io.qonnect.agent.reconcile.ComponentReconciler;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.it.agent.LeastRights;
@@ -38,7 +38,7 @@ abstract class UpdateCases extends ApiServerContractTest {
     private AppKey application = AppKey.parse("updated");
     private boolean adopts;
     private KubeMemberClusterApi agent;
-    private Reconciler reconciler;
+    private ComponentReconciler reconciler;
 
     @BeforeEach
     void anAgent() throws IOException, ApiFailure {
@@ -46,7 +46,7 @@ abstract class UpdateCases extends ApiServerContractTest {
         agent = new KubeMemberClusterApi(
                 KubeClients.of(cluster().agentKubeconfig()).calls());
         agent.inventories();
-        reconciler = new Reconciler(agent, new OwnershipLabeler("qonnect"));
+        reconciler = new ComponentReconciler(agent, new OwnershipLabeler("qonnect"));
     }
 
     /**
@@ -243,7 +243,7 @@ abstract class UpdateCases extends ApiServerContractTest {
         Files.writeString(
                 kubeconfig, LeastRights.only(cluster().view(), cluster().agentKubeconfig()));
         agent = new KubeMemberClusterApi(KubeClients.of(kubeconfig).calls());
-        reconciler = new Reconciler(agent, new OwnershipLabeler("qonnect"));
+        reconciler = new ComponentReconciler(agent, new OwnershipLabeler("qonnect"));
         ObjectNode robot = json("{'apiVersion':'v1','kind':'ServiceAccount','metadata':{'name':'robot'}}");
         ObjectNode web = workload("Deployment", "web", 0, "web:1");
         run(1, robot, web);

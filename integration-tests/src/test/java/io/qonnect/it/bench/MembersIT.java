@@ -11,7 +11,7 @@ import io.qonnect.testbed.bench.observe.MemberClusterWatcher;
 import io.qonnect.testbed.bench.observe.ObservedObject;
 import io.qonnect.testbed.etcd.Etcd;
 import io.qonnect.testbed.kubernetes.ApiResource;
-import io.qonnect.testbed.kubernetes.ClusterView;
+import io.qonnect.testbed.kubernetes.ClusterApiClient;
 import io.qonnect.testbed.kubernetes.KubeCluster;
 import io.qonnect.testbed.kubernetes.KubeOptions;
 import io.qonnect.testbed.tools.ExternalToolProvider;
@@ -55,7 +55,7 @@ class MembersIT {
     @Test
     void followsDeploymentsAcrossServerRestart() throws Exception {
         List<ObservedObject> told = Collections.synchronizedList(new ArrayList<>());
-        ClusterView view = ClusterView.of(cluster.kubeconfig());
+        ClusterApiClient view = ClusterApiClient.of(cluster.kubeconfig());
         try (MemberClusterWatcher members = new MemberClusterWatcher(Map.of("one", cluster.kubeconfig()), told::add)) {
             members.awaitListed(PATIENCE);
             long begun = System.nanoTime();

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.client.rights.AgentRbacManifests;
-import io.qonnect.kb.link.Driver;
+import io.qonnect.kb.link.ConnectivityDriverType;
 import io.qonnect.kb.link.Links;
 import io.qonnect.kb.reader.LocatedValue;
 import io.qonnect.kb.reader.StrictDocumentParser;
@@ -87,7 +87,7 @@ class ChartTest {
 
     @ParameterizedTest
     @EnumSource(names = "VALUES", mode = EnumSource.Mode.EXCLUDE)
-    void addsRightsAndProbePortOfDriver(Driver driver) throws IOException {
+    void addsRightsAndProbePortOfDriver(ConnectivityDriverType driver) throws IOException {
         String added = AgentRbacManifests.yaml(driver);
         assertThat(Chart.AGENT.folder().resolve("files/rights-" + driver.id() + ".yaml"))
                 .as("make it anew from the end of ./qonnect rbac --connectivity " + driver.id())

@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.it.agent.LeastRights;
 import io.qonnect.kb.record.Json;
 import io.qonnect.testbed.kubernetes.ApiResource;
-import io.qonnect.testbed.kubernetes.ClusterView;
+import io.qonnect.testbed.kubernetes.ClusterApiClient;
 import io.qonnect.testbed.kubernetes.KubeCluster;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -42,7 +42,7 @@ class AgentRightsIT {
         String before = Files.readString(kubeconfig);
         Files.writeString(kubeconfig, LeastRights.only(member.view(), kubeconfig));
         try {
-            assertThat(canI(ClusterView.of(kubeconfig))).isEqualTo("""
+            assertThat(canI(ClusterApiClient.of(kubeconfig))).isEqualTo("""
                 * *: list
                 /configmaps: create delete get list patch update watch
                 /events: create list patch
@@ -103,7 +103,7 @@ class AgentRightsIT {
      * Returns what {@code kubectl auth can-i --list} shows in the namespace of an application, without the rights that
      * everyone has.
      */
-    private static String canI(ClusterView view) {
+    private static String canI(ClusterApiClient view) {
         ObjectNode question = Json.mapper().createObjectNode();
         question.put("apiVersion", "authorization.k8s.io/v1").put("kind", "SelfSubjectRulesReview");
         question.putObject("spec").put("namespace", "shop");

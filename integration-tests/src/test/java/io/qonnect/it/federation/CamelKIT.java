@@ -10,7 +10,7 @@ import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.kb.report.Report;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.testbed.kubernetes.ApiResource;
-import io.qonnect.testbed.kubernetes.ClusterView;
+import io.qonnect.testbed.kubernetes.ClusterApiClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,7 +33,7 @@ class CamelKIT {
     private static final ApiResource KAMELET_RESOURCE = new ApiResource("camel.apache.org/v1", "kamelets");
 
     private final Fleet fleet = Fleet.shared();
-    private final ClusterView view = fleet.view("edge-cost");
+    private final ClusterApiClient view = fleet.view("edge-cost");
 
     @Test
     void placesIntegrationLikeAnyComponent() throws IOException {

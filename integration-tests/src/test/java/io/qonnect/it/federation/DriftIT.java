@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.kb.event.Event;
 import io.qonnect.kb.record.Json;
 import io.qonnect.testbed.kubernetes.ApiResource;
-import io.qonnect.testbed.kubernetes.ClusterView;
+import io.qonnect.testbed.kubernetes.ClusterApiClient;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -19,7 +19,7 @@ class DriftIT {
     private static final String CLUSTER = "fog-energy";
 
     private final Fleet fleet = Fleet.shared();
-    private final ClusterView member = fleet.view(CLUSTER);
+    private final ClusterApiClient member = fleet.view(CLUSTER);
 
     @Test
     void restoresAndReportsManualChanges() {

@@ -17,7 +17,7 @@ import io.qonnect.testbed.federation.Federation;
 import io.qonnect.testbed.federation.FederationOptions;
 import io.qonnect.testbed.federation.TestbedClusterSpec;
 import io.qonnect.testbed.kubernetes.ApiResource;
-import io.qonnect.testbed.kubernetes.ClusterView;
+import io.qonnect.testbed.kubernetes.ClusterApiClient;
 import io.qonnect.testbed.kubernetes.DeploymentAvailability;
 import io.qonnect.testbed.process.Folders;
 import java.io.IOException;
@@ -164,7 +164,7 @@ final class Fleet {
     }
 
     /** Returns the clusters that are up. */
-    List<ClusterView> views() {
+    List<ClusterApiClient> views() {
         return federation.clusters().stream()
                 .map(TestbedClusterSpec::name)
                 .filter(name -> !dead.contains(name))
@@ -172,7 +172,7 @@ final class Fleet {
                 .toList();
     }
 
-    ClusterView view(String cluster) {
+    ClusterApiClient view(String cluster) {
         return federation.member(cluster).view();
     }
 
@@ -193,7 +193,7 @@ final class Fleet {
 
     private Map<String, Set<String>> deployments(String namespace, Predicate<JsonNode> which) {
         Map<String, Set<String>> where = new TreeMap<>();
-        for (ClusterView view : views()) {
+        for (ClusterApiClient view : views()) {
             for (JsonNode deployment : view.list(ApiResource.DEPLOYMENTS, namespace, null)) {
                 if (which.test(deployment)) {
                     where.computeIfAbsent(deployment.at("/metadata/name").asText(), n -> new TreeSet<>())

@@ -7,9 +7,9 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.gateway.api.UserChangeWriter;
+import io.qonnect.gateway.hub.ApplicationResourceReconciler;
 import io.qonnect.gateway.hub.HubApi;
 import io.qonnect.gateway.hub.HubResource;
-import io.qonnect.gateway.hub.Reconciler;
 import io.qonnect.gateway.hub.ResourceHealth;
 import io.qonnect.gateway.hub.ResourceParser;
 import io.qonnect.gateway.hub.ResourceStatus;
@@ -116,7 +116,7 @@ class HubCrashIT {
     }
 
     private void finish(String name, Callable<Boolean> done) {
-        Reconciler reconciler = new Reconciler(
+        ApplicationResourceReconciler reconciler = new ApplicationResourceReconciler(
                 "hub/main", new CrashingHub(), MODELS.present(), new CrashingWriter(), Clock.systemUTC());
         await().atMost(Fleet.PATIENCE).pollInSameThread().until(() -> {
             Optional<HubResource> resource = read(name);

@@ -9,7 +9,7 @@ import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.kb.report.Report;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.testbed.kubernetes.ApiResource;
-import io.qonnect.testbed.kubernetes.ClusterView;
+import io.qonnect.testbed.kubernetes.ClusterApiClient;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
@@ -53,7 +53,7 @@ class ManifestsIT {
             Map.entry(new ApiResource("batch/v1", "cronjobs"), "nightly"));
 
     private final Fleet fleet = Fleet.shared();
-    private final ClusterView view = fleet.view(CLUSTER);
+    private final ClusterApiClient view = fleet.view(CLUSTER);
 
     @Test
     void placesEveryKindAndWaitsUntilReady() throws IOException {

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.testbed.federation.TestbedClusterSpec;
 import io.qonnect.testbed.kubernetes.ApiResource;
-import io.qonnect.testbed.kubernetes.ClusterView;
+import io.qonnect.testbed.kubernetes.ClusterApiClient;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -95,15 +95,15 @@ class PlacementIT {
                 .consuming("api");
     }
 
-    private static String target(ClusterView view, App app, String name) {
+    private static String target(ClusterApiClient view, App app, String name) {
         return container(view, app, name).at("/env/0/value").asText();
     }
 
-    private static String image(ClusterView view, App app, String name) {
+    private static String image(ClusterApiClient view, App app, String name) {
         return container(view, app, name).path("image").asText();
     }
 
-    private static JsonNode container(ClusterView view, App app, String name) {
+    private static JsonNode container(ClusterApiClient view, App app, String name) {
         return view.get(ApiResource.DEPLOYMENTS, app.name(), name).orElseThrow().at("/spec/template/spec/containers/0");
     }
 }

@@ -11,7 +11,7 @@ import io.qonnect.kb.report.Report;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.testbed.bench.observe.AgentWriteFingerprints;
 import io.qonnect.testbed.kubernetes.ApiResource;
-import io.qonnect.testbed.kubernetes.ClusterView;
+import io.qonnect.testbed.kubernetes.ClusterApiClient;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -132,7 +132,7 @@ class RestartIT {
     }
 
     private Map<String, String> specs(String cluster, String namespace) {
-        ClusterView view = fleet.view(cluster);
+        ClusterApiClient view = fleet.view(cluster);
         Map<String, String> written = new TreeMap<>();
         for (ApiResource kind : List.of(ApiResource.DEPLOYMENTS, ApiResource.SERVICES)) {
             AgentWriteFingerprints.in(view, kind, namespace)

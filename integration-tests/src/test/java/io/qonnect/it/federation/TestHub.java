@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.client.kafka.RecordSender;
 import io.qonnect.client.kafka.TopicFollower;
 import io.qonnect.client.view.FederationView;
-import io.qonnect.client.view.SpecAcceptancePredictor;
+import io.qonnect.client.view.TenantLimitPredictor;
 import io.qonnect.it.operations.Operator;
 import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
 import io.qonnect.kb.application.Wish;
@@ -16,7 +16,7 @@ import io.qonnect.kb.record.ChangeHeaders;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.testbed.federation.LocalHubCluster;
 import io.qonnect.testbed.kubernetes.ApiResource;
-import io.qonnect.testbed.kubernetes.ClusterView;
+import io.qonnect.testbed.kubernetes.ClusterApiClient;
 import io.qonnect.testbed.kubernetes.KubeOptions;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class TestHub implements AutoCloseable {
     final LocalHubCluster local;
-    final ClusterView api;
+    final ClusterApiClient api;
     final Operator operator = new Operator(Fleet.shared().federation().bootstrapServers());
     final KafkaConnectionSettings kafka = KafkaConnectionSettings.open(operator.bootstrapServers());
 
@@ -141,7 +141,7 @@ final class TestHub implements AutoCloseable {
     Map<String, Wish> applications(String namespace) {
         operator.run("set", "tenant", "marker");
         follower.readToEnd();
-        return SpecAcceptancePredictor.wishesOf(view, namespace)
+        return TenantLimitPredictor.wishesOf(view, namespace)
                 .filter(wish -> !wish.deleted())
                 .collect(Collectors.toMap(wish -> wish.application().name(), wish -> wish));
     }

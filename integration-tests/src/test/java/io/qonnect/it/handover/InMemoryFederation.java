@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.agent.inventory.InventoryEntry;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.reconcile.CommandOutcome;
+import io.qonnect.agent.reconcile.ComponentReconciler;
 import io.qonnect.agent.reconcile.InMemoryMemberApi;
-import io.qonnect.agent.reconcile.Reconciler;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.kb.application.Wish;
@@ -16,7 +16,7 @@ import io.qonnect.kb.record.Json;
 import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.planner.lead.LeadFixture;
-import io.qonnect.planner.output.OutgoingRecord;
+import io.qonnect.planner.output.ComponentOutputRecord;
 import io.qonnect.planner.output.OutputReconciler;
 import java.time.Duration;
 import java.time.Instant;
@@ -40,7 +40,7 @@ final class InMemoryFederation {
     private final Random random;
     private final OutputReconciler output = new OutputReconciler();
     private final Map<String, InMemoryMemberApi> apis = new TreeMap<>();
-    private final Map<String, Reconciler> agents = new TreeMap<>();
+    private final Map<String, ComponentReconciler> agents = new TreeMap<>();
     private final Map<String, Delivery> commands = new TreeMap<>();
     private final List<String> open = new ArrayList<>();
     private int decisionsSeen;
@@ -54,7 +54,7 @@ final class InMemoryFederation {
             InMemoryMemberApi api = new InMemoryMemberApi();
             lead.cluster(cluster);
             apis.put(cluster, api);
-            agents.put(cluster, new Reconciler(api, new OwnershipLabeler("qonnect")));
+            agents.put(cluster, new ComponentReconciler(api, new OwnershipLabeler("qonnect")));
         }
     }
 
@@ -91,7 +91,7 @@ final class InMemoryFederation {
         }
         Command command = delivery.command();
         InMemoryMemberApi api = api(delivery.cluster());
-        Reconciler agent = Objects.requireNonNull(agents.get(delivery.cluster()));
+        ComponentReconciler agent = Objects.requireNonNull(agents.get(delivery.cluster()));
         CommandOutcome outcome = agent.reconcile(command, api.inventory(LeadFixture.APP));
         switch (outcome.phase()) {
             case Applied -> lead.report(delivery.cluster(), report(command, CopyCondition.Available, 1));
@@ -123,7 +123,7 @@ final class InMemoryFederation {
             output.decision(lead.log.get(decisionsSeen++), null);
         }
         while (output.hasPendingWork()) {
-            for (OutgoingRecord record : output.next(100)) {
+            for (ComponentOutputRecord record : output.next(100)) {
                 String cluster = record.cluster();
                 byte[] value = record.value();
                 String key = record.key() + "@" + cluster;

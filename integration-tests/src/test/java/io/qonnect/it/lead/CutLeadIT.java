@@ -6,8 +6,8 @@ import static org.awaitility.Awaitility.await;
 import io.qonnect.it.testbed.NeedsTools;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.testbed.history.History;
+import io.qonnect.testbed.history.HistoryCheckResult;
 import io.qonnect.testbed.history.HistoryChecker;
-import io.qonnect.testbed.history.Verdict;
 import io.qonnect.testbed.history.kafka.TopicRecorder;
 import io.qonnect.testbed.network.NetworkFault;
 import io.qonnect.testbed.network.ProxyDirection;
@@ -65,7 +65,7 @@ class CutLeadIT {
                 .until(() -> environment.log().place(app).equals(A));
     }
 
-    private Verdict verdict() {
+    private HistoryCheckResult verdict() {
         try (TopicRecorder recorder = new TopicRecorder(environment.broker.bootstrapServers(), List.of(A))) {
             recorder.readToEnd();
             return HistoryChecker.check(

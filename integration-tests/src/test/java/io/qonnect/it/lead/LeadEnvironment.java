@@ -21,7 +21,7 @@ import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.kb.report.Heartbeat;
 import io.qonnect.kb.report.NodeReport;
 import io.qonnect.kb.report.Report;
-import io.qonnect.kb.score.Candidate;
+import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.kb.score.ScoreSheet;
 import io.qonnect.kb.topic.Topics;
@@ -190,9 +190,9 @@ final class LeadEnvironment implements AutoCloseable {
 
     /** Publishes a score sheet with the given clusters, best first. */
     void publishSheet(String app, long generation, String... clusters) {
-        List<Candidate> candidates = new ArrayList<>();
+        List<CandidateCluster> candidates = new ArrayList<>();
         for (String cluster : clusters) {
-            candidates.add(new Candidate(cluster, 1.0 - candidates.size() * 0.4, 0, List.of()));
+            candidates.add(new CandidateCluster(cluster, 1.0 - candidates.size() * 0.4, 0, List.of()));
         }
         ScoreSheet sheet = new ScoreSheet(
                 AppKey.parse(app),

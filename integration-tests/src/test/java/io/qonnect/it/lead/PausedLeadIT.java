@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.it.testbed.NeedsTools;
 import io.qonnect.testbed.history.History;
+import io.qonnect.testbed.history.HistoryCheckResult;
 import io.qonnect.testbed.history.HistoryChecker;
-import io.qonnect.testbed.history.Verdict;
 import io.qonnect.testbed.history.kafka.TopicRecorder;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -46,14 +46,14 @@ class PausedLeadIT {
         System.out.println("replay: -Dit.test=PausedLeadIT -Dqonnect.pauses=" + PAUSES + " -Dqonnect.seed=" + SEED);
         ExecutorService sides = Executors.newFixedThreadPool(SIDE_BY_SIDE);
         try {
-            List<Future<Verdict>> running = new ArrayList<>();
+            List<Future<HistoryCheckResult>> running = new ArrayList<>();
             for (int side = 0; side < SIDE_BY_SIDE; side++) {
                 int number = side;
                 running.add(sides.submit(() -> pauseAgainAndAgain(number)));
             }
             TreeMap<String, Long> counts = new TreeMap<>();
-            for (Future<Verdict> one : running) {
-                Verdict verdict = one.get();
+            for (Future<HistoryCheckResult> one : running) {
+                HistoryCheckResult verdict = one.get();
                 verdict.counts().forEach((what, count) -> counts.merge(what, count, Long::sum));
                 assertThat(verdict.violations()).isEmpty();
             }
@@ -64,7 +64,7 @@ class PausedLeadIT {
         }
     }
 
-    private Verdict pauseAgainAndAgain(int side) throws InterruptedException {
+    private HistoryCheckResult pauseAgainAndAgain(int side) throws InterruptedException {
         SplittableRandom random = new SplittableRandom(SEED + side);
         Path own = folder.resolve("side-" + side);
         ScheduledExecutorService users = Executors.newSingleThreadScheduledExecutor();

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.qonnect.kb.link.Connectivity;
-import io.qonnect.kb.link.Driver;
+import io.qonnect.kb.link.ConnectivityDriverType;
 import io.qonnect.testbed.federation.Federation;
 import io.qonnect.testbed.federation.TestbedClusterSpec;
 import io.qonnect.testbed.kafka.FederationTopicInitializer;
@@ -38,7 +38,7 @@ class IstioIT {
 
     @ParameterizedTest
     @EnumSource(names = {"ISTIO", "ISTIO_MULTICLUSTER"})
-    void callsFollowTheirProviders(Driver driver) throws IOException, InterruptedException {
+    void callsFollowTheirProviders(ConnectivityDriverType driver) throws IOException, InterruptedException {
         assumeTrue(Istiod.isBuilt() || System.getenv("CI") != null, "istiod is missing; .ci/istiod builds it");
         int moves = Integer.getInteger("qonnect.moves", TIERS.size() * MOVES_PER_ROUND);
         int rounds = (moves + MOVES_PER_ROUND - 1) / MOVES_PER_ROUND;
@@ -49,7 +49,7 @@ class IstioIT {
             List<String> consumers = consumers(real);
             try (Istiod istiod = new Istiod(
                             real.federation().member(CALLER).kubeconfig(),
-                            driver == Driver.ISTIO ? List.of() : otherClusters(real.federation()),
+                            driver == ConnectivityDriverType.ISTIO ? List.of() : otherClusters(real.federation()),
                             real.folder().resolve("istiod.log"));
                     MeshCaller caller = new MeshCaller(istiod, services())) {
                 caller.start(CALLS_PER_SECOND);
@@ -64,7 +64,7 @@ class IstioIT {
         }
     }
 
-    private static void use(Driver driver, Federation federation) throws IOException {
+    private static void use(ConnectivityDriverType driver, Federation federation) throws IOException {
         for (TestbedClusterSpec cluster : federation.clusters()) {
             Istiod.define(federation.member(cluster.name()).view());
         }

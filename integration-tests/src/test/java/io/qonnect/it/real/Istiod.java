@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.qonnect.kb.record.Json;
 import io.qonnect.testbed.kubernetes.ApiResource;
-import io.qonnect.testbed.kubernetes.ClusterView;
+import io.qonnect.testbed.kubernetes.ClusterApiClient;
 import io.qonnect.testbed.kubernetes.Kubeconfig;
 import io.qonnect.testbed.process.ChildProcess;
 import io.qonnect.testbed.process.ChildProcessSpec;
@@ -43,7 +43,7 @@ final class Istiod implements AutoCloseable {
     Istiod(Path kubeconfig, Collection<Path> remotes, Path log) throws IOException {
         ObjectNode namespace = Json.mapper().createObjectNode();
         namespace.putObject("metadata").put("name", NAMESPACE);
-        ClusterView cluster = ClusterView.of(kubeconfig);
+        ClusterApiClient cluster = ClusterApiClient.of(kubeconfig);
         cluster.create(ApiResource.NAMESPACES, null, namespace);
         for (Path remote : remotes) {
             cluster.create(SECRETS, NAMESPACE, remoteSecret(remote));
@@ -86,7 +86,7 @@ final class Istiod implements AutoCloseable {
     }
 
     /** Creates the definitions of Istio's networking kinds and of ServiceExport in a cluster. */
-    static void define(ClusterView cluster) throws IOException {
+    static void define(ClusterApiClient cluster) throws IOException {
         try (MappingIterator<JsonNode> all = new YAMLMapper()
                 .readerFor(JsonNode.class)
                 .readValues(HOME.resolve("crds.yaml").toFile())) {

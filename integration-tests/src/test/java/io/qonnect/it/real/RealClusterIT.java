@@ -14,8 +14,8 @@ import io.qonnect.testbed.process.Folders;
 import io.qonnect.testbed.process.JvmCommand;
 import io.qonnect.testbed.process.ReadinessWaiter;
 import io.qonnect.testbed.real.RealCluster;
-import io.qonnect.testbed.real.RealNetwork;
 import io.qonnect.testbed.real.RealNode;
+import io.qonnect.testbed.real.VirtualNodeNetwork;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,7 +52,7 @@ class RealClusterIT {
     private static Path folder;
 
     private static Path images;
-    private static RealNetwork network;
+    private static VirtualNodeNetwork network;
     private static RealCluster cloud;
     private static RealCluster fog;
     private static Web web;
@@ -62,7 +62,7 @@ class RealClusterIT {
         folder = Folders.create(
                 temporary.resolve("a-folder-such-as-a-user-may-have/for-all-that-is-kept/qonnect/demo-12345"));
         images = TestbedImages.ofUser(ProgressListener.SILENT).small();
-        network = RealNetwork.create(folder);
+        network = VirtualNodeNetwork.create(folder);
         var other = CompletableFuture.supplyAsync(() -> cluster("fog", List.of(node("one"))));
         cloud = cluster("cloud", TWO);
         fog = other.join();
@@ -210,7 +210,7 @@ class RealClusterIT {
     static final class Starter {
         public static void main(String[] arguments) {
             Path folder = Path.of(arguments[0]);
-            RealNetwork network = RealNetwork.create(folder);
+            VirtualNodeNetwork network = VirtualNodeNetwork.create(folder);
             RealCluster cluster = RealCluster.start(
                     network, "lost", List.of(node("one")), List.of(Path.of(arguments[1])), folder.resolve("lost"));
             Web web = Web.create(cluster.view(), "web", 1, Map.of());
@@ -235,7 +235,7 @@ class RealClusterIT {
         String prefix = Files.readString(ready);
         starter.kill();
         assertThat(Leftovers.of(prefix, lost)).anyMatch(line -> line.startsWith("process "));
-        RealNetwork.remove(lost);
+        VirtualNodeNetwork.remove(lost);
         assertThat(Leftovers.of(prefix, lost)).isEmpty();
     }
 }

@@ -3,7 +3,7 @@ package io.qonnect.it.real;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.testbed.kubernetes.ApiResource;
-import io.qonnect.testbed.kubernetes.ClusterView;
+import io.qonnect.testbed.kubernetes.ClusterApiClient;
 import io.qonnect.testbed.real.RealCluster;
 import java.io.IOException;
 import java.time.Duration;
@@ -112,7 +112,7 @@ class UsersIT {
 
     /** Returns the uid of productpage's pod, and the address by which it calls reviews. */
     private static List<String> callerAtEdge() {
-        ClusterView edge = real.federation().member("edge-cost").view();
+        ClusterApiClient edge = real.federation().member("edge-cost").view();
         return List.of(
                 edge.list(ApiResource.PODS, ConnectedBookinfo.NAME, "app=productpage")
                         .get(0)

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.kb.record.Json;
 import io.qonnect.testbed.kubernetes.ApiResource;
-import io.qonnect.testbed.kubernetes.ClusterView;
+import io.qonnect.testbed.kubernetes.ClusterApiClient;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -20,12 +20,12 @@ import java.util.Map;
  *
  * @param name name of the Deployment and the Service in the namespace {@code default}
  */
-record Web(String name, ClusterView view) {
+record Web(String name, ClusterApiClient view) {
     private static final String NAMESPACE = "default";
     private static final int PORT = 9080;
 
     /** Creates the Deployment and the Service. The pods also call the hosts named in their environment. */
-    static Web create(ClusterView view, String name, int replicas, Map<String, String> environment) {
+    static Web create(ClusterApiClient view, String name, int replicas, Map<String, String> environment) {
         ObjectNode deployment = Json.mapper().createObjectNode();
         deployment.put("apiVersion", "apps/v1").put("kind", "Deployment");
         deployment.putObject("metadata").put("name", name);

@@ -17,7 +17,7 @@ import io.qonnect.testbed.etcd.Etcd;
 import io.qonnect.testbed.federation.TestbedClusterSpec;
 import io.qonnect.testbed.kafka.FederationTopicInitializer;
 import io.qonnect.testbed.kubernetes.ApiResource;
-import io.qonnect.testbed.kubernetes.ClusterView;
+import io.qonnect.testbed.kubernetes.ClusterApiClient;
 import io.qonnect.testbed.kubernetes.KubeCluster;
 import io.qonnect.testbed.kubernetes.KubeOptions;
 import io.qonnect.testbed.kubernetes.Kubeconfig;
@@ -195,7 +195,7 @@ class LoginIT {
                             "true",
                             "networkPolicy.enabled",
                             "true"));
-            ClusterView api = hub.view();
+            ClusterApiClient api = hub.view();
             api.create(ApiResource.NAMESPACES, null, named("billing"));
             api.create(ApiResource.SERVICE_ACCOUNTS, "billing", named("pipeline"));
             ApiResource bindings = new ApiResource("rbac.authorization.k8s.io/v1", "rolebindings");
@@ -248,7 +248,7 @@ class LoginIT {
         return object;
     }
 
-    private static String token(ClusterView api, String namespace, String account) {
+    private static String token(ClusterApiClient api, String namespace, String account) {
         return api.create(new ApiResource("v1", "serviceaccounts/" + account + "/token"), namespace, named(account))
                 .at("/status/token")
                 .asText();

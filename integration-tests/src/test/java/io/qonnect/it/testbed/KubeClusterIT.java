@@ -10,7 +10,7 @@ import io.qonnect.testbed.ProgressListener;
 import io.qonnect.testbed.TestbedException;
 import io.qonnect.testbed.etcd.Etcd;
 import io.qonnect.testbed.kubernetes.ApiResource;
-import io.qonnect.testbed.kubernetes.ClusterView;
+import io.qonnect.testbed.kubernetes.ClusterApiClient;
 import io.qonnect.testbed.kubernetes.DeploymentAvailability;
 import io.qonnect.testbed.kubernetes.KubeCluster;
 import io.qonnect.testbed.kubernetes.KubeOptions;
@@ -61,7 +61,7 @@ class KubeClusterIT {
 
     @AfterEach
     void deleteAll() {
-        ClusterView view = cluster.view();
+        ClusterApiClient view = cluster.view();
         view.list(ApiResource.DEPLOYMENTS, Workload.NAMESPACE, null)
                 .forEach(deployment -> view.delete(
                         ApiResource.DEPLOYMENTS,
@@ -74,7 +74,7 @@ class KubeClusterIT {
 
     @Test
     void deploymentIsAvailableAfterPodDelay() {
-        ClusterView view = cluster.view();
+        ClusterApiClient view = cluster.view();
         try (var watch = view.watch(ApiResource.DEPLOYMENTS, Workload.NAMESPACE, "app=web")) {
             long created = System.nanoTime();
             view.create(ApiResource.DEPLOYMENTS, Workload.NAMESPACE, Workload.deployment("web", 3, "", "red"));
@@ -91,7 +91,7 @@ class KubeClusterIT {
 
     @Test
     void neverMakesAFailingDeploymentAvailable() {
-        ClusterView view = cluster.view();
+        ClusterApiClient view = cluster.view();
         view.create(ApiResource.DEPLOYMENTS, Workload.NAMESPACE, Workload.deployment("broken", 1, "true", "red"));
         await().atMost(Duration.ofSeconds(30)).until(() -> Workload.crashes(view, "broken"));
         assertThat(Workload.available(view, "broken")).isZero();
@@ -99,7 +99,7 @@ class KubeClusterIT {
 
     @Test
     void failsOnlyWithAnnotatedEnvironment() {
-        ClusterView view = cluster.view();
+        ClusterApiClient view = cluster.view();
         view.create(ApiResource.DEPLOYMENTS, Workload.NAMESPACE, Workload.deployment("a", 1, "COLOR=red", "red"));
         view.create(ApiResource.DEPLOYMENTS, Workload.NAMESPACE, Workload.deployment("b", 1, "COLOR=red", "blue"));
         view.create(ApiResource.DEPLOYMENTS, Workload.NAMESPACE, Workload.deployment("c", 1, "COLOR!=red", "red"));
@@ -113,7 +113,7 @@ class KubeClusterIT {
 
     @Test
     void keepsItsObjectsOverAKillOfEverything() {
-        ClusterView view = cluster.view();
+        ClusterApiClient view = cluster.view();
         view.create(ApiResource.DEPLOYMENTS, Workload.NAMESPACE, Workload.deployment("kept", 1, "", "red"));
         await().atMost(Duration.ofSeconds(30)).until(() -> Workload.available(view, "kept") == 1);
         try (var watch = view.watch(ApiResource.DEPLOYMENTS, Workload.NAMESPACE, "app=kept")) {
@@ -152,7 +152,7 @@ class KubeClusterIT {
 
     @Test
     void notesWritesInTheAuditLogWithTheirUser() throws Exception {
-        ClusterView.of(cluster.agentKubeconfig())
+        ClusterApiClient.of(cluster.agentKubeconfig())
                 .create(ApiResource.DEPLOYMENTS, Workload.NAMESPACE, Workload.deployment("audited", 0, "", "red"));
         List<String> events = Files.readAllLines(cluster.auditLog());
         assertThat(events)

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.kb.record.Json;
 import io.qonnect.testbed.kubernetes.ApiResource;
-import io.qonnect.testbed.kubernetes.ClusterView;
+import io.qonnect.testbed.kubernetes.ClusterApiClient;
 import io.qonnect.testbed.kubernetes.PodBehaviour;
 
 /** A small Deployment for the tests of the testbed. */
@@ -29,14 +29,14 @@ final class Workload {
         return deployment;
     }
 
-    static int available(ClusterView view, String name) {
+    static int available(ClusterApiClient view, String name) {
         return view.get(ApiResource.DEPLOYMENTS, NAMESPACE, name)
                 .map(deployment ->
                         deployment.path("status").path("availableReplicas").asInt())
                 .orElse(0);
     }
 
-    static boolean crashes(ClusterView view, String name) {
+    static boolean crashes(ClusterApiClient view, String name) {
         return view.list(ApiResource.PODS, NAMESPACE, "app=" + name).stream().anyMatch(Workload::isCrashing);
     }
 

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param loadBalancer the fields of its load balancers; null = none are declared
  */
 public record Connectivity(
-        @Nullable Driver driver,
+        @Nullable ConnectivityDriverType driver,
         @Nullable String network,
         @Nullable ServiceExposureMode expose,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> distances,
@@ -32,7 +32,7 @@ public record Connectivity(
     }
 
     public Connectivity(
-            @Nullable Driver driver,
+            @Nullable ConnectivityDriverType driver,
             @Nullable String network,
             @Nullable ServiceExposureMode expose,
             Map<String, String> distances) {
@@ -45,14 +45,14 @@ public record Connectivity(
 
     /**
      * Returns the mechanism that routes this cluster's cross-cluster calls. If none is declared, it is
-     * {@link Driver#SERVICE} when {@code network} or {@code expose} makes the pods reachable, and otherwise
-     * {@link Driver#VALUES}.
+     * {@link ConnectivityDriverType#SERVICE} when {@code network} or {@code expose} makes the pods reachable, and otherwise
+     * {@link ConnectivityDriverType#VALUES}.
      */
-    public Driver effectiveDriver() {
+    public ConnectivityDriverType effectiveDriver() {
         if (driver != null) {
             return driver;
         }
-        return network == null && expose == null ? Driver.VALUES : Driver.SERVICE;
+        return network == null && expose == null ? ConnectivityDriverType.VALUES : ConnectivityDriverType.SERVICE;
     }
 
     /** Whether the pods of both clusters reach each other by their addresses. */

@@ -22,7 +22,7 @@ import java.util.List;
 public record Links(
         AppKey application,
         Stamp stamp,
-        List<Route> routes,
+        List<ServiceRoute> routes,
         List<JsonNode> objects,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<AppKey> guests) {
     /** The prefix of the record key, which is followed by the application's key. */
@@ -50,7 +50,7 @@ public record Links(
     }
 
     /** Creates the record for a cluster from which no other application calls this application's Services. */
-    public Links(AppKey application, Stamp stamp, List<Route> routes, List<JsonNode> objects) {
+    public Links(AppKey application, Stamp stamp, List<ServiceRoute> routes, List<JsonNode> objects) {
         this(application, stamp, routes, objects, List.of());
     }
 

@@ -22,7 +22,7 @@ final class DocumentTreeBuilder {
 
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
-    private final Problems problems;
+    private final ProblemCollector problems;
     private final ManifestSection manifests;
     private final boolean secret;
     private final Deque<ParserStackFrame> open = new ArrayDeque<>();
@@ -39,7 +39,7 @@ final class DocumentTreeBuilder {
      * @param manifests the region that is parsed by kubectl's rules
      * @param secret whether the text may contain a Secret, so that problems must not quote it
      */
-    DocumentTreeBuilder(Problems problems, ManifestSection manifests, boolean secret) {
+    DocumentTreeBuilder(ProblemCollector problems, ManifestSection manifests, boolean secret) {
         this.secret = secret;
         this.problems = problems;
         this.manifests = manifests;

@@ -14,7 +14,7 @@ final class HelmTemplateDetector {
      * Returns a problem that identifies the text as a Helm template, if a template action is on or just above a line
      * with a parse problem.
      */
-    static Optional<Problem> detect(String text, Problems found) {
+    static Optional<Problem> detect(String text, ProblemCollector found) {
         int line = 0;
         for (String words : (Iterable<String>) text.lines()::iterator) {
             int number = ++line;

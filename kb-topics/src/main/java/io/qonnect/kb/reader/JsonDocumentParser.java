@@ -28,8 +28,8 @@ final class JsonDocumentParser {
      * Returns the parsed documents, or an empty list if a limit was exceeded. If the text is not JSON, returns an empty
      * Optional and records no problem.
      */
-    static Optional<List<LocatedValue>> read(String text, int maxDocuments, Problems problems) {
-        Problems found = new Problems();
+    static Optional<List<LocatedValue>> read(String text, int maxDocuments, ProblemCollector problems) {
+        ProblemCollector found = new ProblemCollector();
         List<LocatedValue> documents = new ArrayList<>();
         boolean secret = SecretDetector.mayBeIn(text);
         DocumentTreeBuilder tree = new DocumentTreeBuilder(found, ManifestSection.NOWHERE, secret);

@@ -49,7 +49,7 @@ public final class StrictDocumentParser {
      * problems.
      */
     public static DocumentParseResult inspect(byte[] bytes) {
-        Problems problems = new Problems();
+        ProblemCollector problems = new ProblemCollector();
         List<LocatedValue> documents = read(bytes, 1, ManifestSection.OF_APPLICATION, problems);
         Optional<Problem> encrypted = documents.stream().findFirst().flatMap(SopsDetector::problem);
         if (encrypted.isPresent()) {
@@ -59,13 +59,13 @@ public final class StrictDocumentParser {
     }
 
     private static ReadResult<List<LocatedValue>> read(byte[] bytes, int maxDocuments, ManifestSection manifests) {
-        Problems problems = new Problems();
+        ProblemCollector problems = new ProblemCollector();
         List<LocatedValue> documents = read(bytes, maxDocuments, manifests, problems);
         return problems.isEmpty() ? ReadResult.ok(documents) : ReadResult.refused(problems.list());
     }
 
     private static List<LocatedValue> read(
-            byte[] bytes, int maxDocuments, ManifestSection manifests, Problems problems) {
+            byte[] bytes, int maxDocuments, ManifestSection manifests, ProblemCollector problems) {
         if (bytes.length > LIMIT) {
             problems.add(document(
                     ErrorCodes.TOO_LARGE,
@@ -87,7 +87,7 @@ public final class StrictDocumentParser {
                     "Make it smaller"));
             return List.of();
         }
-        Problems found = new Problems();
+        ProblemCollector found = new ProblemCollector();
         List<LocatedValue> documents = parse(text.get(), maxDocuments, manifests, found);
         Optional<Problem> template =
                 found.isEmpty() ? Optional.empty() : HelmTemplateDetector.detect(text.get(), found);
@@ -106,7 +106,7 @@ public final class StrictDocumentParser {
     }
 
     private static List<LocatedValue> parse(
-            String text, int maxDocuments, ManifestSection manifests, Problems problems) {
+            String text, int maxDocuments, ManifestSection manifests, ProblemCollector problems) {
         char first = text.isBlank() ? ' ' : text.stripLeading().charAt(0);
         if (first == '{' || first == '[') {
             Optional<List<LocatedValue>> json = JsonDocumentParser.read(text, maxDocuments, problems);
@@ -117,7 +117,7 @@ public final class StrictDocumentParser {
         return YamlDocumentParser.read(text, maxDocuments, manifests, problems);
     }
 
-    private static void checkDocuments(List<LocatedValue> documents, boolean mayGrow, Problems problems) {
+    private static void checkDocuments(List<LocatedValue> documents, boolean mayGrow, ProblemCollector problems) {
         if (documents.isEmpty()) {
             problems.add(document(ErrorCodes.EMPTY, "is empty", "it must hold a value", "Write the document"));
         }

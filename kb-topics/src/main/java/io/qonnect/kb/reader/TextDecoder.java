@@ -20,7 +20,7 @@ final class TextDecoder {
     private TextDecoder() {}
 
     /** Returns the decoded text. If the bytes are not valid text, records a problem and returns empty. */
-    static Optional<String> decode(byte[] bytes, Problems problems) {
+    static Optional<String> decode(byte[] bytes, ProblemCollector problems) {
         Charset charset = charset(bytes);
         CharsetDecoder decoder = charset.newDecoder()
                 .onMalformedInput(CodingErrorAction.REPORT)

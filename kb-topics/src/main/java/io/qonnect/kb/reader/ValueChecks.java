@@ -16,13 +16,13 @@ public final class ValueChecks {
 
     private static final Pattern NUMBER = Pattern.compile("\\s*([0-9]{1,15})(?:[.,]0*|[.,]([0-9]{1,15}))?\\s*%?\\s*");
 
-    private final Problems problems;
+    private final ProblemCollector problems;
 
-    public ValueChecks(Problems problems) {
+    public ValueChecks(ProblemCollector problems) {
         this.problems = problems;
     }
 
-    public Problems problems() {
+    public ProblemCollector problems() {
         return problems;
     }
 

@@ -24,7 +24,7 @@ import org.snakeyaml.engine.v2.nodes.Tag;
 
 /** Reads YAML from parser events, so that all rules are checked before any object is built. */
 final class YamlDocumentParser {
-    private final Problems problems;
+    private final ProblemCollector problems;
     private final int maxDocuments;
     private final ManifestSection manifests;
     private final boolean secret;
@@ -34,7 +34,7 @@ final class YamlDocumentParser {
     private int startColumn;
     private boolean stopped;
 
-    private YamlDocumentParser(Problems problems, int maxDocuments, ManifestSection manifests, boolean secret) {
+    private YamlDocumentParser(ProblemCollector problems, int maxDocuments, ManifestSection manifests, boolean secret) {
         this.secret = secret;
         this.problems = problems;
         this.maxDocuments = maxDocuments;
@@ -43,7 +43,8 @@ final class YamlDocumentParser {
     }
 
     /** Parses the documents of a text, skipping null documents. */
-    static List<LocatedValue> read(String text, int maxDocuments, ManifestSection manifests, Problems problems) {
+    static List<LocatedValue> read(
+            String text, int maxDocuments, ManifestSection manifests, ProblemCollector problems) {
         YamlDocumentParser reader =
                 new YamlDocumentParser(problems, maxDocuments, manifests, SecretDetector.mayBeIn(text));
         try {

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * CloudEvents extension headers rather than fields, because a tombstone has no value and earlier releases ignore
  * unknown headers.
  *
- * @param author who makes the change, as {@link Author#of} returns it; null = unknown
+ * @param author who makes the change, as {@link AuthorNameSanitizer#of} returns it; null = unknown
  * @param expected the application version that a record of the topic {@code specs} replaces; null = whichever is
  *     current
  * @param owner the only writer of the application from now on, such as a cluster that holds it as a Kubernetes
@@ -28,8 +28,8 @@ public record ChangeHeaders(
     public static final ChangeHeaders NONE = new ChangeHeaders(null, null);
 
     public ChangeHeaders {
-        author = Author.of(author);
-        owner = Author.of(owner);
+        author = AuthorNameSanitizer.of(author);
+        owner = AuthorNameSanitizer.of(owner);
     }
 
     /** Creates headers that claim no ownership of the application. */

@@ -136,6 +136,7 @@ public final class RecordHeaders {
             return null;
         }
         byte[] value = header.value() == null ? new byte[0] : header.value();
-        return new String(value, 0, Math.min(value.length, 4 * (Author.MAX_LENGTH + 1)), StandardCharsets.UTF_8);
+        return new String(
+                value, 0, Math.min(value.length, 4 * (AuthorNameSanitizer.MAX_LENGTH + 1)), StandardCharsets.UTF_8);
     }
 }

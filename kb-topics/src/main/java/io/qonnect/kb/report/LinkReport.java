@@ -1,8 +1,8 @@
 package io.qonnect.kb.report;
 
 import io.qonnect.kb.link.Links;
-import io.qonnect.kb.link.Route;
 import io.qonnect.kb.link.ServiceEndpoints;
+import io.qonnect.kb.link.ServiceRoute;
 import io.qonnect.kb.name.AppKey;
 import java.util.Collections;
 import java.util.List;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record LinkReport(
         AppKey application,
-        List<Route> routes,
+        List<ServiceRoute> routes,
         Map<String, ServiceEndpoints> exports,
         @Nullable String problem) {
     public LinkReport {

@@ -21,16 +21,16 @@ import org.jspecify.annotations.Nullable;
  */
 public record ComponentScores(
         String component,
-        List<Candidate> candidates,
+        List<CandidateCluster> candidates,
         int feasible,
         Map<String, Integer> reasons,
         List<ClusterRejection> rejections,
-        @Nullable Offers offers) {
+        @Nullable MoveProposals offers) {
 
     /** Creates scores without proposed moves to better-scoring clusters, so that the lead evaluates moves itself. */
     public ComponentScores(
             String component,
-            List<Candidate> candidates,
+            List<CandidateCluster> candidates,
             int feasible,
             Map<String, Integer> reasons,
             List<ClusterRejection> rejections) {
@@ -38,7 +38,7 @@ public record ComponentScores(
     }
 
     /** Returns a copy with the moves to better-scoring clusters that were found worthwhile. */
-    public ComponentScores with(@Nullable Offers evaluatedOffers) {
+    public ComponentScores with(@Nullable MoveProposals evaluatedOffers) {
         return new ComponentScores(component, candidates, feasible, reasons, rejections, evaluatedOffers);
     }
 

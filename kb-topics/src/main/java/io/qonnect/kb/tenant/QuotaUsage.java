@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.Wish;
-import io.qonnect.kb.application.reading.manifest.Kind;
+import io.qonnect.kb.application.reading.manifest.ManifestKind;
 import io.qonnect.kb.application.reading.manifest.PodRequestCalculator;
 import io.qonnect.kb.cluster.Resources;
 import java.util.stream.Stream;
@@ -43,14 +43,14 @@ public record QuotaUsage(int components, long cpuMillis, long memoryBytes) {
     /** Returns the request of one pod of each DaemonSet. The component's own request leaves these out. */
     static Resources daemonSetRequest(ComponentSpec component) {
         return component.manifests().stream()
-                .filter(manifest -> kindOf(manifest) == Kind.DaemonSet)
-                .map(manifest -> PodRequestCalculator.ofAccepted(Kind.DaemonSet, manifest))
+                .filter(manifest -> kindOf(manifest) == ManifestKind.DaemonSet)
+                .map(manifest -> PodRequestCalculator.ofAccepted(ManifestKind.DaemonSet, manifest))
                 .reduce(Resources.ZERO, Resources::plus);
     }
 
     /** Returns the usage of the pods that the component's autoscalers may add to the replicas of one object. */
     private static QuotaUsage addedByAutoscalers(ComponentSpec component, JsonNode object) {
-        Kind kind = kindOf(object);
+        ManifestKind kind = kindOf(object);
         if (!kind.hasReplicas() && !kind.isIntegration()) {
             return NONE;
         }
@@ -68,16 +68,16 @@ public record QuotaUsage(int components, long cpuMillis, long memoryBytes) {
     }
 
     /** An integration matches by name alone, because Camel K gives its name to the objects that run it. */
-    private static boolean scales(JsonNode autoscaler, Kind kind, JsonNode workload) {
+    private static boolean scales(JsonNode autoscaler, ManifestKind kind, JsonNode workload) {
         JsonNode target = autoscaler.at("/spec/scaleTargetRef");
         String targetKind = target.path("kind").asText("Deployment");
         return target.path("name").equals(workload.at("/metadata/name"))
                 && (kind.isIntegration() || targetKind.equals(kind.name()));
     }
 
-    private static Kind kindOf(JsonNode manifest) {
+    private static ManifestKind kindOf(JsonNode manifest) {
         String apiVersion = manifest.path("apiVersion").asText();
-        return Kind.of(apiVersion, manifest.path("kind").asText()).orElse(Kind.Custom);
+        return ManifestKind.of(apiVersion, manifest.path("kind").asText()).orElse(ManifestKind.Custom);
     }
 
     private static long maxReplicasOf(JsonNode manifest) {

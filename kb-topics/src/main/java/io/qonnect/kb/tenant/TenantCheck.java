@@ -5,7 +5,7 @@ import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.reader.ErrorCodes;
 import io.qonnect.kb.reader.Problem;
-import io.qonnect.kb.reader.Problems;
+import io.qonnect.kb.reader.ProblemCollector;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongFunction;
@@ -32,7 +32,10 @@ public final class TenantCheck {
         TenantCheck check = new TenantCheck(tenant);
         spec.components().forEach(check::component);
         check.quota(others.plus(QuotaUsage.of(spec)), others.plus(before));
-        return check.problems.stream().distinct().limit(Problems.MAX_PROBLEMS).toList();
+        return check.problems.stream()
+                .distinct()
+                .limit(ProblemCollector.MAX_PROBLEMS)
+                .toList();
     }
 
     private void component(ComponentSpec component) {

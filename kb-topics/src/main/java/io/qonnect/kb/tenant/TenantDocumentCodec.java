@@ -8,7 +8,7 @@ import io.qonnect.kb.reader.DocumentParseResult;
 import io.qonnect.kb.reader.ErrorCodes;
 import io.qonnect.kb.reader.LocatedValue;
 import io.qonnect.kb.reader.Problem;
-import io.qonnect.kb.reader.Problems;
+import io.qonnect.kb.reader.ProblemCollector;
 import io.qonnect.kb.reader.ReadResult;
 import io.qonnect.kb.reader.ValueChecks;
 import io.qonnect.kb.record.Json;
@@ -29,7 +29,7 @@ public final class TenantDocumentCodec {
     private static final Pattern HOST = Pattern.compile("(\\*\\.)?" + LABEL + "(\\." + LABEL + ")*");
     private static final Pattern CUSTOM_KIND = Pattern.compile("[A-Z][A-Za-z0-9]*(\\." + LABEL + ")+");
 
-    private final ValueChecks checks = new ValueChecks(new Problems());
+    private final ValueChecks checks = new ValueChecks(new ProblemCollector());
 
     private TenantDocumentCodec() {}
 

@@ -1,7 +1,7 @@
 package io.qonnect.kb.tenant;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.qonnect.kb.application.reading.manifest.Kind;
+import io.qonnect.kb.application.reading.manifest.ManifestKind;
 import io.qonnect.kb.name.DnsLabel;
 import io.qonnect.kb.reader.ErrorCodes;
 import io.qonnect.kb.reader.Problem;
@@ -73,7 +73,7 @@ final class TrafficDiversionCheck {
     private void byKind() {
         String kind = object.path("kind").asText();
         String group = object.path("apiVersion").asText().replaceFirst("/.*", "");
-        boolean builtIn = Kind.of(object.path("apiVersion").asText(), kind)
+        boolean builtIn = ManifestKind.of(object.path("apiVersion").asText(), kind)
                 .filter(known -> !known.isThirdParty())
                 .isPresent();
         String name = builtIn ? kind : kind + "." + group;

@@ -9,7 +9,7 @@ import io.qonnect.kb.command.Command;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.event.Event;
 import io.qonnect.kb.placement.Placement;
-import io.qonnect.kb.reader.Problems;
+import io.qonnect.kb.reader.ProblemCollector;
 import io.qonnect.kb.reader.ReadResult;
 import io.qonnect.kb.reader.StrictDocumentParser;
 import io.qonnect.kb.record.DeadLetter;
@@ -76,7 +76,7 @@ public enum Decoder {
 
     private static void answered(ReadResult<?> read) {
         require(read.isOk() == read.problems().isEmpty(), "a value and problems, or neither");
-        require(read.problems().size() <= Problems.MAX_PROBLEMS, "too many problems");
+        require(read.problems().size() <= ProblemCollector.MAX_PROBLEMS, "too many problems");
         for (String sentence : read.sentences()) {
             fit(sentence);
             require(sentence.endsWith("."), sentence);

@@ -40,14 +40,16 @@ class BadInputTest {
                 .as(() -> problems.stream().map(Problem::sentence).toList().toString())
                 .isEqualTo(input.code());
         assertThat(allocated).as("bytes allocated").isLessThanOrEqualTo(MOST_BYTES);
-        assertThat(problems).hasSizeLessThanOrEqualTo(Problems.MAX_PROBLEMS).allSatisfy(p -> {
-            assertThat(p.code()).matches("[A-Z][A-Z_0-9]+");
-            assertThat(p.sentence())
-                    .endsWith(".")
-                    .hasSizeLessThan(2_000)
-                    .doesNotContain("java.", "Exception")
-                    .doesNotContainPattern("\\p{Cntrl}");
-        });
+        assertThat(problems)
+                .hasSizeLessThanOrEqualTo(ProblemCollector.MAX_PROBLEMS)
+                .allSatisfy(p -> {
+                    assertThat(p.code()).matches("[A-Z][A-Z_0-9]+");
+                    assertThat(p.sentence())
+                            .endsWith(".")
+                            .hasSizeLessThan(2_000)
+                            .doesNotContain("java.", "Exception")
+                            .doesNotContainPattern("\\p{Cntrl}");
+                });
     }
 
     @Test

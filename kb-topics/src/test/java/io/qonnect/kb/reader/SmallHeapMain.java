@@ -10,7 +10,7 @@ final class SmallHeapMain {
     public static void main(String[] args) {
         int read = 0;
         for (BadInput input : BadInputs.all()) {
-            read += input.problems().size() <= Problems.MAX_PROBLEMS ? 1 : 0;
+            read += input.problems().size() <= ProblemCollector.MAX_PROBLEMS ? 1 : 0;
         }
         System.out.println("read " + read);
     }

@@ -198,7 +198,7 @@ class StrictDocumentParserTest {
                 .extracting(Problem::code)
                 .containsExactly(
                         ErrorCodes.YAML_TAG, ErrorCodes.YAML_DUPLICATE_KEY, ErrorCodes.YAML_ALIAS, ErrorCodes.NUMBER);
-        assertThat(problems("- .nan\n".repeat(200))).hasSize(Problems.MAX_PROBLEMS);
+        assertThat(problems("- .nan\n".repeat(200))).hasSize(ProblemCollector.MAX_PROBLEMS);
     }
 
     @Test

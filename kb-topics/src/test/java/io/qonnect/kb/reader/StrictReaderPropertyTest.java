@@ -71,7 +71,7 @@ class StrictReaderPropertyTest {
         ReadResult<LocatedValue> read = StrictDocumentParser.read(bytes);
         assertThat(read.isOk()).isEqualTo(read.problems().isEmpty());
         assertThat(read.problems())
-                .hasSizeLessThanOrEqualTo(Problems.MAX_PROBLEMS)
+                .hasSizeLessThanOrEqualTo(ProblemCollector.MAX_PROBLEMS)
                 .allSatisfy(p -> assertThat(p.sentence())
                         .endsWith(".")
                         .doesNotContain("java.", "Exception")

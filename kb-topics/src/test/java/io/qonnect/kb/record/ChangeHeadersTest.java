@@ -21,8 +21,8 @@ class ChangeHeadersTest {
 
     @Test
     void keepsAnAuthorOnOneLineWithoutControlCharacters() {
-        assertThat(Author.of("a\nb\u001b[2J")).isEqualTo("a\\u000ab\\u001b[2J");
-        assertThat(Author.of(" \t")).isNull();
+        assertThat(AuthorNameSanitizer.of("a\nb\u001b[2J")).isEqualTo("a\\u000ab\\u001b[2J");
+        assertThat(AuthorNameSanitizer.of(" \t")).isNull();
     }
 
     @Test
@@ -30,8 +30,8 @@ class ChangeHeadersTest {
         for (String unit : List.of("x", "x\0", "\ud83d\ude00")) {
             headers.add(ChangeHeaders.AUTHOR, unit.repeat(100_000).getBytes(UTF_8));
             String author = Objects.requireNonNull(RecordHeaders.change(headers).author());
-            assertThat(author.codePoints().count()).isEqualTo(Author.MAX_LENGTH);
-            assertThat(author).endsWith("...").isEqualTo(Author.of(author));
+            assertThat(author.codePoints().count()).isEqualTo(AuthorNameSanitizer.MAX_LENGTH);
+            assertThat(author).endsWith("...").isEqualTo(AuthorNameSanitizer.of(author));
         }
     }
 

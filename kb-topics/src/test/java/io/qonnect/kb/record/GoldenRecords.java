@@ -22,13 +22,13 @@ import io.qonnect.kb.fixture.Bookinfo;
 import io.qonnect.kb.fixture.PaperTestbed;
 import io.qonnect.kb.fixture.SpecBuilder;
 import io.qonnect.kb.link.Connectivity;
-import io.qonnect.kb.link.Driver;
+import io.qonnect.kb.link.ConnectivityDriverType;
 import io.qonnect.kb.link.Endpoint;
 import io.qonnect.kb.link.Links;
 import io.qonnect.kb.link.ProbePeers;
-import io.qonnect.kb.link.Route;
 import io.qonnect.kb.link.ServiceEndpoints;
 import io.qonnect.kb.link.ServiceExposureMode;
+import io.qonnect.kb.link.ServiceRoute;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.order.OperatorOrder;
@@ -43,7 +43,7 @@ import io.qonnect.kb.report.NodeReading;
 import io.qonnect.kb.report.NodeReport;
 import io.qonnect.kb.report.Report;
 import io.qonnect.kb.report.ReportPosition;
-import io.qonnect.kb.score.Candidate;
+import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.kb.score.ClusterRejection;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.kb.score.RescoreRequest;
@@ -97,7 +97,7 @@ final class GoldenRecords {
     }
 
     private static void putLinks(Map<String, Object> all) {
-        List<Route> routes = List.of(new Route("reviews", "reviews", "fog-energy", "node ports"));
+        List<ServiceRoute> routes = List.of(new ServiceRoute("reviews", "reviews", "fog-energy", "node ports"));
         ProbePeers.Peer peer = new ProbePeers.Peer("fog-energy", "node ports", "192.0.2.7", 30946);
         ServiceEndpoints endpoints = new ServiceEndpoints(
                 List.of(new Endpoint("10.42.0.5", Map.of("http", 9080), "details-0", "bookinfo-details")),
@@ -106,7 +106,7 @@ final class GoldenRecords {
                 "cluster-registration-connected",
                 registration()
                         .withConnectivity(new Connectivity(
-                                Driver.ISTIO_MULTICLUSTER,
+                                ConnectivityDriverType.ISTIO_MULTICLUSTER,
                                 "berlin",
                                 ServiceExposureMode.LOAD_BALANCER,
                                 Map.of("edge-cost", "12 ms"))));
@@ -150,7 +150,9 @@ final class GoldenRecords {
         ScoreTerm term = new ScoreTerm(Objective.energy, 2.4042, "W", 1, 1, 1, FactState.Fresh, "label", AT, Map.of());
         ComponentScores reviews = new ComponentScores(
                 "reviews",
-                List.of(new Candidate("fog-energy", 1, 0, List.of(term)), new Candidate("fog-cost", 0.5, 0, List.of())),
+                List.of(
+                        new CandidateCluster("fog-energy", 1, 0, List.of(term)),
+                        new CandidateCluster("fog-cost", 0.5, 0, List.of())),
                 2,
                 Map.of("TierMismatch", 6, "Cordoned", 1),
                 List.of(new ClusterRejection("fog-performance", "Cordoned", "fog-performance is cordoned.")));

@@ -1,6 +1,6 @@
 package io.qonnect.planner.connectivity;
 
-import io.qonnect.kb.link.Driver;
+import io.qonnect.kb.link.ConnectivityDriverType;
 import io.qonnect.kb.link.ServiceEndpoints;
 import io.qonnect.planner.connectivity.driver.ClusterNetwork;
 import io.qonnect.planner.connectivity.driver.ConnectivityDriver;
@@ -82,7 +82,7 @@ public final class ConnectivityDrivers {
     /** Returns why there is no network path from one cluster to another, as a sentence without a full stop. */
     public static String whyNoPath(ClusterNetwork from, ClusterNetwork to) {
         for (ClusterNetwork one : List.of(from, to)) {
-            if (one.driver() == Driver.VALUES) {
+            if (one.driver() == ConnectivityDriverType.VALUES) {
                 return one.cluster() + " declares neither network nor expose";
             }
         }
@@ -95,6 +95,6 @@ public final class ConnectivityDrivers {
             return headless.get();
         }
         return "the two are not in one network, and " + to.cluster() + " declares no "
-                + (to.driver() == Driver.ISTIO ? "gateway with its network" : "expose");
+                + (to.driver() == ConnectivityDriverType.ISTIO ? "gateway with its network" : "expose");
     }
 }

@@ -5,7 +5,7 @@ import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.link.Links;
-import io.qonnect.kb.link.Route;
+import io.qonnect.kb.link.ServiceRoute;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.planner.connectivity.driver.ConnectivityDriver;
 import io.qonnect.planner.connectivity.driver.ProvidedService;
@@ -40,7 +40,7 @@ public final class LinkPlanner {
         if (driver.isEmpty()) {
             return Optional.empty();
         }
-        List<Route> routes = new ArrayList<>();
+        List<ServiceRoute> routes = new ArrayList<>();
         List<JsonNode> objects = new ArrayList<>();
         Set<AppKey> callerApplications = new TreeSet<>();
         for (ProvidedService service : services(decision, cluster, context)) {

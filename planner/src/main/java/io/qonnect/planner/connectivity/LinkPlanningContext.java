@@ -15,5 +15,5 @@ public interface LinkPlanningContext {
     ServiceEndpoints endpoints(String cluster, String service);
 
     /** Returns the copies of other applications that call Services of this one. */
-    List<ExternalCaller> externalCallers();
+    List<CrossAppCaller> externalCallers();
 }

@@ -1,6 +1,6 @@
 package io.qonnect.planner.connectivity;
 
-import io.qonnect.kb.link.Driver;
+import io.qonnect.kb.link.ConnectivityDriverType;
 import io.qonnect.kb.link.ProbePeers;
 import io.qonnect.kb.link.ServiceEndpoints;
 import io.qonnect.planner.connectivity.driver.ClusterNetwork;
@@ -38,7 +38,7 @@ public final class ProbePeerPlanner {
             Function<String, ServiceEndpoints> probes,
             List<String> addresses) {
         Stream<ProbePeers.Peer> named = addresses.stream().limit(MAX_ADDRESSES).map(ProbePeers.Peer::at);
-        if (localNetwork.driver() == Driver.VALUES) {
+        if (localNetwork.driver() == ConnectivityDriverType.VALUES) {
             return addresses.isEmpty() ? Optional.empty() : Optional.of(new ProbePeers(named.toList(), true));
         }
         Stream<ProbePeers.Peer> agents = all.stream()

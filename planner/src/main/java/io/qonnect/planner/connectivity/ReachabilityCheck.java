@@ -1,7 +1,7 @@
 package io.qonnect.planner.connectivity;
 
-import io.qonnect.kb.link.Route;
 import io.qonnect.kb.link.ServiceEndpoints;
+import io.qonnect.kb.link.ServiceRoute;
 import io.qonnect.kb.report.LinkReport;
 import io.qonnect.planner.connectivity.driver.ClusterNetwork;
 import io.qonnect.planner.connectivity.driver.ConnectivityDriver;
@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 public record ReachabilityCheck(Map<String, LinkReport> reports, Function<String, ClusterNetwork> networks) {
 
     /** Returns the routes that a cluster has applied for a Service. */
-    public List<Route> routes(String cluster, String service) {
+    public List<ServiceRoute> routes(String cluster, String service) {
         return Stream.ofNullable(reports.get(cluster))
                 .flatMap(report -> report.routes().stream())
                 .filter(route -> route.service().equals(service))
@@ -60,7 +60,7 @@ public record ReachabilityCheck(Map<String, LinkReport> reports, Function<String
     }
 
     /** Returns why calls over an applied route would not arrive; empty = no known obstacle. */
-    public Optional<String> whyUnreachable(ProvidedService service, String from, Route route, int serving) {
+    public Optional<String> whyUnreachable(ProvidedService service, String from, ServiceRoute route, int serving) {
         // Trust a route within the caller's own cluster unless the route is known to have no endpoints. The agent
         // reports the endpoints of local pods only during a move, so there is usually nothing to check.
         Optional<String> why = route.cluster().equals(from) && !route.empty()

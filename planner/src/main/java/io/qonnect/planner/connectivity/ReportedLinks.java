@@ -1,6 +1,6 @@
 package io.qonnect.planner.connectivity;
 
-import io.qonnect.kb.link.Route;
+import io.qonnect.kb.link.ServiceRoute;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.report.LinkReport;
 import java.util.Collections;
@@ -55,7 +55,7 @@ public final class ReportedLinks {
     }
 
     /** Returns the routes that a cluster reports for an application's Services. */
-    public List<Route> routes(String cluster, AppKey application) {
+    public List<ServiceRoute> routes(String cluster, AppKey application) {
         LinkReport report = of(application).get(cluster);
         return report == null ? List.of() : report.routes();
     }

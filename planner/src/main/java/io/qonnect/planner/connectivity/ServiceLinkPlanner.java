@@ -6,7 +6,7 @@ import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.link.Endpoint;
-import io.qonnect.kb.link.Route;
+import io.qonnect.kb.link.ServiceRoute;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.planner.connectivity.driver.ClusterNetwork;
 import io.qonnect.planner.connectivity.driver.ConnectivityDriver;
@@ -61,7 +61,7 @@ final class ServiceLinkPlanner {
         this.moving = copies.isMoving();
         // a Retired caller counts, too: its pods still make calls while they terminate
         decision.copies().stream().filter(this::calls).forEach(copy -> callers.add(copy.cluster()));
-        for (ExternalCaller externalCaller : context.externalCallers()) {
+        for (CrossAppCaller externalCaller : context.externalCallers()) {
             if (externalCaller.service().equals(service.name())
                     && CallGraph.admits(service, externalCaller.application())) {
                 callers.add(externalCaller.cluster());
@@ -89,9 +89,9 @@ final class ServiceLinkPlanner {
         return callerApplications;
     }
 
-    List<Route> routes() {
+    List<ServiceRoute> routes() {
         return callTargets.stream()
-                .map(callTarget -> new Route(
+                .map(callTarget -> new ServiceRoute(
                         service.name(),
                         callTarget.copy().component(),
                         callTarget.copy().cluster(),

@@ -3,7 +3,7 @@ package io.qonnect.planner.connectivity;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.Dependency;
-import io.qonnect.kb.link.Driver;
+import io.qonnect.kb.link.ConnectivityDriverType;
 import io.qonnect.planner.connectivity.driver.ClusterNetwork;
 import java.util.Collection;
 import java.util.HashMap;
@@ -35,7 +35,7 @@ public final class UnreachableClusterPairs {
     /** Finds the missing network paths among all clusters that the components are in or may move to. */
     public static UnreachableClusterPairs of(ApplicationSpec spec, Collection<ClusterNetwork> clusters) {
         List<ClusterNetwork> linked = clusters.stream()
-                .filter(cluster -> cluster.driver() != Driver.VALUES)
+                .filter(cluster -> cluster.driver() != ConnectivityDriverType.VALUES)
                 .toList();
         Map<Pair, String> reasons = new HashMap<>();
         for (ClusterNetwork from : linked) {

@@ -34,7 +34,7 @@ final class ScoreSimulator {
     private final Instant now;
     private final Map<String, ClusterProfile> profiles = new LinkedHashMap<>();
     private final Map<String, Set<String>> changedValues = new HashMap<>();
-    private final Map<AppKey, ScoredApplication> applications = new TreeMap<>();
+    private final Map<AppKey, DryRunScoringState> applications = new TreeMap<>();
     private final Map<AppKey, Decision> decisions;
     private @Nullable MoveTargetPrefilter prefilter;
 
@@ -51,7 +51,7 @@ final class ScoreSimulator {
     /** Adds a spec and marks its application as needing a score sheet. */
     void wish(Wish wish) {
         if (wish.wanted().isPresent()) {
-            applications.put(wish.application(), new ScoredApplication(wish, decisions.get(wish.application())));
+            applications.put(wish.application(), new DryRunScoringState(wish, decisions.get(wish.application())));
         }
     }
 
@@ -60,7 +60,7 @@ final class ScoreSimulator {
      * a sheet only when it may move.
      */
     void wake(AppKey key) {
-        application(key).ifPresent(ScoredApplication::wake);
+        application(key).ifPresent(DryRunScoringState::wake);
     }
 
     /** Reuses a score sheet that another instance of this class has computed from the same input. */
@@ -106,7 +106,7 @@ final class ScoreSimulator {
         application(rescore.application()).ifPresent(scored -> scored.rescore(rescore));
     }
 
-    private Optional<ScoredApplication> application(AppKey key) {
+    private Optional<DryRunScoringState> application(AppKey key) {
         return Optional.ofNullable(applications.get(key));
     }
 
@@ -117,7 +117,7 @@ final class ScoreSimulator {
      *     capacity of a cluster has changed
      */
     List<ScoreSheet> takeSheets(boolean all) {
-        List<ScoredApplication> due = due();
+        List<DryRunScoringState> due = due();
         return due.parallelStream()
                 .filter(scored -> all || due.size() <= MAX_IMMEDIATE_RESCORES || !scored.isDueOnlyForCapacity())
                 .map(scored -> scored.sheet(profiles.values(), now, changedValues))
@@ -138,7 +138,7 @@ final class ScoreSimulator {
         return !due().isEmpty();
     }
 
-    private List<ScoredApplication> due() {
+    private List<DryRunScoringState> due() {
         MoveTargetPrefilter current = prefilter == null ? new MoveTargetPrefilter(profiles.values()) : prefilter;
         prefilter = current;
         return applications.values().stream()
@@ -147,7 +147,7 @@ final class ScoreSimulator {
     }
 
     ScoreRequest request(Wish wish) {
-        return new ScoredApplication(wish, decisions.get(wish.application()))
+        return new DryRunScoringState(wish, decisions.get(wish.application()))
                 .request(wish.wanted().orElseThrow(), profiles.values(), now, changedValues);
     }
 

@@ -1,7 +1,7 @@
 package io.qonnect.planner.joint;
 
-import io.qonnect.kb.score.Candidate;
-import io.qonnect.kb.score.Offers;
+import io.qonnect.kb.score.CandidateCluster;
+import io.qonnect.kb.score.MoveProposals;
 import io.qonnect.planner.connectivity.UnreachableClusterPairs;
 import io.qonnect.planner.joint.JointPlacementComponent.MovePolicy;
 import io.qonnect.planner.selection.ClusterAvailability;
@@ -114,7 +114,7 @@ public final class JointClusterSelector {
                 options.addAll(moves(member, c -> cost(c) + (isSkipped(member, c) ? PlacementCost.ALL_TIERS : 0)));
             }
         } else {
-            Candidate now = member.candidate(present.cluster());
+            CandidateCluster now = member.candidate(present.cluster());
             boolean free = member.freedom() == MovePolicy.ForScore;
             long unlisted = free && present.newWish() ? PlacementCost.ALL_TIERS : 0;
             options.add(new PlacementOption(currentIndex, now == null ? unlisted : cost(now), true, true));
@@ -135,11 +135,11 @@ public final class JointClusterSelector {
         return options;
     }
 
-    private static boolean isSkipped(JointPlacementComponent member, Candidate candidate) {
+    private static boolean isSkipped(JointPlacementComponent member, CandidateCluster candidate) {
         return member.favourite() != null && !candidate.cluster().equals(member.favourite());
     }
 
-    private static long cost(Candidate candidate) {
+    private static long cost(CandidateCluster candidate) {
         return PlacementCost.ofRank(candidate) + PlacementCost.of(1 - candidate.total());
     }
 
@@ -148,7 +148,7 @@ public final class JointClusterSelector {
      * cost of each move is reduced by its benefit, as computed by {@link #moveBenefit}.
      */
     private List<PlacementOption> offers(JointPlacementComponent member, PlacementOption due) {
-        Candidate now = due.proper() ? member.candidate(name(due)) : null;
+        CandidateCluster now = due.proper() ? member.candidate(name(due)) : null;
         if (now == null || member.freedom() != MovePolicy.ForOffers) {
             return List.of(due);
         }
@@ -166,9 +166,9 @@ public final class JointClusterSelector {
      * <p>If the score sheet lists the worthwhile moves, that list decides the sign: a listed move is always positive,
      * and any other move is negative.
      */
-    private long moveBenefit(JointPlacementComponent member, Candidate offer, Candidate now) {
+    private long moveBenefit(JointPlacementComponent member, CandidateCluster offer, CandidateCluster now) {
         long worth = PlacementCost.of(Math.min(gain(offer, now) - minImprovement, offer.total() - now.total()));
-        Offers evaluatedOffers = member.scores().offers();
+        MoveProposals evaluatedOffers = member.scores().offers();
         if (evaluatedOffers == null) {
             return worth;
         }
@@ -184,7 +184,7 @@ public final class JointClusterSelector {
      * sheet includes only for some clusters. If neither cluster has raw values, the gain is the difference of the total
      * scores. If only one cluster has raw values, that difference is capped at 0.
      */
-    private static double gain(Candidate offer, Candidate now) {
+    private static double gain(CandidateCluster offer, CandidateCluster now) {
         double byScore = offer.total() - now.total();
         if (offer.terms().isEmpty() != now.terms().isEmpty()) {
             return Math.min(0, byScore);
@@ -193,7 +193,7 @@ public final class JointClusterSelector {
     }
 
     /** Returns an option for each other cluster on which the component has not failed. */
-    private List<PlacementOption> moves(JointPlacementComponent member, ToLongFunction<Candidate> cost) {
+    private List<PlacementOption> moves(JointPlacementComponent member, ToLongFunction<CandidateCluster> cost) {
         return member.scores().candidates().stream()
                 .filter(c -> !member.isIn(c.cluster()) && !member.failed().contains(c.cluster()))
                 .map(c -> new PlacementOption(
@@ -213,8 +213,8 @@ public final class JointClusterSelector {
         long saved = 0;
         for (int i = 0; i < members.size(); i++) {
             JointPlacementComponent member = members.get(i);
-            Candidate now = after.get(i).isMove() ? member.candidate(name(before.get(i))) : null;
-            Candidate next = now == null ? null : member.candidate(name(after.get(i)));
+            CandidateCluster now = after.get(i).isMove() ? member.candidate(name(before.get(i))) : null;
+            CandidateCluster next = now == null ? null : member.candidate(name(after.get(i)));
             if (now != null && next != null) {
                 moves.add(member.name() + " in " + next.cluster());
                 gain += gain(next, now);
@@ -297,10 +297,10 @@ public final class JointClusterSelector {
 
     private SelectionResult pick(
             JointPlacementComponent member, SelectionResult.Kind kind, String cluster, String text) {
-        Candidate chosen = member.candidate(cluster);
+        CandidateCluster chosen = member.candidate(cluster);
         Map<String, String> refused = new TreeMap<>();
         member.scores().candidates().stream()
-                .map(Candidate::cluster)
+                .map(CandidateCluster::cluster)
                 .takeWhile(other -> !other.equals(cluster))
                 .filter(other -> !member.isIn(other) && !member.failed().contains(other))
                 .forEach(other -> {

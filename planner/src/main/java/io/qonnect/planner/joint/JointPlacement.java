@@ -1,7 +1,7 @@
 package io.qonnect.planner.joint;
 
 import io.qonnect.kb.decision.PendingComponent;
-import io.qonnect.kb.score.Candidate;
+import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.planner.selection.ClusterAvailability.ExclusionReason;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -93,10 +93,11 @@ public final class JointPlacement {
      */
     public List<String> reasons(String component, String cluster, Map<String, String> refused) {
         JointPlacementComponent member = members.get(index(component));
-        Candidate chosen = member.candidate(cluster);
+        CandidateCluster chosen = member.candidate(cluster);
         List<String> better = member.scores().candidates().stream()
-                .takeWhile(c -> chosen != null && (Candidate.RANK.compare(c, chosen) < 0 || c.total() > chosen.total()))
-                .map(Candidate::cluster)
+                .takeWhile(c ->
+                        chosen != null && (CandidateCluster.RANK.compare(c, chosen) < 0 || c.total() > chosen.total()))
+                .map(CandidateCluster::cluster)
                 .filter(c -> !refused.containsKey(c) && !member.failed().contains(c))
                 .filter(c -> !member.isIn(c) || member.reasonToLeave() == null)
                 .limit(MAX_NAMED)

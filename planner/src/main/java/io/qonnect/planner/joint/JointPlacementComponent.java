@@ -4,7 +4,7 @@ import io.qonnect.kb.application.ClusterAffinity;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.name.HostAndPort;
-import io.qonnect.kb.score.Candidate;
+import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.planner.selection.CurrentPlacement;
 import java.util.List;
@@ -85,7 +85,7 @@ public record JointPlacementComponent(
 
     /** Returns the component's score sheet entry for a cluster; null = the cluster is not listed. */
     @Nullable
-    Candidate candidate(String cluster) {
+    CandidateCluster candidate(String cluster) {
         return scores.candidates().stream()
                 .filter(c -> c.cluster().equals(cluster))
                 .findFirst()

@@ -1,6 +1,6 @@
 package io.qonnect.planner.joint;
 
-import io.qonnect.kb.score.Candidate;
+import io.qonnect.kb.score.CandidateCluster;
 
 /**
  * The scale on which joint placements are compared; lower is better. Each level outweighs the largest possible sum of
@@ -38,7 +38,7 @@ final class PlacementCost {
     }
 
     /** Returns a cluster's cost for being in a less preferred tier and for the Preferred limits that it violates. */
-    static long ofRank(Candidate candidate) {
+    static long ofRank(CandidateCluster candidate) {
         return candidate.tierRank() * TIER + Math.min(MAX_BROKEN, candidate.broken()) * PREFERRED;
     }
 }

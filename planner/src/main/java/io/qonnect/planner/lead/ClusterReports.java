@@ -6,7 +6,7 @@ import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.kb.report.Heartbeat;
 import io.qonnect.kb.report.Report;
 import io.qonnect.planner.copies.draft.CopyHistory;
-import io.qonnect.planner.copies.failure.MissingKindFailureHandler;
+import io.qonnect.planner.copies.failure.MissingKindFailureClassifier;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -165,7 +165,7 @@ final class ClusterReports {
         Entry entry = new Entry(report, incarnation, old || unread, history);
         components.put(report.component(), entry);
         busy += entry.isBusy() ? 1 : 0;
-        if (MissingKindFailureHandler.REASON.equals(report.reason())) {
+        if (MissingKindFailureClassifier.REASON.equals(report.reason())) {
             missingKinds = null;
             kindsFrom = nanos + IGNORE_KINDS_NANOS;
         }

@@ -1,7 +1,7 @@
 package io.qonnect.planner.lead;
 
 import io.qonnect.kb.application.ApplicationSpec;
-import io.qonnect.kb.score.Candidate;
+import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.kb.score.ScoreSheet;
 import java.time.Duration;
 import java.util.OptionalLong;
@@ -34,7 +34,7 @@ public final class FirstLatencyMeasurementGate {
         boolean missing = spec.addresses().stream()
                 .anyMatch(address -> sheet.components().stream()
                         .flatMap(scores -> scores.candidates().stream())
-                        .map(Candidate::cluster)
+                        .map(CandidateCluster::cluster)
                         .anyMatch(cluster -> clusters.state(cluster).receivesHeartbeats()
                                 && !clusters.distances().hasTried(cluster, address)));
         return missing ? OptionalLong.of(until) : OptionalLong.empty();

@@ -1,7 +1,7 @@
 package io.qonnect.planner.lead;
 
 import io.qonnect.kb.decision.Copy;
-import io.qonnect.kb.score.Candidate;
+import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.kb.score.ScoreSheet;
 import java.util.ArrayList;
@@ -45,15 +45,15 @@ final class ScoreSheetCompactor {
                 .allMatch(c -> c.terms().isEmpty() || hasCopy(scores, c, copies));
     }
 
-    private static boolean hasCopy(ComponentScores scores, Candidate candidate, List<Copy> copies) {
+    private static boolean hasCopy(ComponentScores scores, CandidateCluster candidate, List<Copy> copies) {
         return copies.stream()
                 .anyMatch(copy -> copy.component().equals(scores.component())
                         && copy.cluster().equals(candidate.cluster()));
     }
 
     private static ComponentScores compact(ComponentScores scores, List<Copy> copies) {
-        List<Candidate> candidates = new ArrayList<>();
-        for (Candidate c : scores.candidates()) {
+        List<CandidateCluster> candidates = new ArrayList<>();
+        for (CandidateCluster c : scores.candidates()) {
             boolean needed = candidates.size() < EXPLAINED || hasCopy(scores, c, copies);
             candidates.add(needed ? c : c.with(List.of()));
         }

@@ -2,7 +2,7 @@ package io.qonnect.planner.needs;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.kb.application.ComponentSpec;
-import io.qonnect.kb.application.reading.manifest.Kind;
+import io.qonnect.kb.application.reading.manifest.ManifestKind;
 import io.qonnect.kb.camel.CamelManifestInspector;
 import io.qonnect.kb.cluster.ServedApi;
 import io.qonnect.planner.selection.ClusterAvailability.ExclusionReason;
@@ -45,7 +45,9 @@ public final class ComponentRequirementCheck {
         for (JsonNode manifest : component.manifests()) {
             String apiVersion = manifest.path("apiVersion").asText();
             String kind = manifest.path("kind").asText();
-            if (Kind.of(apiVersion, kind).filter(Kind::isThirdParty).isEmpty()) {
+            if (ManifestKind.of(apiVersion, kind)
+                    .filter(ManifestKind::isThirdParty)
+                    .isEmpty()) {
                 continue;
             }
             if (!api.serves(apiVersion, kind)) {

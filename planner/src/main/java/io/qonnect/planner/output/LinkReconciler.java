@@ -15,7 +15,7 @@ import io.qonnect.kb.report.Heartbeat;
 import io.qonnect.kb.report.LinkReport;
 import io.qonnect.kb.report.NetworkReport;
 import io.qonnect.kb.report.Report;
-import io.qonnect.planner.connectivity.ExternalCaller;
+import io.qonnect.planner.connectivity.CrossAppCaller;
 import io.qonnect.planner.connectivity.ProbePeerPlanner;
 import io.qonnect.planner.connectivity.driver.ClusterNetwork;
 import java.util.ArrayDeque;
@@ -45,7 +45,7 @@ import org.jspecify.annotations.Nullable;
  * would remove endpoints that it merely has not read yet.
  */
 public final class LinkReconciler {
-    private final Map<AppKey, LinkedApplication> applications = new HashMap<>();
+    private final Map<AppKey, ApplicationRoutingState> applications = new HashMap<>();
     private final Map<String, ClusterNetwork> networks = new TreeMap<>();
     private final Map<String, ServiceEndpoints> probes = new HashMap<>();
 
@@ -69,7 +69,7 @@ public final class LinkReconciler {
      */
     private final Set<AppKey> postponed = new HashSet<>();
 
-    private final ExternalCallerIndex externalCallerIndex = new ExternalCallerIndex();
+    private final CrossAppCallerIndex externalCallerIndex = new CrossAppCallerIndex();
     private final ExternalAddressIndex addressIndex = new ExternalAddressIndex();
     private final TreeSet<AppKey> dirty = new TreeSet<>();
     private boolean peersDirty;
@@ -170,7 +170,7 @@ public final class LinkReconciler {
     }
 
     /** Makes {@link #next} send a record's key again, after the send failed or its outcome is unknown. */
-    public void failed(LinkRecord record) {
+    public void failed(NetworkingOutputRecord record) {
         forgetSent(List.of(record.cluster(), record.recordKey()));
     }
 
@@ -194,8 +194,8 @@ public final class LinkReconciler {
      * Returns the records to send now. The result may exceed {@code max}, because the records of one application are
      * returned together.
      */
-    public List<LinkRecord> next(int max) {
-        List<LinkRecord> out = new ArrayList<>();
+    public List<NetworkingOutputRecord> next(int max) {
+        List<NetworkingOutputRecord> out = new ArrayList<>();
         if (peersDirty) {
             peersDirty = false;
             List<ClusterNetwork> all =
@@ -221,10 +221,10 @@ public final class LinkReconciler {
         return out;
     }
 
-    private void links(AppKey key, List<LinkRecord> out) {
-        LinkedApplication application = applications.getOrDefault(key, new LinkedApplication());
+    private void links(AppKey key, List<NetworkingOutputRecord> out) {
+        ApplicationRoutingState application = applications.getOrDefault(key, new ApplicationRoutingState());
         List<Copy> copies = application.copies();
-        List<ExternalCaller> externalCallers = new ArrayList<>();
+        List<CrossAppCaller> externalCallers = new ArrayList<>();
         boolean known = application.knowsDecidedWish() && copies.stream().allMatch(copy -> isKnown(application, copy));
         if (application.isCalledByOthers() && !unreadWishes.isEmpty()) {
             // wait, because an unread spec may belong to one of the calling applications
@@ -232,12 +232,13 @@ public final class LinkReconciler {
             return;
         }
         for (AppKey caller : externalCallerIndex.callersOf(key)) {
-            LinkedApplication callerApplication = applications.getOrDefault(caller, new LinkedApplication());
+            ApplicationRoutingState callerApplication =
+                    applications.getOrDefault(caller, new ApplicationRoutingState());
             externalCallers.addAll(callerApplication.callsTo(caller, key));
         }
         List<String> needing = Stream.concat(
                         copies.stream().map(Copy::cluster),
-                        externalCallers.stream().map(ExternalCaller::cluster))
+                        externalCallers.stream().map(CrossAppCaller::cluster))
                 .toList();
         for (String cluster : known ? clusters(Links.KEY + key, needing) : Set.<String>of()) {
             if (!application.isOrphanedIn(cluster)) {
@@ -252,7 +253,7 @@ public final class LinkReconciler {
      * copy is being removed (Retired). If its cluster is lost (Stranded), the wait ends when a replacement serves or
      * the cluster is unregistered.
      */
-    private boolean isKnown(LinkedApplication application, Copy copy) {
+    private boolean isKnown(ApplicationRoutingState application, Copy copy) {
         if (caughtUp.contains(copy.cluster()) || copy.state() == CopyState.Retired) {
             return true;
         }
@@ -273,14 +274,14 @@ public final class LinkReconciler {
         return clusters;
     }
 
-    private void send(String cluster, String key, Optional<?> wanted, List<LinkRecord> out) {
+    private void send(String cluster, String key, Optional<?> wanted, List<NetworkingOutputRecord> out) {
         byte[] value = wanted.map(Json::bytes).orElse(null);
         String hash = hash(value);
         if (!hash.equals(newest.getOrDefault(key, Map.of()).getOrDefault(cluster, ""))) {
             remember(cluster, key, hash);
             unread.computeIfAbsent(List.of(cluster, key), place -> new ArrayDeque<>())
                     .add(hash);
-            out.add(new LinkRecord(cluster, key, value));
+            out.add(new NetworkingOutputRecord(cluster, key, value));
         }
     }
 
@@ -294,7 +295,7 @@ public final class LinkReconciler {
     }
 
     private static String hash(byte @Nullable [] value) {
-        return value == null ? "" : LatestRecord.hash(value);
+        return value == null ? "" : RecordFingerprint.hash(value);
     }
 
     /**
@@ -306,8 +307,8 @@ public final class LinkReconciler {
         return declared == null ? ClusterNetwork.unknown(cluster) : declared;
     }
 
-    private void change(AppKey key, Consumer<LinkedApplication> change) {
-        LinkedApplication application = applications.computeIfAbsent(key, none -> new LinkedApplication());
+    private void change(AppKey key, Consumer<ApplicationRoutingState> change) {
+        ApplicationRoutingState application = applications.computeIfAbsent(key, none -> new ApplicationRoutingState());
         change.accept(application);
         if (application.runsUnreadWish()) {
             unreadWishes.add(key);

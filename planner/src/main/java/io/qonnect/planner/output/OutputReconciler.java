@@ -43,7 +43,7 @@ public final class OutputReconciler {
     private static final int PROVEN_AT_ONCE = 8;
 
     private final Map<AppKey, ApplicationRecords> subjects = new HashMap<>();
-    private final Map<OutputKey, LatestRecord> tails = new HashMap<>();
+    private final Map<OutputKey, RecordFingerprint> tails = new HashMap<>();
 
     /** Keys that changed and were not checked yet. */
     private final TreeSet<OutputKey> dirty = new TreeSet<>();
@@ -60,7 +60,7 @@ public final class OutputReconciler {
     private final TreeSet<OutputKey> unverifiedKeys = new TreeSet<>();
 
     /** Records that were sent and not yet read back. */
-    private final Map<OutputKey, LatestRecord> sent = new HashMap<>();
+    private final Map<OutputKey, RecordFingerprint> sent = new HashMap<>();
 
     /**
      * For each key, the decision whose command was already sent or found in the topic. That command need not be
@@ -154,8 +154,8 @@ public final class OutputReconciler {
             tail(outputKey, null);
             return;
         }
-        String hash = LatestRecord.hash(value);
-        LatestRecord awaited = sent.get(outputKey);
+        String hash = RecordFingerprint.hash(value);
+        RecordFingerprint awaited = sent.get(outputKey);
         boolean own = awaited != null && awaited.hash().equals(hash);
         if (own) {
             tail(outputKey, awaited);
@@ -163,7 +163,7 @@ public final class OutputReconciler {
         }
         Optional<Command> command = Json.tryRead(value, Command.class);
         command.ifPresent(read -> remember(outputKey, read));
-        tail(outputKey, new LatestRecord(command.map(Command::stamp).orElse(Stamp.NONE), hash));
+        tail(outputKey, new RecordFingerprint(command.map(Command::stamp).orElse(Stamp.NONE), hash));
     }
 
     private void remember(OutputKey outputKey, Command command) {
@@ -181,15 +181,15 @@ public final class OutputReconciler {
     public void placementTail(ComponentKey key, byte @Nullable [] value) {
         Placement placement =
                 value == null ? null : Json.tryRead(value, Placement.class).orElse(null);
-        LatestRecord tail = placement == null
-                ? (value == null ? null : new LatestRecord(Stamp.NONE, ""))
-                : new LatestRecord(placement.stamp(), LatestRecord.hash(placement));
+        RecordFingerprint tail = placement == null
+                ? (value == null ? null : new RecordFingerprint(Stamp.NONE, ""))
+                : new RecordFingerprint(placement.stamp(), RecordFingerprint.hash(placement));
         tail(new OutputKey(key, ""), tail);
     }
 
-    private void tail(OutputKey outputKey, @Nullable LatestRecord tail) {
-        LatestRecord now = tail == null ? LatestRecord.NONE : tail;
-        LatestRecord awaited = sent.get(outputKey);
+    private void tail(OutputKey outputKey, @Nullable RecordFingerprint tail) {
+        RecordFingerprint now = tail == null ? RecordFingerprint.NONE : tail;
+        RecordFingerprint awaited = sent.get(outputKey);
         if (tail == null) {
             tails.remove(outputKey);
             tombstoneTraces.remove(outputKey);
@@ -219,7 +219,7 @@ public final class OutputReconciler {
     private void checkDirty(OutputKey outputKey) {
         take(outputKey);
         Decision decision = decision(outputKey);
-        LatestRecord seen = seen(outputKey);
+        RecordFingerprint seen = seen(outputKey);
         Copy copy = decision == null || outputKey.isPlacement()
                 ? null
                 : decision.copy(outputKey.key().component(), outputKey.cluster());
@@ -236,14 +236,16 @@ public final class OutputReconciler {
         unverifiedKeys.remove(outputKey);
     }
 
-    private boolean needsVerification(@Nullable Copy copy, LatestRecord seen, OutputKey outputKey) {
+    private boolean needsVerification(@Nullable Copy copy, RecordFingerprint seen, OutputKey outputKey) {
         return copy != null
                 && copy.stamp().equals(seen.stamp())
                 && !copy.stamp().equals(verified.get(outputKey));
     }
 
-    private static boolean isBehind(@Nullable Copy copy, LatestRecord seen) {
-        return copy == null ? !seen.equals(LatestRecord.NONE) : copy.stamp().isAbove(seen.stamp());
+    private static boolean isBehind(@Nullable Copy copy, RecordFingerprint seen) {
+        return copy == null
+                ? !seen.equals(RecordFingerprint.NONE)
+                : copy.stamp().isAbove(seen.stamp());
     }
 
     /** Whether {@link #checkDirty} has more keys to check. */
@@ -261,8 +263,8 @@ public final class OutputReconciler {
      * shows otherwise. One call checks only some of the keys, so call again while {@link #hasPendingWork} is true, even
      * after an empty result.
      */
-    public List<OutgoingRecord> next(int max) {
-        List<OutgoingRecord> out = new ArrayList<>();
+    public List<ComponentOutputRecord> next(int max) {
+        List<ComponentOutputRecord> out = new ArrayList<>();
         while (out.size() < max && !(dirty.isEmpty() && behind.isEmpty())) {
             OutputKey outputKey = dirty.isEmpty() ? behind.first() : dirty.first();
             take(outputKey);
@@ -284,8 +286,8 @@ public final class OutputReconciler {
         return out;
     }
 
-    private void send(OutputKey outputKey, List<OutgoingRecord> out) {
-        OutgoingRecord outgoing = difference(outputKey);
+    private void send(OutputKey outputKey, List<ComponentOutputRecord> out) {
+        ComponentOutputRecord outgoing = difference(outputKey);
         if (outgoing != null) {
             out.add(outgoing);
         }
@@ -297,7 +299,7 @@ public final class OutputReconciler {
     }
 
     /** Makes {@link #next} check a record's key again, after the send failed or its outcome is unknown. */
-    public void failed(OutgoingRecord outgoing) {
+    public void failed(ComponentOutputRecord outgoing) {
         OutputKey outputKey = new OutputKey(outgoing.key(), outgoing.cluster() == null ? "" : outgoing.cluster());
         sent.remove(outputKey);
         verified.remove(outputKey);
@@ -311,7 +313,7 @@ public final class OutputReconciler {
         sent.clear();
     }
 
-    private @Nullable OutgoingRecord difference(OutputKey outputKey) {
+    private @Nullable ComponentOutputRecord difference(OutputKey outputKey) {
         ApplicationRecords subject = subjects.get(outputKey.key().application());
         Decision decision = subject == null ? null : subject.decision;
         String trace = subject == null ? tombstoneTraces.get(outputKey) : subject.trace;
@@ -322,12 +324,12 @@ public final class OutputReconciler {
 
     /** Returns the record or tombstone to write to the {@code placements} topic; null = the key is up to date. */
     private @Nullable DesiredPlacement wanted(OutputKey outputKey, @Nullable Decision decision) {
-        LatestRecord seen = seen(outputKey);
+        RecordFingerprint seen = seen(outputKey);
         Placement placement = decision == null ? null : PlacementRenderer.of(outputKey.key(), decision);
         if (placement == null) {
-            return seen.equals(LatestRecord.NONE) ? null : new DesiredPlacement(null, LatestRecord.NONE);
+            return seen.equals(RecordFingerprint.NONE) ? null : new DesiredPlacement(null, RecordFingerprint.NONE);
         }
-        LatestRecord tail = new LatestRecord(placement.stamp(), LatestRecord.hash(placement));
+        RecordFingerprint tail = new RecordFingerprint(placement.stamp(), RecordFingerprint.hash(placement));
         boolean needed = !seen.hash().equals(tail.hash()) && !tail.stamp().isBelow(seen.stamp());
         return needed ? new DesiredPlacement(placement, tail) : null;
     }
@@ -335,9 +337,9 @@ public final class OutputReconciler {
     /**
      * A value to write to the {@code placements} topic (null = tombstone), and the summary to remember once it is sent.
      */
-    private record DesiredPlacement(@Nullable Placement placement, LatestRecord tail) {}
+    private record DesiredPlacement(@Nullable Placement placement, RecordFingerprint tail) {}
 
-    private @Nullable OutgoingRecord placement(
+    private @Nullable ComponentOutputRecord placement(
             OutputKey outputKey, @Nullable Decision decision, @Nullable String trace) {
         DesiredPlacement wanted = wanted(outputKey, decision);
         if (wanted == null) {
@@ -349,7 +351,7 @@ public final class OutputReconciler {
                 : send(outputKey, wanted.tail(), Json.bytes(placement), trace);
     }
 
-    private @Nullable OutgoingRecord command(
+    private @Nullable ComponentOutputRecord command(
             OutputKey outputKey,
             @Nullable ApplicationRecords subject,
             @Nullable Decision decision,
@@ -358,7 +360,7 @@ public final class OutputReconciler {
         if (decision == null || copy == null) {
             return tombstone(outputKey, decision, trace);
         }
-        LatestRecord seen = seen(outputKey);
+        RecordFingerprint seen = seen(outputKey);
         if (copy.stamp().isBelow(seen.stamp()) || copy.stamp().equals(verified.get(outputKey))) {
             return null;
         }
@@ -376,32 +378,33 @@ public final class OutputReconciler {
         }
         remember(outputKey, command);
         byte[] value = Json.bytes(command);
-        LatestRecord wanted = new LatestRecord(command.stamp(), LatestRecord.hash(value));
+        RecordFingerprint wanted = new RecordFingerprint(command.stamp(), RecordFingerprint.hash(value));
         verified.put(outputKey, wanted.stamp());
         return wanted.equals(seen) ? null : send(outputKey, wanted, value, trace);
     }
 
-    private LatestRecord seen(OutputKey outputKey) {
-        return sent.getOrDefault(outputKey, tails.getOrDefault(outputKey, LatestRecord.NONE));
+    private RecordFingerprint seen(OutputKey outputKey) {
+        return sent.getOrDefault(outputKey, tails.getOrDefault(outputKey, RecordFingerprint.NONE));
     }
 
-    private OutgoingRecord send(OutputKey outputKey, LatestRecord wanted, byte[] value, @Nullable String trace) {
+    private ComponentOutputRecord send(
+            OutputKey outputKey, RecordFingerprint wanted, byte[] value, @Nullable String trace) {
         sent.put(outputKey, wanted);
-        return new OutgoingRecord(outputKey.clusterOrNull(), outputKey.key(), wanted.stamp(), value, trace);
+        return new ComponentOutputRecord(outputKey.clusterOrNull(), outputKey.key(), wanted.stamp(), value, trace);
     }
 
     /** Returns a tombstone for a key that no decision names any more. The tombstone itself does not stop the copy. */
-    private @Nullable OutgoingRecord tombstone(
+    private @Nullable ComponentOutputRecord tombstone(
             OutputKey outputKey, @Nullable Decision decision, @Nullable String trace) {
-        LatestRecord seen = seen(outputKey);
-        if (seen.equals(LatestRecord.NONE)) {
+        RecordFingerprint seen = seen(outputKey);
+        if (seen.equals(RecordFingerprint.NONE)) {
             return null;
         }
-        sent.put(outputKey, LatestRecord.NONE);
+        sent.put(outputKey, RecordFingerprint.NONE);
         withCronJobs.remove(outputKey);
         verified.remove(outputKey);
         Stamp stamp = decision == null ? seen.stamp() : decision.stamp();
-        return new OutgoingRecord(outputKey.clusterOrNull(), outputKey.key(), stamp, null, trace);
+        return new ComponentOutputRecord(outputKey.clusterOrNull(), outputKey.key(), stamp, null, trace);
     }
 
     /**

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.manifest.ConfigReferenceFinder;
 import io.qonnect.kb.application.manifest.ExternalDnsAnnotations;
-import io.qonnect.kb.application.reading.manifest.Kind;
+import io.qonnect.kb.application.reading.manifest.ManifestKind;
 import io.qonnect.kb.camel.CamelManifestInspector;
 import io.qonnect.kb.camel.StoppableIntegrationConfigurer;
 import io.qonnect.kb.command.Command;
@@ -41,10 +41,10 @@ public final class CommandRenderer {
     public static final String BINDINGS_HASH = "qonnect.io/bindings-hash";
     public static final String CONFIG_HASH = ConfigReferenceFinder.CONFIG_HASH;
 
-    private static final Set<String> SCALED = Kind.names(Kind::hasReplicas);
-    private static final Set<String> ROLLED = Kind.names(Kind::isLongRunning);
+    private static final Set<String> SCALED = ManifestKind.names(ManifestKind::hasReplicas);
+    private static final Set<String> ROLLED = ManifestKind.names(ManifestKind::isLongRunning);
     private static final Set<String> AUTOSCALERS = Set.of("HorizontalPodAutoscaler", "ScaledObject");
-    private static final Set<String> TEMPLATED = Kind.names(Kind::isWorkload);
+    private static final Set<String> TEMPLATED = ManifestKind.names(ManifestKind::isWorkload);
 
     private CommandRenderer() {}
 

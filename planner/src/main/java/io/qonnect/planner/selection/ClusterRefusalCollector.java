@@ -1,6 +1,6 @@
 package io.qonnect.planner.selection;
 
-import io.qonnect.kb.score.Candidate;
+import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.planner.selection.ClusterAvailability.ExclusionReason;
 import io.qonnect.qos.filter.RejectionCode;
@@ -36,7 +36,7 @@ final class ClusterRefusalCollector {
         // only the leader that asked the Score stage to omit clusters knows their names, so a new leader asks Score to
         // list those clusters again
         needsRelisting = failedAttempts.full().isEmpty() && reasons.containsKey(PASSED_OVER);
-        for (Candidate candidate : scores.candidates()) {
+        for (CandidateCluster candidate : scores.candidates()) {
             addListed(candidate.cluster(), refuses.apply(candidate.cluster()));
         }
         for (String earlier : failedAttempts.full()) {

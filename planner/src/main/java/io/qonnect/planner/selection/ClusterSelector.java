@@ -1,10 +1,10 @@
 package io.qonnect.planner.selection;
 
 import io.qonnect.kb.application.ComponentSpec;
-import io.qonnect.kb.score.Candidate;
+import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.kb.score.ClusterRejection;
 import io.qonnect.kb.score.ComponentScores;
-import io.qonnect.kb.score.Offers;
+import io.qonnect.kb.score.MoveProposals;
 import io.qonnect.planner.selection.SelectionResult.Kind;
 import io.qonnect.qos.explain.RelativeGainCalculator;
 import io.qonnect.qos.filter.RejectionCode;
@@ -62,7 +62,7 @@ public final class ClusterSelector {
      *     the component
      */
     public SelectionResult place(boolean retryFailed) {
-        Candidate best = best(Map.of());
+        CandidateCluster best = best(Map.of());
         if (best == null && retryFailed) {
             best = bestOf(Map.of());
         }
@@ -75,7 +75,7 @@ public final class ClusterSelector {
     public SelectionResult keep(CurrentPlacement present) {
         String broken = broken(present);
         if (broken != null) {
-            Candidate best = best(Map.of(present.cluster(), ""));
+            CandidateCluster best = best(Map.of(present.cluster(), ""));
             return best == null ? stuck(present, broken) : chosen(Kind.Leave, best, broken);
         }
         SelectionResult offer = present.mayMove() ? findBetterCluster(present) : null;
@@ -96,10 +96,10 @@ public final class ClusterSelector {
      * the best score.
      */
     private @Nullable SelectionResult findBetterCluster(CurrentPlacement present) {
-        Candidate now = candidate(present.cluster());
-        Offers evaluatedOffers = present.newWish() ? null : scores.offers();
-        for (Candidate candidate : scores.candidates()) {
-            if (evaluatedOffers != null && now != null && Candidate.RANK.compare(candidate, now) == 0) {
+        CandidateCluster now = candidate(present.cluster());
+        MoveProposals evaluatedOffers = present.newWish() ? null : scores.offers();
+        for (CandidateCluster candidate : scores.candidates()) {
+            if (evaluatedOffers != null && now != null && CandidateCluster.RANK.compare(candidate, now) == 0) {
                 return firstFeasibleOffer(evaluatedOffers, now);
             }
             if (candidate.equals(now)) {
@@ -114,9 +114,9 @@ public final class ClusterSelector {
     }
 
     /** Returns the first move that the Score stage found worthwhile and whose target cluster can take the component. */
-    private @Nullable SelectionResult firstFeasibleOffer(Offers evaluatedOffers, Candidate present) {
-        for (Offers.Offer offer : evaluatedOffers.of(present.cluster())) {
-            Candidate candidate = candidate(offer.cluster());
+    private @Nullable SelectionResult firstFeasibleOffer(MoveProposals evaluatedOffers, CandidateCluster present) {
+        for (MoveProposals.Offer offer : evaluatedOffers.of(present.cluster())) {
+            CandidateCluster candidate = candidate(offer.cluster());
             if (candidate != null && isOpen(candidate, failedAttempts.failed())) {
                 return chosen(
                         Kind.Offer,
@@ -127,7 +127,7 @@ public final class ClusterSelector {
         return null;
     }
 
-    private static String comparison(Candidate offer, Candidate present) {
+    private static String comparison(CandidateCluster offer, CandidateCluster present) {
         return String.format(
                 Locale.ROOT,
                 "%s scores %.3f against %.3f of %s",
@@ -178,14 +178,14 @@ public final class ClusterSelector {
      * Returns the first candidate that can take the component. The clusters in {@code leave}, and clusters on which the
      * component failed, are skipped.
      */
-    private @Nullable Candidate best(Map<String, String> leave) {
+    private @Nullable CandidateCluster best(Map<String, String> leave) {
         Map<String, String> out = new TreeMap<>(failedAttempts.failed());
         out.putAll(leave);
         return bestOf(out);
     }
 
-    private @Nullable Candidate bestOf(Map<String, String> leave) {
-        Candidate best = scores.candidates().stream()
+    private @Nullable CandidateCluster bestOf(Map<String, String> leave) {
+        CandidateCluster best = scores.candidates().stream()
                 .filter(candidate -> isOpen(candidate, leave))
                 .findFirst()
                 .orElse(null);
@@ -198,9 +198,9 @@ public final class ClusterSelector {
      * Returns the first candidate that ties with the best candidate and needs no additional node. Returns the best
      * candidate if there is no such tie.
      */
-    private Candidate preferWithoutScaleUp(Candidate best, Map<String, String> leave) {
-        Optional<Candidate> other = scores.candidates().stream()
-                .filter(c -> Candidate.RANK.compare(c, best) == 0 && c.total() == best.total())
+    private CandidateCluster preferWithoutScaleUp(CandidateCluster best, Map<String, String> leave) {
+        Optional<CandidateCluster> other = scores.candidates().stream()
+                .filter(c -> CandidateCluster.RANK.compare(c, best) == 0 && c.total() == best.total())
                 .filter(c -> remainingCapacity.fitsExistingNodes(c.cluster(), component) && isOpen(c, leave))
                 .findFirst();
         other.ifPresent(o -> refused.put(
@@ -209,7 +209,7 @@ public final class ClusterSelector {
         return other.orElse(best);
     }
 
-    private boolean isOpen(Candidate candidate, Map<String, String> leave) {
+    private boolean isOpen(CandidateCluster candidate, Map<String, String> leave) {
         if (leave.containsKey(candidate.cluster())) {
             return false;
         }
@@ -224,7 +224,8 @@ public final class ClusterSelector {
      * Returns why the candidate {@code offer} is better than the present cluster; null = it is not better. A more
      * preferred tier outweighs any score, and so does meeting a Preferred limit.
      */
-    private @Nullable String better(Candidate offer, @Nullable Candidate present, CurrentPlacement place) {
+    private @Nullable String better(
+            CandidateCluster offer, @Nullable CandidateCluster present, CurrentPlacement place) {
         if (present == null) {
             return place.newWish() ? offer.cluster() + " is a candidate, and " + place.cluster() + " is not" : null;
         }
@@ -253,7 +254,7 @@ public final class ClusterSelector {
      * must improve by {@code minImprovementPercent}. Scores can exaggerate: prices of 1.00 and 1.01 may score 1 and 0.
      * An improvement of the score suffices only if the application spec is new or neither candidate has raw values.
      */
-    private boolean gainsEnough(Candidate offer, Candidate present, CurrentPlacement place) {
+    private boolean gainsEnough(CandidateCluster offer, CandidateCluster present, CurrentPlacement place) {
         boolean byScore = 100 * (offer.total() - present.total()) >= minImprovementPercent * present.total();
         return RelativeGainCalculator.percent(offer, present) >= minImprovementPercent
                 || (byScore
@@ -261,7 +262,7 @@ public final class ClusterSelector {
                                 || (offer.terms().isEmpty() && present.terms().isEmpty())));
     }
 
-    private SelectionResult chosen(Kind kind, Candidate candidate, String text) {
+    private SelectionResult chosen(Kind kind, CandidateCluster candidate, String text) {
         return new SelectionResult(
                 kind,
                 candidate.cluster(),
@@ -287,7 +288,7 @@ public final class ClusterSelector {
                 refusals.full());
     }
 
-    private @Nullable Candidate candidate(String cluster) {
+    private @Nullable CandidateCluster candidate(String cluster) {
         return scores.candidates().stream()
                 .filter(c -> c.cluster().equals(cluster))
                 .findFirst()
@@ -295,7 +296,7 @@ public final class ClusterSelector {
     }
 
     private double total(String cluster) {
-        Candidate candidate = candidate(cluster);
+        CandidateCluster candidate = candidate(cluster);
         return candidate == null ? 0 : candidate.total();
     }
 }

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.kb.link.Connectivity;
-import io.qonnect.kb.link.Driver;
+import io.qonnect.kb.link.ConnectivityDriverType;
 import io.qonnect.kb.link.LinkObjectKind;
 import io.qonnect.kb.link.Links;
 import io.qonnect.kb.link.ProbePeers;
@@ -33,7 +33,7 @@ class ConnectivityDriversTest {
 
     @ParameterizedTest
     @EnumSource(names = "VALUES", mode = EnumSource.Mode.EXCLUDE)
-    void writesOnlyKindsThatItHasRightsFor(Driver driver) {
+    void writesOnlyKindsThatItHasRightsFor(ConnectivityDriverType driver) {
         fixture.cluster("a", driver, "one", ServiceExposureMode.NODES, "192.0.2.1");
         fixture.cluster("b", driver, "two", ServiceExposureMode.NODES, "192.0.2.2");
 
@@ -51,7 +51,7 @@ class ConnectivityDriversTest {
 
     @Test
     void istioKeepsMutualTls() {
-        fixture.flat(Driver.ISTIO);
+        fixture.flat(ConnectivityDriverType.ISTIO);
 
         JsonNode entry = object(fixture.links("a", CALLER, "reviews@b:Serving"), "WorkloadEntry")
                 .path("spec");
@@ -65,8 +65,8 @@ class ConnectivityDriversTest {
 
     @Test
     void istioCrossesNetworksByGateway() {
-        fixture.cluster("a", Driver.ISTIO, "one", null, null);
-        fixture.cluster("b", Driver.ISTIO, "two", null, "198.51.100.7");
+        fixture.cluster("a", ConnectivityDriverType.ISTIO, "one", null, null);
+        fixture.cluster("b", ConnectivityDriverType.ISTIO, "two", null, "198.51.100.7");
 
         Links links = fixture.links("a", CALLER, "reviews@b:Serving");
 
@@ -77,7 +77,7 @@ class ConnectivityDriversTest {
 
     @ParameterizedTest
     @EnumSource(names = {"MCS", "ISTIO_MULTICLUSTER"})
-    void exportsFromServingToDraining(Driver driver) {
+    void exportsFromServingToDraining(ConnectivityDriverType driver) {
         fixture.flat(driver);
 
         assertThat(names(fixture.links("c", CALLER, "reviews@b:Serving", "reviews@c:Preparing")))
@@ -92,7 +92,7 @@ class ConnectivityDriversTest {
 
     @Test
     void mcsMakesServiceAnAliasOfImport() {
-        fixture.flat(Driver.MCS);
+        fixture.flat(ConnectivityDriverType.MCS);
 
         assertThat(object(fixture.links("a", CALLER, "reviews@b:Serving"), "Service")
                         .at("/spec/externalName")
@@ -102,9 +102,9 @@ class ConnectivityDriversTest {
 
     @Test
     void saysWhyThereIsNoWay() {
-        fixture.cluster("a", Driver.SERVICE, "one", null, null);
-        fixture.cluster("b", Driver.SERVICE, "two", null, null);
-        fixture.cluster("c", Driver.MCS, "one", null, null);
+        fixture.cluster("a", ConnectivityDriverType.SERVICE, "one", null, null);
+        fixture.cluster("b", ConnectivityDriverType.SERVICE, "two", null, null);
+        fixture.cluster("c", ConnectivityDriverType.MCS, "one", null, null);
 
         assertThat(Stream.of("b", "c", "d"))
                 .allMatch(to -> ConnectivityDrivers.pathBetween(fixture.network("a"), fixture.network(to))
@@ -118,9 +118,9 @@ class ConnectivityDriversTest {
 
     @Test
     void probesPeersOnTheWayOfCalls() {
-        fixture.cluster("a", Driver.SERVICE, "one", null, null);
-        fixture.cluster("b", Driver.SERVICE, "one", ServiceExposureMode.NODES, null);
-        fixture.cluster("c", Driver.SERVICE, "two", ServiceExposureMode.NODES, null);
+        fixture.cluster("a", ConnectivityDriverType.SERVICE, "one", null, null);
+        fixture.cluster("b", ConnectivityDriverType.SERVICE, "one", ServiceExposureMode.NODES, null);
+        fixture.cluster("c", ConnectivityDriverType.SERVICE, "two", ServiceExposureMode.NODES, null);
         List<ClusterNetwork> all =
                 Stream.of("a", "b", "c", "d").map(fixture::network).toList();
 

@@ -7,7 +7,7 @@ import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.fixture.Bookinfo;
 import io.qonnect.kb.fixture.SpecBuilder;
 import io.qonnect.kb.link.Connectivity;
-import io.qonnect.kb.link.Driver;
+import io.qonnect.kb.link.ConnectivityDriverType;
 import io.qonnect.kb.link.Endpoint;
 import io.qonnect.kb.link.Links;
 import io.qonnect.kb.link.ServiceEndpoints;
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 public final class LinkFixture implements LinkPlanningContext {
     private final Map<String, ClusterNetwork> networks = new TreeMap<>();
     private final Map<String, ServiceEndpoints> endpoints = new TreeMap<>();
-    final List<ExternalCaller> guests = new ArrayList<>();
+    final List<CrossAppCaller> guests = new ArrayList<>();
     /**
      * The call graph of the previous wish (generation 0). In a test's copy description, {@code /old} after the state
      * marks a copy that runs this wish.
@@ -70,7 +70,7 @@ public final class LinkFixture implements LinkPlanningContext {
 
     void cluster(
             String name,
-            Driver driver,
+            ConnectivityDriverType driver,
             @Nullable String network,
             @Nullable ServiceExposureMode expose,
             @Nullable String gateway) {
@@ -78,7 +78,7 @@ public final class LinkFixture implements LinkPlanningContext {
     }
 
     /** Puts the clusters a, b and c into one network. */
-    void flat(Driver driver) {
+    void flat(ConnectivityDriverType driver) {
         List.of("a", "b", "c").forEach(name -> cluster(name, driver, "flat", null, null));
     }
 
@@ -148,7 +148,7 @@ public final class LinkFixture implements LinkPlanningContext {
     }
 
     @Override
-    public List<ExternalCaller> externalCallers() {
+    public List<CrossAppCaller> externalCallers() {
         return guests;
     }
 }

@@ -13,11 +13,11 @@ import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.Dependency;
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.fixture.Bookinfo;
-import io.qonnect.kb.link.Driver;
+import io.qonnect.kb.link.ConnectivityDriverType;
 import io.qonnect.kb.link.Links;
-import io.qonnect.kb.link.Route;
 import io.qonnect.kb.link.ServiceEndpoints;
 import io.qonnect.kb.link.ServiceExposureMode;
+import io.qonnect.kb.link.ServiceRoute;
 import io.qonnect.kb.name.DnsLabel;
 import io.qonnect.planner.connectivity.driver.ProvidedService;
 import java.util.List;
@@ -32,7 +32,7 @@ class LinkPlannerTest {
 
     @BeforeEach
     void threeClustersInOneNetwork() {
-        fixture.flat(Driver.SERVICE);
+        fixture.flat(ConnectivityDriverType.SERVICE);
         fixture.reports("a", "reviews", pod("10.1.0.5", "192.0.2.1"));
         fixture.reports("b", "reviews", pod("10.2.0.5", "192.0.2.2"));
         fixture.reports("c", "reviews", pod("10.3.0.5", "192.0.2.3"));
@@ -50,20 +50,20 @@ class LinkPlannerTest {
 
         assertThat(names(links)).containsExactly(SLICE, "Service/reviews");
         assertThat(addresses(links)).containsExactly("10.2.0.5:9080");
-        assertThat(links.routes()).contains(new Route("reviews", "reviews", "b", "pod addresses"));
+        assertThat(links.routes()).contains(new ServiceRoute("reviews", "reviews", "b", "pod addresses"));
         assertThat(object(links, "Service").at("/spec/selector"))
                 .hasToString("{\"qonnect.io/stands-in-for\":\"reviews\"}");
     }
 
     @Test
     void opensNodePortsOnlyForOtherNetworks() {
-        fixture.cluster("b", Driver.SERVICE, "flat", ServiceExposureMode.NODES, null);
+        fixture.cluster("b", ConnectivityDriverType.SERVICE, "flat", ServiceExposureMode.NODES, null);
         assertThat(object(fixture.links("b", CALLER, "reviews@b:Serving"), "Service")
                         .at("/spec/type")
                         .asText())
                 .isEqualTo("ClusterIP");
 
-        fixture.cluster("a", Driver.SERVICE, "other", null, null);
+        fixture.cluster("a", ConnectivityDriverType.SERVICE, "other", null, null);
         assertThat(object(fixture.links("b", CALLER, "reviews@b:Serving"), "Service")
                         .at("/spec/type")
                         .asText())
@@ -73,14 +73,14 @@ class LinkPlannerTest {
 
     @Test
     void usesGatewayInFrontOfNodes() {
-        fixture.cluster("b", Driver.SERVICE, null, ServiceExposureMode.NODES, "198.51.100.7");
+        fixture.cluster("b", ConnectivityDriverType.SERVICE, null, ServiceExposureMode.NODES, "198.51.100.7");
 
         assertThat(addresses(fixture.links("a", CALLER, "reviews@b:Serving"))).containsExactly("198.51.100.7:30080");
     }
 
     @Test
     void givesEachLoadBalancerItsOwnPort() {
-        fixture.cluster("b", Driver.SERVICE, null, ServiceExposureMode.LOAD_BALANCER, null);
+        fixture.cluster("b", ConnectivityDriverType.SERVICE, null, ServiceExposureMode.LOAD_BALANCER, null);
 
         List<JsonNode> ports = fixture.links("b", CALLER, "reviews@b:Serving", "details@b:Serving").objects().stream()
                 .filter(object -> object.at("/spec/type").asText().equals("LoadBalancer"))
@@ -98,7 +98,7 @@ class LinkPlannerTest {
 
     @Test
     void addsNothingWithoutDriver() {
-        fixture.flat(Driver.VALUES);
+        fixture.flat(ConnectivityDriverType.VALUES);
 
         assertThat(fixture.links("a", CALLER, "reviews@b:Serving")).isEqualTo(Links.none(Bookinfo.KEY));
     }
@@ -161,17 +161,17 @@ class LinkPlannerTest {
         fixture.reports("b", "reviews", ServiceEndpoints.NONE);
 
         assertThat(fixture.links("a", CALLER, "reviews@b:Serving").routes())
-                .extracting(Route::empty)
+                .extracting(ServiceRoute::empty)
                 .containsExactly(true);
         assertThat(fixture.links("b", "productpage@b:Serving", "reviews@b:Serving")
                         .routes())
-                .extracting(Route::empty)
+                .extracting(ServiceRoute::empty)
                 .containsOnly(false);
     }
 
     @Test
     void leadsToPreparingCopyIfNoOtherIsReached() {
-        fixture.cluster("b", Driver.SERVICE, "island", null, null);
+        fixture.cluster("b", ConnectivityDriverType.SERVICE, "island", null, null);
 
         assertThat(addresses(fixture.links("a", CALLER, "reviews@b:Serving", "reviews@c:Preparing")))
                 .containsExactly("10.3.0.5:9080");
@@ -179,7 +179,7 @@ class LinkPlannerTest {
 
     @Test
     void staysWithOldCopyWithoutWayToNewOne() {
-        fixture.cluster("c", Driver.SERVICE, "island", null, null);
+        fixture.cluster("c", ConnectivityDriverType.SERVICE, "island", null, null);
 
         assertThat(addresses(fixture.links("a", CALLER, "reviews@b:Serving", "reviews@c:Serving")))
                 .containsExactly("10.2.0.5:9080");
@@ -208,7 +208,7 @@ class LinkPlannerTest {
 
         assertThat(fixture.links("a", CALLER, "reviews@b:Serving", "details@b:Serving")
                         .routes())
-                .extracting(Route::service)
+                .extracting(ServiceRoute::service)
                 .containsExactly("reviews");
     }
 

@@ -9,7 +9,7 @@ import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.fixture.Bookinfo;
 import io.qonnect.kb.link.Connectivity;
-import io.qonnect.kb.link.Driver;
+import io.qonnect.kb.link.ConnectivityDriverType;
 import io.qonnect.kb.link.Endpoint;
 import io.qonnect.kb.link.ExportedPort;
 import io.qonnect.kb.link.LinkLabels;
@@ -87,8 +87,8 @@ class LinkedServiceFormTest {
 
     @Test
     void exportAndStandInKeepAffinity() {
-        fixture.cluster("a", Driver.SERVICE, "one", null, null);
-        fixture.cluster("b", Driver.SERVICE, "two", ServiceExposureMode.NODES, null);
+        fixture.cluster("a", ConnectivityDriverType.SERVICE, "one", null, null);
+        fixture.cluster("b", ConnectivityDriverType.SERVICE, "two", ServiceExposureMode.NODES, null);
         provide("", "'sessionAffinity': 'ClientIP', 'sessionAffinityConfig': {'clientIP': {'timeoutSeconds': 60}}");
 
         assertThat(List.of(in("a", "Service"), in("b", "Service"))).allSatisfy(service -> {
@@ -101,7 +101,7 @@ class LinkedServiceFormTest {
 
     @Test
     void exportKeepsIpFamiliesAndStandInOnlyPrefersThem() {
-        fixture.flat(Driver.SERVICE);
+        fixture.flat(ConnectivityDriverType.SERVICE);
         provide("", "'ipFamilyPolicy': 'RequireDualStack', 'ipFamilies': ['IPv6', 'IPv4']");
 
         assertThat(in("b", "Service").at("/spec/ipFamilyPolicy").asText()).isEqualTo("RequireDualStack");
@@ -112,7 +112,7 @@ class LinkedServiceFormTest {
 
     @Test
     void headlessExportAsksForHostNames() {
-        fixture.flat(Driver.SERVICE);
+        fixture.flat(ConnectivityDriverType.SERVICE);
         provide("", "'clusterIP': 'None'");
 
         assertThat(in("b", "Service").at("/metadata/labels").has(LinkLabels.WITH_HOSTNAMES))
@@ -121,7 +121,7 @@ class LinkedServiceFormTest {
 
     @Test
     void sliceKeepsAPortThatTheProviderStillReportsByItsOldName() {
-        fixture.flat(Driver.SERVICE);
+        fixture.flat(ConnectivityDriverType.SERVICE);
         provide("", "");
         reports(new Endpoint("10.2.0.5", Map.of("", 8080), null, null, Map.of("80/TCP", 8080), Map.of()));
 
@@ -181,7 +181,7 @@ class LinkedServiceFormTest {
 
     @Test
     void istioEntryHasThePortUnderTheNameOfItsTarget() {
-        fixture.flat(Driver.ISTIO);
+        fixture.flat(ConnectivityDriverType.ISTIO);
         provide(
                 "",
                 "'ports': [{'name': 'tcp-redis', 'port': 6379, 'targetPort': 'redis'}, {'name': 'http', 'port': 80}]");
@@ -192,7 +192,7 @@ class LinkedServiceFormTest {
 
     @Test
     void istioSubsetsFindTheirPodsInTheCallersCluster() {
-        fixture.flat(Driver.ISTIO);
+        fixture.flat(ConnectivityDriverType.ISTIO);
         provide("", "", """
             {'apiVersion': 'networking.istio.io/v1beta1', 'kind': 'DestinationRule', 'metadata': {'name': 'reviews'},
              'spec': {'host': 'reviews.bookinfo.svc.cluster.local', 'subsets': [{'name': 'v2', 'labels': {'version': 'v2'}}]}}""");
@@ -214,7 +214,7 @@ class LinkedServiceFormTest {
 
     @Test
     void istioHasNoWayToAHeadlessService() {
-        fixture.flat(Driver.ISTIO);
+        fixture.flat(ConnectivityDriverType.ISTIO);
         ProvidedService headless = provide("", "'clusterIP': 'None'");
 
         assertThat(ConnectivityDrivers.pathBetween(fixture.network("a"), fixture.network("b"), headless))
@@ -227,8 +227,8 @@ class LinkedServiceFormTest {
 
     @Test
     void meshReachesAHeadlessServiceOnlyInOneNetwork() {
-        fixture.flat(Driver.ISTIO_MULTICLUSTER);
-        fixture.cluster("c", Driver.ISTIO_MULTICLUSTER, "other", null, null);
+        fixture.flat(ConnectivityDriverType.ISTIO_MULTICLUSTER);
+        fixture.cluster("c", ConnectivityDriverType.ISTIO_MULTICLUSTER, "other", null, null);
         ProvidedService headless = provide("", "'clusterIP': 'None'");
 
         assertThat(ConnectivityDrivers.pathBetween(fixture.network("a"), fixture.network("b"), headless))

@@ -12,10 +12,10 @@ import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.Dependency;
 import io.qonnect.kb.decision.CopyObjects;
 import io.qonnect.kb.decision.Decision;
-import io.qonnect.kb.link.Driver;
+import io.qonnect.kb.link.ConnectivityDriverType;
 import io.qonnect.kb.link.Links;
-import io.qonnect.kb.link.Route;
 import io.qonnect.kb.link.ServiceEndpoints;
+import io.qonnect.kb.link.ServiceRoute;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.record.Json;
 import java.util.List;
@@ -33,7 +33,7 @@ class ServiceLinkPlannerTest {
 
     @BeforeEach
     void threeClustersInOneNetwork() {
-        fixture.flat(Driver.SERVICE);
+        fixture.flat(ConnectivityDriverType.SERVICE);
         fixture.reports("a", "reviews", pod("10.1.0.5", "192.0.2.1"));
         fixture.reports("b", "reviews", pod("10.2.0.5", "192.0.2.2"));
         fixture.reports("c", "reviews", pod("10.3.0.5", "192.0.2.3"));
@@ -143,7 +143,7 @@ class ServiceLinkPlannerTest {
                 .containsExactly("10.2.0.5");
         assertThat(fixture.links("a", CALLER, "site@b:Serving/old", "web@c:Serving")
                         .routes())
-                .containsExactly(new Route("reviews", "web", "c", "pod addresses"));
+                .containsExactly(new ServiceRoute("reviews", "web", "c", "pod addresses"));
 
         fixture.reports("c", "reviews", ServiceEndpoints.NONE);
         assertThat(addresses(fixture.links("a", CALLER, "site@b:Serving/old", "web@c:Serving")))
@@ -170,12 +170,13 @@ class ServiceLinkPlannerTest {
 
     @Test
     void linksOtherApplicationOnlyToServiceThatItNames() {
-        fixture.guests.add(new ExternalCaller(SHOP, "c", "reviews"));
+        fixture.guests.add(new CrossAppCaller(SHOP, "c", "reviews"));
 
         Links links = fixture.links("c", "reviews@b:Serving", "details@b:Serving");
 
         assertThat(links.guests()).containsExactly(SHOP);
-        assertThat(links.routes()).containsExactly(new Route("reviews", "reviews", "b", "pod addresses", false, true));
+        assertThat(links.routes())
+                .containsExactly(new ServiceRoute("reviews", "reviews", "b", "pod addresses", false, true));
         assertThat(addresses(links)).containsExactly("10.2.0.5");
     }
 
@@ -184,12 +185,12 @@ class ServiceLinkPlannerTest {
         ObjectNode service = service("reviews");
         service.withObject("/metadata/annotations").put(CallGraph.CALLERS, "billing, sales/shop");
         fixture.wish(component("reviews", service, pods("reviews", "v1")));
-        fixture.guests.add(new ExternalCaller(SHOP, "c", "reviews"));
+        fixture.guests.add(new CrossAppCaller(SHOP, "c", "reviews"));
 
         assertThat(fixture.links("b", "reviews@b:Serving").objects()).isEmpty();
         assertThat(fixture.links("c", "reviews@b:Serving").objects()).isEmpty();
 
-        fixture.guests.add(new ExternalCaller(AppKey.parse("sales/shop"), "c", "reviews"));
+        fixture.guests.add(new CrossAppCaller(AppKey.parse("sales/shop"), "c", "reviews"));
         assertThat(addresses(fixture.links("c", "reviews@b:Serving"))).containsExactly("10.2.0.5");
     }
 
@@ -201,7 +202,7 @@ class ServiceLinkPlannerTest {
 
         assertThat(fixture.links("a", CALLER, "reviews@b:Serving", "migrate@c:Serving")
                         .routes())
-                .extracting(Route::component)
+                .extracting(ServiceRoute::component)
                 .containsExactly("reviews");
     }
 

@@ -12,7 +12,7 @@ import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.kb.report.Report;
-import io.qonnect.kb.score.Candidate;
+import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.kb.score.ScoreSheet;
 import java.time.Instant;
@@ -127,8 +127,8 @@ class BurstTest {
     }
 
     private static ScoreSheet sheet(AppKey key, String... clusters) {
-        List<Candidate> candidates = Arrays.stream(clusters)
-                .map(cluster -> new Candidate(cluster, 0.9, 0, List.of()))
+        List<CandidateCluster> candidates = Arrays.stream(clusters)
+                .map(cluster -> new CandidateCluster(cluster, 0.9, 0, List.of()))
                 .toList();
         ComponentScores scores = new ComponentScores("front", candidates, candidates.size(), Map.of(), List.of());
         return new ScoreSheet(key, 1, 1, RankingAlgorithm.Borda, false, List.of(scores));

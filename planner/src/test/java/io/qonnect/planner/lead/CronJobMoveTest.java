@@ -22,7 +22,7 @@ import io.qonnect.kb.record.UnreadableRecordException;
 import io.qonnect.kb.report.BatchJobStatus;
 import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;
-import io.qonnect.planner.output.OutgoingRecord;
+import io.qonnect.planner.output.ComponentOutputRecord;
 import io.qonnect.planner.output.OutputReconciler;
 import io.qonnect.planner.render.CommandRenderer;
 import java.time.Instant;
@@ -419,7 +419,7 @@ class CronJobMoveTest {
 
     private Command commandOfA(OutputReconciler output) throws UnreadableRecordException {
         output.decision(lead.decision(), null);
-        OutgoingRecord sent = output.next(10).stream()
+        ComponentOutputRecord sent = output.next(10).stream()
                 .filter(record -> "a".equals(record.cluster()))
                 .findFirst()
                 .orElseThrow();
@@ -583,7 +583,7 @@ class CronJobMoveTest {
         output.wish(JobWishes.wish(2, JobWishes.cronJob("bill", "Allow")));
         output.decision(lead.decision(), null);
 
-        OutgoingRecord sent = output.next(10).stream()
+        ComponentOutputRecord sent = output.next(10).stream()
                 .filter(record -> "a".equals(record.cluster()))
                 .findFirst()
                 .orElseThrow();

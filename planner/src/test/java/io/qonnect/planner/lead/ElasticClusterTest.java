@@ -7,7 +7,7 @@ import io.qonnect.kb.cluster.NodeAutoscalingLimits;
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.report.CopyCondition;
-import io.qonnect.kb.score.Candidate;
+import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.kb.score.ScoreSheet;
 import java.util.ArrayList;
@@ -68,7 +68,7 @@ class ElasticClusterTest {
             keys.add(key);
             lead.give(new LeadInput.WishRead(0, ShopWishes.one(500).wish(key, 1)));
             ComponentScores scores = new ComponentScores(
-                    "front", List.of(new Candidate("a", 0.9, 0, List.of())), 1, Map.of(), List.of());
+                    "front", List.of(new CandidateCluster("a", 0.9, 0, List.of())), 1, Map.of(), List.of());
             lead.give(
                     new LeadInput.SheetRead(new ScoreSheet(key, 1, 1, RankingAlgorithm.Borda, false, List.of(scores))));
         }

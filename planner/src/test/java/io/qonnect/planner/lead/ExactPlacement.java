@@ -3,7 +3,7 @@ package io.qonnect.planner.lead;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.Dependency;
 import io.qonnect.kb.application.Objective;
-import io.qonnect.kb.score.Candidate;
+import io.qonnect.kb.score.CandidateCluster;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -57,7 +57,7 @@ final class ExactPlacement {
         for (int i = 0; i < count; i++) {
             Arrays.fill(own[i], Double.POSITIVE_INFINITY);
             own[i][nowhere] = UNPLACED;
-            for (Candidate c : instance.sheet.components().get(i).candidates()) {
+            for (CandidateCluster c : instance.sheet.components().get(i).candidates()) {
                 own[i][PlacementInstance.index(c.cluster())] = c.tierRank() * LATER_TIER + 1 - c.total();
             }
         }

@@ -19,10 +19,10 @@ import io.qonnect.kb.decision.PendingComponent;
 import io.qonnect.kb.fixture.Bookinfo;
 import io.qonnect.kb.fixture.SpecBuilder;
 import io.qonnect.kb.link.Connectivity;
-import io.qonnect.kb.link.Driver;
+import io.qonnect.kb.link.ConnectivityDriverType;
 import io.qonnect.kb.link.ServiceExposureMode;
 import io.qonnect.kb.report.CopyCondition;
-import io.qonnect.kb.score.Candidate;
+import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.kb.score.RescoreRequest;
 import io.qonnect.kb.score.ScoreSheet;
@@ -210,9 +210,14 @@ class JointChoiceTest {
     /** Delivers a sheet that lists only one of the feasible clusters of the component back. */
     private void page(long offset, String listed, int feasible) {
         List<ComponentScores> scores = List.of(
-                new ComponentScores("front", List.of(new Candidate("a", 1, 0, List.of())), 1, Map.of(), List.of()),
                 new ComponentScores(
-                        "back", List.of(new Candidate(listed, 0.5, 0, List.of())), feasible, Map.of(), List.of()));
+                        "front", List.of(new CandidateCluster("a", 1, 0, List.of())), 1, Map.of(), List.of()),
+                new ComponentScores(
+                        "back",
+                        List.of(new CandidateCluster(listed, 0.5, 0, List.of())),
+                        feasible,
+                        Map.of(),
+                        List.of()));
         lead.give(new LeadInput.SheetRead(
                 new ScoreSheet(LeadFixture.APP, 1, offset, RankingAlgorithm.Borda, false, scores)));
         lead.drain();
@@ -464,7 +469,9 @@ class JointChoiceTest {
      */
     private void expose(String cluster, @Nullable ServiceExposureMode exposure) {
         lead.declare(
-                cluster, open -> open.withConnectivity(new Connectivity(Driver.SERVICE, null, exposure, Map.of())));
+                cluster,
+                open -> open.withConnectivity(
+                        new Connectivity(ConnectivityDriverType.SERVICE, null, exposure, Map.of())));
     }
 
     /** Reports the distance from a to b. */

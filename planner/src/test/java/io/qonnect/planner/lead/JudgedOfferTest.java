@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.kb.application.RankingAlgorithm;
 import io.qonnect.kb.cluster.ClusterRegistration;
-import io.qonnect.kb.score.Candidate;
+import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.kb.score.ComponentScores;
-import io.qonnect.kb.score.Offers;
+import io.qonnect.kb.score.MoveProposals;
 import io.qonnect.kb.score.ScoreSheet;
 import java.util.List;
 import java.util.Map;
@@ -29,14 +29,14 @@ class JudgedOfferTest {
     }
 
     private void offers(String from, String... clusters) {
-        List<Candidate> candidates = List.of(
-                new Candidate("b", 1, 0, List.of()),
-                new Candidate("c", 0.5, 0, List.of()),
-                new Candidate("a", 0.5, 0, List.of()));
-        Offers offers = new Offers(
+        List<CandidateCluster> candidates = List.of(
+                new CandidateCluster("b", 1, 0, List.of()),
+                new CandidateCluster("c", 0.5, 0, List.of()),
+                new CandidateCluster("a", 0.5, 0, List.of()));
+        MoveProposals offers = new MoveProposals(
                 from,
                 Stream.of(clusters)
-                        .map(cluster -> new Offers.Offer(cluster, 40))
+                        .map(cluster -> new MoveProposals.Offer(cluster, 40))
                         .toList(),
                 null);
         ComponentScores scores = new ComponentScores("front", candidates, 3, Map.of(), List.of(), offers);

@@ -8,7 +8,7 @@ import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.report.CopyCondition;
-import io.qonnect.kb.score.Candidate;
+import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.kb.score.ScoreSheet;
 import java.time.Duration;
@@ -43,8 +43,8 @@ class KeptCapacityTest {
 
     private void anotherWaits() {
         lead.give(new LeadInput.WishRead(0, ShopWishes.one(100).wish(SECOND, 1)));
-        ComponentScores scores =
-                new ComponentScores("front", List.of(new Candidate("a", 0.9, 0, List.of())), 1, Map.of(), List.of());
+        ComponentScores scores = new ComponentScores(
+                "front", List.of(new CandidateCluster("a", 0.9, 0, List.of())), 1, Map.of(), List.of());
         lead.give(
                 new LeadInput.SheetRead(new ScoreSheet(SECOND, 1, 1, RankingAlgorithm.Borda, false, List.of(scores))));
         lead.drain();
@@ -133,8 +133,8 @@ class KeptCapacityTest {
 
         lead.wish(ShopWishes.wish(ShopWishes.one(300).exclusive(), 3));
         lead.give(new LeadInput.WishRead(0, ShopWishes.one(100).wish(SECOND, 1)));
-        ComponentScores scores =
-                new ComponentScores("front", List.of(new Candidate("b", 0.9, 0, List.of())), 1, Map.of(), List.of());
+        ComponentScores scores = new ComponentScores(
+                "front", List.of(new CandidateCluster("b", 0.9, 0, List.of())), 1, Map.of(), List.of());
         lead.give(
                 new LeadInput.SheetRead(new ScoreSheet(SECOND, 1, 1, RankingAlgorithm.Borda, false, List.of(scores))));
         lead.drain();

@@ -11,7 +11,7 @@ import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.event.Event;
-import io.qonnect.kb.link.Route;
+import io.qonnect.kb.link.ServiceRoute;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
@@ -22,7 +22,7 @@ import io.qonnect.kb.report.LinkReport;
 import io.qonnect.kb.report.NetworkReport;
 import io.qonnect.kb.report.NodeReport;
 import io.qonnect.kb.report.Report;
-import io.qonnect.kb.score.Candidate;
+import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.kb.score.ClusterRejection;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.kb.score.RescoreRequest;
@@ -268,8 +268,8 @@ public final class LeadFixture {
 
     /** Reports that a cluster routes the calls for a component to another cluster. */
     void routes(String cluster, String component, String to) {
-        LinkReport body =
-                new LinkReport(APP, List.of(new Route(component, component, to, "pod addresses")), Map.of(), null);
+        LinkReport body = new LinkReport(
+                APP, List.of(new ServiceRoute(component, component, to, "pod addresses")), Map.of(), null);
         report(cluster, Report.of(incarnation(cluster), next(cluster), body));
         drain();
     }
@@ -304,7 +304,7 @@ public final class LeadFixture {
         List<ComponentScores> components = new ArrayList<>();
         for (String line : lines) {
             String[] parts = line.split(" ", -1);
-            List<Candidate> candidates = new ArrayList<>();
+            List<CandidateCluster> candidates = new ArrayList<>();
             List<ClusterRejection> rejections = new ArrayList<>();
             Map<String, Integer> reasons = new TreeMap<>();
             for (int i = 1; i < parts.length; i++) {
@@ -313,7 +313,7 @@ public final class LeadFixture {
                     rejections.add(new ClusterRejection(pair[0], pair[1], pair[0] + " is out: " + pair[1]));
                     reasons.merge(pair[1], 1, Integer::sum);
                 } else {
-                    candidates.add(new Candidate(pair[0], Double.parseDouble(pair[1]), 0, List.of()));
+                    candidates.add(new CandidateCluster(pair[0], Double.parseDouble(pair[1]), 0, List.of()));
                 }
             }
             components.add(new ComponentScores(parts[0], candidates, candidates.size(), reasons, rejections));

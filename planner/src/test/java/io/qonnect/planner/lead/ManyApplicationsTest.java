@@ -16,7 +16,7 @@ import io.qonnect.kb.fixture.Bookinfo;
 import io.qonnect.kb.fixture.SpecBuilder;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.report.CopyCondition;
-import io.qonnect.kb.score.Candidate;
+import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.kb.score.ClusterRejection;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.kb.score.ScoreSheet;
@@ -77,8 +77,8 @@ class ManyApplicationsTest {
     }
 
     private static ComponentScores scores(String component, String best, String second) {
-        List<Candidate> candidates =
-                List.of(new Candidate(best, 0.9, 0, List.of()), new Candidate(second, 0.5, 0, List.of()));
+        List<CandidateCluster> candidates =
+                List.of(new CandidateCluster(best, 0.9, 0, List.of()), new CandidateCluster(second, 0.5, 0, List.of()));
         return new ComponentScores(component, candidates, 2, Map.of(), List.of());
     }
 
@@ -325,8 +325,8 @@ class ManyApplicationsTest {
 
         AppKey second = AppKey.parse("second");
         small.give(new LeadInput.WishRead(0, ShopWishes.one(100).wish(second, 1)));
-        ComponentScores scores =
-                new ComponentScores("front", List.of(new Candidate("a", 0.9, 0, List.of())), 1, Map.of(), List.of());
+        ComponentScores scores = new ComponentScores(
+                "front", List.of(new CandidateCluster("a", 0.9, 0, List.of())), 1, Map.of(), List.of());
         small.give(
                 new LeadInput.SheetRead(new ScoreSheet(second, 1, 1, RankingAlgorithm.Borda, false, List.of(scores))));
         small.drain();
@@ -345,8 +345,8 @@ class ManyApplicationsTest {
         small.cluster("a", new Resources(150, 1L << 30, 0, 10));
         AppKey first = AppKey.parse("first");
         small.give(new LeadInput.WishRead(0, ShopWishes.one().wish(first, 1)));
-        ComponentScores scores =
-                new ComponentScores("front", List.of(new Candidate("a", 0.9, 0, List.of())), 1, Map.of(), List.of());
+        ComponentScores scores = new ComponentScores(
+                "front", List.of(new CandidateCluster("a", 0.9, 0, List.of())), 1, Map.of(), List.of());
         small.give(
                 new LeadInput.SheetRead(new ScoreSheet(first, 1, 1, RankingAlgorithm.Borda, false, List.of(scores))));
         small.drain();
@@ -379,8 +379,8 @@ class ManyApplicationsTest {
         next.pass(Duration.ofMillis(100));
         AppKey second = AppKey.parse("second");
         next.give(new LeadInput.WishRead(0, ShopWishes.one().wish(second, 1)));
-        ComponentScores scores =
-                new ComponentScores("front", List.of(new Candidate("a", 0.9, 0, List.of())), 1, Map.of(), List.of());
+        ComponentScores scores = new ComponentScores(
+                "front", List.of(new CandidateCluster("a", 0.9, 0, List.of())), 1, Map.of(), List.of());
         next.give(
                 new LeadInput.SheetRead(new ScoreSheet(second, 1, 1, RankingAlgorithm.Borda, false, List.of(scores))));
         next.drain();
@@ -400,8 +400,8 @@ class ManyApplicationsTest {
         small.cluster("a", node);
         AppKey first = AppKey.parse("first");
         small.give(new LeadInput.WishRead(0, ShopWishes.one().wish(first, 1)));
-        ComponentScores scores =
-                new ComponentScores("front", List.of(new Candidate("a", 0.9, 0, List.of())), 1, Map.of(), List.of());
+        ComponentScores scores = new ComponentScores(
+                "front", List.of(new CandidateCluster("a", 0.9, 0, List.of())), 1, Map.of(), List.of());
         small.give(
                 new LeadInput.SheetRead(new ScoreSheet(first, 1, 1, RankingAlgorithm.Borda, false, List.of(scores))));
         small.drain();

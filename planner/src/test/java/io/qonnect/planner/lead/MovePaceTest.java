@@ -13,7 +13,7 @@ import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.kb.report.NodeReport;
 import io.qonnect.kb.report.Report;
-import io.qonnect.kb.score.Candidate;
+import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.kb.score.ScoreSheet;
 import java.time.Duration;
@@ -90,8 +90,8 @@ class MovePaceTest {
     }
 
     private void sheet(int i, long profile, String best, String other) {
-        List<Candidate> candidates =
-                List.of(new Candidate(best, 0.9, 0, List.of()), new Candidate(other, 0.5, 0, List.of()));
+        List<CandidateCluster> candidates =
+                List.of(new CandidateCluster(best, 0.9, 0, List.of()), new CandidateCluster(other, 0.5, 0, List.of()));
         ComponentScores scores = new ComponentScores("front", candidates, 2, Map.of(), List.of());
         lead.give(new LeadInput.SheetRead(
                 new ScoreSheet(key(i), 1, profile, RankingAlgorithm.Borda, false, List.of(scores))));

@@ -11,11 +11,11 @@ import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.fixture.Bookinfo;
 import io.qonnect.kb.fixture.SpecBuilder;
 import io.qonnect.kb.link.Connectivity;
-import io.qonnect.kb.link.Driver;
+import io.qonnect.kb.link.ConnectivityDriverType;
 import io.qonnect.kb.link.Endpoint;
-import io.qonnect.kb.link.Route;
 import io.qonnect.kb.link.ServiceEndpoints;
 import io.qonnect.kb.link.ServiceExposureMode;
+import io.qonnect.kb.link.ServiceRoute;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.record.Json;
@@ -50,7 +50,7 @@ class NewWayTest {
     void frontCallsBack() {
         for (String cluster : List.of("a", "b", "c")) {
             lead.cluster(cluster);
-            declare(cluster, Driver.SERVICE, ServiceExposureMode.LOAD_BALANCER);
+            declare(cluster, ConnectivityDriverType.SERVICE, ServiceExposureMode.LOAD_BALANCER);
         }
         place("front a=0.9", "back b=0.9");
         lead.settle();
@@ -58,7 +58,7 @@ class NewWayTest {
         links("a", null, route("b", false));
     }
 
-    private void declare(String cluster, Driver driver, @Nullable ServiceExposureMode expose) {
+    private void declare(String cluster, ConnectivityDriverType driver, @Nullable ServiceExposureMode expose) {
         lead.declare(cluster, open -> open.withConnectivity(new Connectivity(driver, null, expose, Map.of())));
     }
 
@@ -83,11 +83,11 @@ class NewWayTest {
         move("front c=0.9 a=0.5", "back b=0.9");
     }
 
-    private static Route route(String to, boolean empty) {
-        return new Route("back", "back", to, "load balancer", empty, false);
+    private static ServiceRoute route(String to, boolean empty) {
+        return new ServiceRoute("back", "back", to, "load balancer", empty, false);
     }
 
-    private void links(String cluster, @Nullable ServiceEndpoints seen, Route... routes) {
+    private void links(String cluster, @Nullable ServiceEndpoints seen, ServiceRoute... routes) {
         report(
                 cluster,
                 new LinkReport(LeadFixture.APP, List.of(routes), seen == null ? Map.of() : Map.of("back", seen), null));
@@ -161,7 +161,7 @@ class NewWayTest {
 
     @Test
     void oldProviderServesUntilCallerHasImportedNewOne() {
-        List.of("a", "b", "c").forEach(cluster -> declare(cluster, Driver.MCS, null));
+        List.of("a", "b", "c").forEach(cluster -> declare(cluster, ConnectivityDriverType.MCS, null));
         links("a", ServiceEndpoints.NONE.withClusterSet(List.of("id-b"), null), route("b", false));
         moveBack();
         links("a", ServiceEndpoints.NONE.withClusterSet(List.of("id-b"), null), route("c", false));
@@ -204,7 +204,7 @@ class NewWayTest {
 
     @Test
     void missingWayHoldsOnlyCallThatIsKnown() {
-        declare("c", Driver.ISTIO, null);
+        declare("c", ConnectivityDriverType.ISTIO, null);
         moveFront();
 
         assertThat(lead.state("front", "c")).isEqualTo(CopyState.Serving);
@@ -215,7 +215,7 @@ class NewWayTest {
         ((ObjectNode) front.manifests().get(2).at("/spec/template/spec/containers/0"))
                 .putArray("args")
                 .add("http://back:9080");
-        declare("c", Driver.ISTIO, null);
+        declare("c", ConnectivityDriverType.ISTIO, null);
         moveFront();
 
         assertThat(lead.state("front", "c")).isEqualTo(CopyState.Preparing);
@@ -252,14 +252,14 @@ class NewWayTest {
     @Test
     void oldProviderServesUntilOtherApplicationHasSwitched() {
         lead.cluster("d");
-        declare("d", Driver.SERVICE, null);
-        links("d", null, new Route("back", "back", "b", "load balancer", false, true));
+        declare("d", ConnectivityDriverType.SERVICE, null);
+        links("d", null, new ServiceRoute("back", "back", "b", "load balancer", false, true));
         links("c", BALANCED);
         moveBack();
         links("a", null, route("c", false));
         assertThat(lead.state("back", "b")).isEqualTo(CopyState.Serving);
 
-        links("d", null, new Route("back", "back", "c", "load balancer", false, true));
+        links("d", null, new ServiceRoute("back", "back", "c", "load balancer", false, true));
         assertThat(lead.state("back", "b")).isEqualTo(CopyState.Draining);
     }
 
@@ -267,7 +267,7 @@ class NewWayTest {
     void callerWaitsForServiceOfOtherApplication() {
         front = front.withForeignServices(List.of(new CrossAppServiceRef(OTHER, "api")));
         LinkReport linked = new LinkReport(
-                OTHER, List.of(new Route("api", "api", "b", "load balancer", false, true)), Map.of(), null);
+                OTHER, List.of(new ServiceRoute("api", "api", "b", "load balancer", false, true)), Map.of(), null);
         report("a", linked);
         links("c", null, route("b", false));
         moveFront();
@@ -281,7 +281,7 @@ class NewWayTest {
     @Test
     void lastReportOfRemovedClusterHoldsNoMove() {
         lead.cluster("d");
-        links("d", null, new Route("back", "back", "b", "load balancer", false, true));
+        links("d", null, new ServiceRoute("back", "back", "b", "load balancer", false, true));
         lead.hush("d");
         lead.remove("d");
         links("c", BALANCED);

@@ -3,7 +3,7 @@ package io.qonnect.planner.lead;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.kb.application.RankingAlgorithm;
-import io.qonnect.kb.score.Candidate;
+import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.kb.score.ScoreSheet;
 import java.time.Duration;
@@ -39,7 +39,7 @@ class RescoreTest {
     /** Returns a sheet of one component that lists one of its feasible clusters. */
     static ScoreSheet sheet(LeadFixture lead, String cluster, int feasible, Map<String, Integer> reasons) {
         ComponentScores scores = new ComponentScores(
-                "front", List.of(new Candidate(cluster, 0.5, 0, List.of())), feasible, reasons, List.of());
+                "front", List.of(new CandidateCluster(cluster, 0.5, 0, List.of())), feasible, reasons, List.of());
         return new ScoreSheet(LeadFixture.APP, lead.generation(), 7, RankingAlgorithm.Borda, false, List.of(scores));
     }
 

@@ -10,7 +10,7 @@ import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.Stamp;
-import io.qonnect.kb.score.Candidate;
+import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.kb.score.ScoreSheet;
 import io.qonnect.kb.score.ScoreTerm;
@@ -57,7 +57,7 @@ class ScoreSheetCompactorTest {
     /** Returns the reduced sheet for clusters of which the first needs 1 W, the second 2 W, and so on. */
     private static ScoreSheet kept(String present, String... clusters) {
         List<String> names = List.of(clusters);
-        List<Candidate> candidates = names.stream()
+        List<CandidateCluster> candidates = names.stream()
                 .map(name -> candidate(name, names.indexOf(name) + 1))
                 .toList();
         ComponentScores scores = new ComponentScores("web", candidates, candidates.size(), Map.of(), List.of());
@@ -71,10 +71,10 @@ class ScoreSheetCompactorTest {
                 List.of(copy)));
     }
 
-    private static Candidate candidate(String name, double watts) {
+    private static CandidateCluster candidate(String name, double watts) {
         double score = 1 / watts;
         ScoreTerm term =
                 new ScoreTerm(Objective.energy, watts, "W", score, 1, score, FactState.Fresh, "label", null, Map.of());
-        return new Candidate(name, score, 0, List.of(term));
+        return new CandidateCluster(name, score, 0, List.of(term));
     }
 }

@@ -15,7 +15,7 @@ import io.qonnect.kb.fixture.Bookinfo;
 import io.qonnect.kb.fixture.SpecBuilder;
 import io.qonnect.kb.link.Connectivity;
 import io.qonnect.kb.link.ProbePeers;
-import io.qonnect.kb.link.Route;
+import io.qonnect.kb.link.ServiceRoute;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.record.UnreadableRecordException;
@@ -75,18 +75,18 @@ class LinkReconcilerTest {
                                 null)));
     }
 
-    private List<LinkRecord> next() {
+    private List<NetworkingOutputRecord> next() {
         return links.next(100).stream()
                 .filter(record -> record.recordKey().equals(KEY))
                 .toList();
     }
 
-    private static String text(LinkRecord record) {
+    private static String text(NetworkingOutputRecord record) {
         return record.cluster() + " "
                 + (record.value() == null ? "tombstone" : new String(record.value(), StandardCharsets.UTF_8));
     }
 
-    private void readBack(List<LinkRecord> records) {
+    private void readBack(List<NetworkingOutputRecord> records) {
         records.forEach(record -> links.tail(record.cluster(), record.recordKey(), record.value()));
     }
 
@@ -107,9 +107,9 @@ class LinkReconcilerTest {
 
     @Test
     void sendsNothingAgainWhenOwnRecordsComeBackLate() {
-        List<LinkRecord> first = next();
+        List<NetworkingOutputRecord> first = next();
         reviewsAt("10.2.0.6");
-        List<LinkRecord> second = next();
+        List<NetworkingOutputRecord> second = next();
 
         readBack(first);
         readBack(second);
@@ -119,7 +119,7 @@ class LinkReconcilerTest {
 
     @Test
     void overwritesLateRecordOfFormerLead() {
-        List<LinkRecord> old = next();
+        List<NetworkingOutputRecord> old = next();
         readBack(old);
         reviewsAt("10.2.0.6");
         readBack(next());
@@ -135,7 +135,7 @@ class LinkReconcilerTest {
 
     @Test
     void keepsLinksWhileTheDecidedWishIsCompactedAway() {
-        List<LinkRecord> sent = next();
+        List<NetworkingOutputRecord> sent = next();
         LinkReconciler restarted = new LinkReconciler();
         join(restarted);
         sent.forEach(record -> restarted.tail(record.cluster(), record.recordKey(), record.value()));
@@ -145,12 +145,14 @@ class LinkReconcilerTest {
                 .wish(Bookinfo.KEY, 2));
         restarted.decision(LinkFixture.decision("productpage@a:Serving", "reviews@b:Serving"));
 
-        assertThat(restarted.next(100)).extracting(LinkRecord::recordKey).doesNotContain(KEY);
+        assertThat(restarted.next(100))
+                .extracting(NetworkingOutputRecord::recordKey)
+                .doesNotContain(KEY);
     }
 
     @Test
     void keepsLinksUntilADeletionThatReplacedTheDecidedWishIsDecided() {
-        List<LinkRecord> sent = next();
+        List<NetworkingOutputRecord> sent = next();
         LinkReconciler restarted = new LinkReconciler();
         join(restarted);
         sent.forEach(record -> restarted.tail(record.cluster(), record.recordKey(), record.value()));
@@ -158,14 +160,16 @@ class LinkReconcilerTest {
         restarted.wish(new Wish(Bookinfo.KEY, 2, ApplicationSpecHasher.DELETED, true, null));
         restarted.decision(LinkFixture.decision("productpage@a:Serving", "reviews@b:Serving"));
 
-        assertThat(restarted.next(100)).extracting(LinkRecord::recordKey).doesNotContain(KEY);
+        assertThat(restarted.next(100))
+                .extracting(NetworkingOutputRecord::recordKey)
+                .doesNotContain(KEY);
     }
 
     @Test
     void sendsFailedRecordAgain() {
         links.failed(next().get(0));
 
-        assertThat(next()).extracting(LinkRecord::cluster).containsExactly("a");
+        assertThat(next()).extracting(NetworkingOutputRecord::cluster).containsExactly("a");
     }
 
     @Test
@@ -182,7 +186,7 @@ class LinkReconcilerTest {
     void sendsNothingToOlderAgent() {
         heartbeat("a", false);
 
-        assertThat(links.next(100)).extracting(LinkRecord::cluster).doesNotContain("a");
+        assertThat(links.next(100)).extracting(NetworkingOutputRecord::cluster).doesNotContain("a");
     }
 
     @Test
@@ -235,7 +239,7 @@ class LinkReconcilerTest {
         readBack(next());
 
         links.wish(shop);
-        List<LinkRecord> linked = next();
+        List<NetworkingOutputRecord> linked = next();
         assertThat(linked)
                 .extracting(LinkReconcilerTest::text)
                 .anyMatch(text -> text.startsWith("a ") && text.contains("10.2.0.5"));
@@ -254,7 +258,7 @@ class LinkReconcilerTest {
     @Test
     void keepsLinksOfAnotherApplicationWhoseWishIsUnread() {
         links.tail("a", KEY, "{}".getBytes(StandardCharsets.UTF_8));
-        Route route = new Route("reviews", "reviews", "b", "pod addresses", false, true);
+        ServiceRoute route = new ServiceRoute("reviews", "reviews", "b", "pod addresses", false, true);
         links.report("a", Report.of("i", 3, new LinkReport(Bookinfo.KEY, List.of(route), Map.of(), null)));
         Wish shop = shopCallsReviews();
         assertThat(next()).isEmpty();

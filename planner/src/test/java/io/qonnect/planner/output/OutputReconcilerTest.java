@@ -41,14 +41,14 @@ class OutputReconcilerTest {
         reconciler.wish(ShopWishes.wish(ShopWishes.one(), 1));
     }
 
-    private List<OutgoingRecord> next() {
+    private List<ComponentOutputRecord> next() {
         for (; carried < lead.log.size(); carried++) {
             reconciler.decision(lead.log.get(carried), "trace-" + carried);
         }
         return reconciler.next(100);
     }
 
-    private void echo(OutgoingRecord outgoing) {
+    private void echo(ComponentOutputRecord outgoing) {
         if (outgoing.cluster() == null) {
             reconciler.placementTail(outgoing.key(), outgoing.value());
         } else {
@@ -56,7 +56,7 @@ class OutputReconcilerTest {
         }
     }
 
-    private static List<String> texts(List<OutgoingRecord> all) {
+    private static List<String> texts(List<ComponentOutputRecord> all) {
         return all.stream()
                 .map(o -> (o.cluster() == null ? "placements" : o.cluster()) + " "
                         + o.key().component() + " "
@@ -66,13 +66,13 @@ class OutputReconcilerTest {
 
     @Test
     void sendsCommandAndPlacementOnce() throws UnreadableRecordException {
-        List<OutgoingRecord> first = next();
+        List<ComponentOutputRecord> first = next();
         assertThat(texts(first)).containsExactlyInAnyOrder("placements front 5.1", "a front 5.1");
         assertThat(first.get(0).trace()).isEqualTo("trace-1");
         first.forEach(this::echo);
         assertThat(next()).isEmpty();
 
-        OutgoingRecord command =
+        ComponentOutputRecord command =
                 first.stream().filter(o -> o.cluster() != null).findFirst().orElseThrow();
         Command run = Json.read(Objects.requireNonNull(command.value()), Command.class);
         assertThat(run.action()).isEqualTo(Command.Action.Run);
@@ -81,7 +81,7 @@ class OutputReconcilerTest {
 
     @Test
     void sendsNothingWhenTopicsAreUpToDate() {
-        List<OutgoingRecord> sent = next();
+        List<ComponentOutputRecord> sent = next();
         OutputReconciler fresh = new OutputReconciler();
         sent.forEach(o -> {
             if (o.cluster() == null) {
@@ -97,7 +97,7 @@ class OutputReconcilerTest {
 
     @Test
     void replacesStaleAndWrongRecords() {
-        List<OutgoingRecord> sent = next();
+        List<ComponentOutputRecord> sent = next();
         sent.forEach(this::echo);
         Command stale = new Command(FRONT, new Stamp(2, 9), 0, Command.Action.Stop, 0, List.of());
         reconciler.commandTail("a", FRONT, Json.bytes(stale));
@@ -110,7 +110,7 @@ class OutputReconcilerTest {
 
     @Test
     void checksTopicsOnStandby() {
-        List<OutgoingRecord> sent = next();
+        List<ComponentOutputRecord> sent = next();
         OutputReconciler standby = new OutputReconciler();
         standby.wish(ShopWishes.wish(ShopWishes.one(), 1));
         lead.log.forEach(d -> standby.decision(d, null));
@@ -157,9 +157,9 @@ class OutputReconcilerTest {
         next().forEach(this::echo);
         lead.wish(SpecBuilder.deleted(LeadFixture.APP, 2));
         lead.drain();
-        List<OutgoingRecord> stop = next();
+        List<ComponentOutputRecord> stop = next();
         assertThat(texts(stop)).containsExactlyInAnyOrder("placements front 5.2", "a front 5.2");
-        for (OutgoingRecord outgoing : stop) {
+        for (ComponentOutputRecord outgoing : stop) {
             byte[] value = Objects.requireNonNull(outgoing.value());
             if (outgoing.cluster() == null) {
                 assertThat(Json.read(value, Placement.class).deleted()).isTrue();
@@ -170,7 +170,7 @@ class OutputReconcilerTest {
         stop.forEach(this::echo);
 
         lead.says("front", "a", CopyCondition.Gone);
-        List<OutgoingRecord> gone = next();
+        List<ComponentOutputRecord> gone = next();
         assertThat(texts(gone)).containsExactlyInAnyOrder("placements front tombstone", "a front tombstone");
         gone.forEach(this::echo);
         assertThat(next()).isEmpty();
@@ -180,8 +180,8 @@ class OutputReconcilerTest {
     void forgetsDeletedApplication() {
         deleteUntilLastDecision();
 
-        List<OutgoingRecord> gone = next();
-        assertThat(gone).hasSize(2).extracting(OutgoingRecord::trace).containsOnly("trace-" + (carried - 1));
+        List<ComponentOutputRecord> gone = next();
+        assertThat(gone).hasSize(2).extracting(ComponentOutputRecord::trace).containsOnly("trace-" + (carried - 1));
         gone.forEach(this::echo);
         assertThat(reconciler).extracting("subjects").isEqualTo(Map.of());
         assertThat(reconciler).extracting("tombstoneTraces").isEqualTo(Map.of());
@@ -209,14 +209,14 @@ class OutputReconcilerTest {
 
     @Test
     void resendsFailedRecord() {
-        List<OutgoingRecord> sent = next();
+        List<ComponentOutputRecord> sent = next();
         reconciler.failed(sent.get(0));
         assertThat(texts(next())).containsExactly(texts(sent).get(0));
     }
 
     @Test
     void forgetsSentRecordsAfterReset() {
-        List<OutgoingRecord> sent = next();
+        List<ComponentOutputRecord> sent = next();
         reconciler.reset();
         assertThat(texts(next())).isEqualTo(texts(sent));
     }

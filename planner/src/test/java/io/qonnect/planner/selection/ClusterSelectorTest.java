@@ -6,7 +6,7 @@ import io.qonnect.kb.application.ClusterAffinity;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.cluster.ElasticCapacity;
 import io.qonnect.kb.cluster.Resources;
-import io.qonnect.kb.score.Candidate;
+import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.planner.capacity.FreeCapacity;
 import java.util.List;
@@ -42,14 +42,14 @@ class ClusterSelectorTest {
         }
     });
 
-    private SelectionResult place(Candidate... candidates) {
+    private SelectionResult place(CandidateCluster... candidates) {
         ComponentScores scores =
                 new ComponentScores("web", List.of(candidates), candidates.length, Map.of(), List.of());
         return new ClusterSelector(WEB, scores, room, new FailedPlacementAttempts(Map.of(), Set.of()), 5).place(false);
     }
 
-    private static Candidate candidate(String cluster, double total, int tierRank) {
-        return new Candidate(cluster, total, tierRank, List.of());
+    private static CandidateCluster candidate(String cluster, double total, int tierRank) {
+        return new CandidateCluster(cluster, total, tierRank, List.of());
     }
 
     @Test

@@ -2,9 +2,9 @@ package io.qonnect.qos.explain;
 
 import io.qonnect.kb.application.RankingAlgorithm;
 import io.qonnect.kb.cluster.FactState;
-import io.qonnect.kb.score.Candidate;
+import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.kb.score.ComponentScores;
-import io.qonnect.kb.score.Offers;
+import io.qonnect.kb.score.MoveProposals;
 import io.qonnect.kb.score.ScoreTerm;
 import io.qonnect.qos.objective.AmountFormatter;
 import java.util.ArrayList;
@@ -45,11 +45,11 @@ public final class PlacementExplainer {
     public static List<String> of(ComponentScores scores, String chosen, Predicate<String> open) {
         List<String> sentences = new ArrayList<>();
         String head = scores.component() + " -> " + chosen + ": ";
-        Candidate winner = candidate(scores, chosen);
+        CandidateCluster winner = candidate(scores, chosen);
         if (winner == null) {
             sentences.add(head + rejection(scores, chosen));
         } else {
-            Optional<Candidate> alternative = scores.candidates().stream()
+            Optional<CandidateCluster> alternative = scores.candidates().stream()
                     .filter(c -> !c.cluster().equals(chosen) && open.test(c.cluster()))
                     .findFirst();
             sentences.add(head
@@ -73,11 +73,11 @@ public final class PlacementExplainer {
      */
     public static List<String> remarks(ComponentScores scores, String chosen, RankingAlgorithm algorithm) {
         List<String> sentences = new ArrayList<>();
-        Optional.ofNullable(scores.offers()).map(Offers::heldBack).ifPresent(sentences::add);
-        Candidate present = candidate(scores, chosen);
+        Optional.ofNullable(scores.offers()).map(MoveProposals::heldBack).ifPresent(sentences::add);
+        CandidateCluster present = candidate(scores, chosen);
         if (present != null && algorithm != RankingAlgorithm.Proportional) {
             scores.candidates().stream()
-                    .filter(c -> Candidate.RANK.compare(c, present) == 0 && c.total() <= present.total())
+                    .filter(c -> CandidateCluster.RANK.compare(c, present) == 0 && c.total() <= present.total())
                     .max(Comparator.comparingDouble(c -> RelativeGainCalculator.percent(c, present)))
                     .filter(c -> RelativeGainCalculator.percent(c, present) >= LARGE_GAIN)
                     .ifPresent(c -> sentences.add(
@@ -104,7 +104,7 @@ public final class PlacementExplainer {
         return sentences;
     }
 
-    private static @Nullable Candidate candidate(ComponentScores scores, String cluster) {
+    private static @Nullable CandidateCluster candidate(ComponentScores scores, String cluster) {
         return scores.candidates().stream()
                 .filter(c -> c.cluster().equals(cluster))
                 .findFirst()
@@ -119,7 +119,7 @@ public final class PlacementExplainer {
                 .orElse("it is not among the listed candidates now.");
     }
 
-    private static String decidingReason(Candidate winner, Candidate alternative) {
+    private static String decidingReason(CandidateCluster winner, CandidateCluster alternative) {
         if (winner.tierRank() != alternative.tierRank()) {
             return winner.tierRank() < alternative.tierRank()
                     ? "its tier is wished for before that of " + alternative.cluster() + "."
@@ -158,7 +158,7 @@ public final class PlacementExplainer {
      * Whether the candidates are in equally preferred tiers but violate a different number of Preferred constraints. If
      * so, {@link #decidingReason} already states that number, and the explanation must not repeat it.
      */
-    private static boolean limitsDecide(Candidate winner, Candidate alternative) {
+    private static boolean limitsDecide(CandidateCluster winner, CandidateCluster alternative) {
         return winner.tierRank() == alternative.tierRank() && winner.broken() != alternative.broken();
     }
 
@@ -166,8 +166,8 @@ public final class PlacementExplainer {
         return broken == 0 ? "none of the preferred limits" : broken + " of the preferred limits";
     }
 
-    private static String nearest(Candidate winner, Candidate alternative) {
-        if (Candidate.RANK.compare(winner, alternative) != 0) {
+    private static String nearest(CandidateCluster winner, CandidateCluster alternative) {
+        if (CandidateCluster.RANK.compare(winner, alternative) != 0) {
             return "Nearest: " + alternative.cluster() + ", "
                     + (winner.tierRank() == alternative.tierRank() ? "with other limits broken" : "in another tier")
                     + " (total "
@@ -204,7 +204,7 @@ public final class PlacementExplainer {
 
     /** The values and scores of two candidate clusters for the same objective. */
     private record Comparison(ScoreTerm mine, ScoreTerm other) {
-        static List<Comparison> all(Candidate winner, Candidate alternative) {
+        static List<Comparison> all(CandidateCluster winner, CandidateCluster alternative) {
             List<Comparison> all = new ArrayList<>();
             for (ScoreTerm ownTerm : winner.terms()) {
                 alternative.terms().stream()

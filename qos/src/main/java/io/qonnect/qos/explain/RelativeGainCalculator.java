@@ -1,10 +1,10 @@
 package io.qonnect.qos.explain;
 
 import io.qonnect.kb.cluster.FactState;
-import io.qonnect.kb.score.Candidate;
+import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.kb.score.ScoreTerm;
 import io.qonnect.qos.objective.AmountFormatter;
-import io.qonnect.qos.objective.Objectives;
+import io.qonnect.qos.objective.ObjectiveCalculators;
 import java.util.Map;
 
 /**
@@ -30,7 +30,7 @@ public final class RelativeGainCalculator {
      * @param offer the cluster to which the component would move
      * @param present the cluster in which the component runs now
      */
-    public static double percent(Candidate offer, Candidate present) {
+    public static double percent(CandidateCluster offer, CandidateCluster present) {
         double sum = 0;
         for (ScoreTerm ownTerm : offer.terms()) {
             for (ScoreTerm current : present.terms()) {
@@ -69,7 +69,7 @@ public final class RelativeGainCalculator {
                 : share(a, b, Math.min(ownTerm.negligible(), current.negligible()));
         // It is not known here whether higher or lower is better for a custom metric. Its advantage therefore takes its
         // sign from the normalised scores, where higher is always better.
-        return Objectives.higherIsBetter(ownTerm.objective())
+        return ObjectiveCalculators.higherIsBetter(ownTerm.objective())
                 .map(higher -> higher ? lead : -lead)
                 .orElseGet(() -> Math.abs(lead) * Math.signum(ownTerm.normalized() - current.normalized()));
     }

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * and each pod must fit on the largest node. Nodes that a cluster's autoscaler may still add count as present.
  * Resources that the component does not request are ignored, even when they are overcommitted.
  */
-final class CapacityFilter implements Filter {
+final class CapacityFilter implements ClusterFilter {
     @Override
     public Feasibility check(FilterInput c) {
         ComponentSpec component = c.component();

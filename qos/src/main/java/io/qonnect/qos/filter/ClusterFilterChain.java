@@ -9,7 +9,7 @@ import java.util.List;
  * runs last.
  */
 public final class ClusterFilterChain {
-    static final List<Filter> ALL = List.of(
+    static final List<ClusterFilter> ALL = List.of(
             new UnregisteredClusterFilter(),
             new TierFilter(),
             new AffinityFilter(),

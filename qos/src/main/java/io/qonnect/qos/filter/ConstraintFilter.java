@@ -18,7 +18,7 @@ import java.util.Optional;
  * cluster only if the whole range meets the constraint. A component that already runs there may stay if either end of
  * the range meets the constraint, even after the value has become stale.
  */
-public final class ConstraintFilter implements Filter {
+public final class ConstraintFilter implements ClusterFilter {
     @Override
     public Feasibility check(FilterInput c) {
         for (Constraint constraint : c.qos().constraints()) {

@@ -5,18 +5,18 @@ import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.application.UnknownValuePolicy;
 import io.qonnect.kb.cluster.Fact;
 import io.qonnect.kb.cluster.FactState;
-import io.qonnect.qos.objective.Objectives;
+import io.qonnect.qos.objective.ObjectiveCalculators;
 import java.util.Locale;
 
 /** With {@code whenUnknown: Exclude}, rejects clusters without a fresh value for a weighted objective. */
-final class KnownValuesFilter implements Filter {
+final class KnownValuesFilter implements ClusterFilter {
     @Override
     public Feasibility check(FilterInput c) {
         if (c.qos().whenUnknown() != UnknownValuePolicy.Exclude) {
             return Feasibility.FEASIBLE;
         }
-        for (Objective objective : Objectives.weighted(c.qos())) {
-            for (String metric : Objectives.of(objective, c.qos()).needed(c.cluster())) {
+        for (Objective objective : ObjectiveCalculators.weighted(c.qos())) {
+            for (String metric : ObjectiveCalculators.of(objective, c.qos()).needed(c.cluster())) {
                 Fact fact = c.cluster().fact(metric);
                 if (fact.state() != FactState.Fresh) {
                     return Feasibility.no(
@@ -34,8 +34,8 @@ final class KnownValuesFilter implements Filter {
     @Override
     public boolean mayChange(ProfileChange change, ApplicationSpec spec, MaxResourceRequest maxRequest) {
         return spec.qos().whenUnknown() == UnknownValuePolicy.Exclude
-                && Objectives.weighted(spec.qos()).stream()
-                        .flatMap(objective -> Objectives.of(objective, spec.qos()).metrics().stream())
+                && ObjectiveCalculators.weighted(spec.qos()).stream()
+                        .flatMap(objective -> ObjectiveCalculators.of(objective, spec.qos()).metrics().stream())
                         .anyMatch(change::factChanged);
     }
 }

@@ -6,7 +6,7 @@ import io.qonnect.kb.application.QosSpec;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.Fact;
 import io.qonnect.kb.cluster.ValueTrend;
-import io.qonnect.qos.objective.Objectives;
+import io.qonnect.qos.objective.ObjectiveCalculators;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -115,8 +115,8 @@ public final class ProfileChange {
 
     private boolean affectsRanking(QosSpec qos) {
         return !metrics.isEmpty()
-                && (Objectives.weighted(qos).stream()
-                                .flatMap(objective -> Objectives.of(objective, qos).metrics().stream())
+                && (ObjectiveCalculators.weighted(qos).stream()
+                                .flatMap(objective -> ObjectiveCalculators.of(objective, qos).metrics().stream())
                                 .anyMatch(this::factChanged)
                         || qos.constraints().stream()
                                 .anyMatch(limit -> limit.preferred() && factChanged(limit.metric())));

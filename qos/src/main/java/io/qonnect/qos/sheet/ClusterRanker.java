@@ -6,7 +6,7 @@ import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.qos.method.RankingMethod;
 import io.qonnect.qos.method.ScoreNormaliser;
 import io.qonnect.qos.objective.ObjectiveCalculator;
-import io.qonnect.qos.objective.Objectives;
+import io.qonnect.qos.objective.ObjectiveCalculators;
 import io.qonnect.qos.objective.RawObjectiveValue;
 import io.qonnect.qos.objective.ScoredResourceDemand;
 import io.qonnect.qos.sheet.FeasibilityResult.FeasibleCluster;
@@ -53,8 +53,8 @@ final class ClusterRanker {
         List<List<ObjectiveScore>> parts = new ArrayList<>(clusters.size());
         clusters.forEach(c -> parts.add(new ArrayList<>()));
         double[] byValues = new double[clusters.size()];
-        for (Objective objective : Objectives.weighted(qos)) {
-            ObjectiveCalculator model = Objectives.of(objective, qos);
+        for (Objective objective : ObjectiveCalculators.weighted(qos)) {
+            ObjectiveCalculator model = ObjectiveCalculators.of(objective, qos);
             List<RawObjectiveValue> raws = model.of(clusters, demand);
             double[] values =
                     raws.stream().mapToDouble(RawObjectiveValue::comparable).toArray();

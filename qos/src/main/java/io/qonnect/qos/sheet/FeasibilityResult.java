@@ -14,7 +14,7 @@ import io.qonnect.qos.filter.Feasibility.Infeasible;
 import io.qonnect.qos.filter.FilterInput;
 import io.qonnect.qos.filter.RejectionCode;
 import io.qonnect.qos.filter.TierFilter;
-import io.qonnect.qos.objective.Objectives;
+import io.qonnect.qos.objective.ObjectiveCalculators;
 import io.qonnect.qos.objective.RawObjectiveValue;
 import io.qonnect.qos.objective.ScoredResourceDemand;
 import java.util.ArrayList;
@@ -80,9 +80,9 @@ record FeasibilityResult(List<FeasibleCluster> feasible, List<Rejected> rejected
      */
     private static void rejectUnknownValues(
             List<FeasibleCluster> feasible, QosSpec qos, ScoredResourceDemand demand, List<Rejected> rejected) {
-        for (Objective objective : Objectives.weighted(qos)) {
+        for (Objective objective : ObjectiveCalculators.weighted(qos)) {
             for (List<FeasibleCluster> group : ClusterRanker.groups(feasible)) {
-                List<RawObjectiveValue> values = Objectives.of(objective, qos)
+                List<RawObjectiveValue> values = ObjectiveCalculators.of(objective, qos)
                         .of(group.stream().map(FeasibleCluster::profile).toList(), demand);
                 for (int i = 0; i < values.size(); i++) {
                     if (values.get(i).state() != FactState.Fresh) {
@@ -100,7 +100,8 @@ record FeasibilityResult(List<FeasibleCluster> feasible, List<Rejected> rejected
                 name,
                 RejectionCode.VALUE_UNKNOWN.text(),
                 "Of " + name + " not all is known that " + objective + " is made of for others ("
-                        + String.join(", ", Objectives.of(objective, qos).metrics())
+                        + String.join(
+                                ", ", ObjectiveCalculators.of(objective, qos).metrics())
                         + "); objective " + objective + " with whenUnknown Exclude needs it.");
     }
 }

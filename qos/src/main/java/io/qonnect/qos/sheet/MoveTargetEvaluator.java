@@ -2,8 +2,8 @@ package io.qonnect.qos.sheet;
 
 import io.qonnect.kb.cluster.FactState;
 import io.qonnect.kb.cluster.ValueTrend;
-import io.qonnect.kb.score.Offers;
-import io.qonnect.kb.score.Offers.Offer;
+import io.qonnect.kb.score.MoveProposals;
+import io.qonnect.kb.score.MoveProposals.Offer;
 import io.qonnect.qos.explain.RelativeGainCalculator;
 import io.qonnect.qos.objective.RawObjectiveValue;
 import io.qonnect.qos.sheet.ScoredCluster.ObjectiveScore;
@@ -52,7 +52,7 @@ final class MoveTargetEvaluator {
      *
      * @param ranked the clusters that can take the component, best first
      */
-    static @Nullable Offers offers(ScoreRequest request, String component, List<ScoredCluster> ranked) {
+    static @Nullable MoveProposals offers(ScoreRequest request, String component, List<ScoredCluster> ranked) {
         boolean live =
                 ranked.stream().flatMap(cluster -> cluster.parts().stream()).anyMatch(MoveTargetEvaluator::isLive);
         Set<String> places = request.presentOf(component);
@@ -61,7 +61,7 @@ final class MoveTargetEvaluator {
                 .findFirst()
                 .orElse(null);
         if (present == null) {
-            return live ? Offers.NONE : null;
+            return live ? MoveProposals.NONE : null;
         }
         List<ScoredCluster> alternatives = ranked.stream()
                 .filter(cluster -> cluster.tierRank() == present.tierRank() && cluster.broken() == present.broken())
@@ -89,7 +89,7 @@ final class MoveTargetEvaluator {
                 || request.timing().hasChanged(present.cluster(), metrics);
     }
 
-    private Offers evaluate(List<ScoredCluster> better, List<ScoredCluster> alternatives) {
+    private MoveProposals evaluate(List<ScoredCluster> better, List<ScoredCluster> alternatives) {
         double minImprovement = request.spec().minImprovementPercent();
         Map<String, Double> gains = new HashMap<>();
         better.forEach(cluster -> gains.put(cluster.cluster(), gain(cluster, null)));
@@ -115,7 +115,7 @@ final class MoveTargetEvaluator {
                 .map(cluster ->
                         new Offer(cluster.cluster(), Math.rint(gains.getOrDefault(cluster.cluster(), 0.0) * 10) / 10))
                 .toList();
-        return new Offers(
+        return new MoveProposals(
                 present.cluster(),
                 offers,
                 offers.isEmpty() && live && !better.isEmpty() ? heldBack(better.get(0)) : null);

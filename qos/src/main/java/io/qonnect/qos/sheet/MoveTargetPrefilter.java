@@ -7,14 +7,14 @@ import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.application.QosSpec;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.FactState;
-import io.qonnect.kb.score.Candidate;
+import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.kb.score.ScoreTerm;
 import io.qonnect.qos.explain.RelativeGainCalculator;
 import io.qonnect.qos.filter.ConstraintFilter;
 import io.qonnect.qos.filter.FilterInput;
 import io.qonnect.qos.filter.TierFilter;
 import io.qonnect.qos.objective.ObjectiveCalculator;
-import io.qonnect.qos.objective.Objectives;
+import io.qonnect.qos.objective.ObjectiveCalculators;
 import io.qonnect.qos.objective.RawObjectiveValue;
 import io.qonnect.qos.objective.ScoredResourceDemand;
 import java.util.ArrayList;
@@ -84,7 +84,7 @@ public final class MoveTargetPrefilter {
         int current = Objects.requireNonNull(positions.get(present));
         QosSpec qos = spec.qos();
         double[] gains = new double[profiles.size()];
-        for (Objective objective : Objectives.weighted(qos)) {
+        for (Objective objective : ObjectiveCalculators.weighted(qos)) {
             double[] leads = columns.computeIfAbsent(
                             new Column(objective, ScoredResourceDemand.of(qos, component)), key -> values(key, qos))
                     .advantagesOver(current);
@@ -100,7 +100,7 @@ public final class MoveTargetPrefilter {
             if (i != current
                     && (!tooLittle
                             || (ranks
-                                    && Candidate.RANK.compare(
+                                    && CandidateCluster.RANK.compare(
                                                     rank(qos, component, i, false), rank(qos, component, current, true))
                                             < 0))) {
                 offers.add(profiles.get(i).cluster());
@@ -109,17 +109,19 @@ public final class MoveTargetPrefilter {
         return offers;
     }
 
-    private Candidate rank(QosSpec qos, ComponentSpec component, int position, boolean present) {
+    private CandidateCluster rank(QosSpec qos, ComponentSpec component, int position, boolean present) {
         ClusterProfile profile = profiles.get(position);
         int broken = ConstraintFilter.countViolatedPreferred(new FilterInput(component, qos, profile, present));
-        return new Candidate(profile.cluster(), 0, TierFilter.rank(component, profile.tier()), List.of(), broken);
+        return new CandidateCluster(
+                profile.cluster(), 0, TierFilter.rank(component, profile.tier()), List.of(), broken);
     }
 
     private Values values(Column column, QosSpec qos) {
-        ObjectiveCalculator model = Objectives.of(column.objective(), qos);
+        ObjectiveCalculator model = ObjectiveCalculators.of(column.objective(), qos);
         List<RawObjectiveValue> all = model.of(profiles, column.demand());
-        boolean comparable = Objectives.higherIsBetter(column.objective()).isPresent()
-                && all.stream().noneMatch(RawObjectiveValue::isInOtherUnit);
+        boolean comparable =
+                ObjectiveCalculators.higherIsBetter(column.objective()).isPresent()
+                        && all.stream().noneMatch(RawObjectiveValue::isInOtherUnit);
         List<Optional<ScoreTerm>> terms = new ArrayList<>();
         for (int i = 0; i < all.size(); i++) {
             RawObjectiveValue raw = all.get(i);

@@ -1,6 +1,6 @@
 package io.qonnect.qos.sheet;
 
-import io.qonnect.kb.score.Candidate;
+import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.kb.score.ClusterRejection;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.qos.filter.RejectionCode;
@@ -52,7 +52,7 @@ final class ScoreSheetTruncator {
         List<ClusterRejection> rejections = rejections(no, present);
         int bytes = BYTES - ScoreSheetSizeEstimator.of(component, reasons, rejections);
         List<ScoredCluster> listed = trimToFit(listed(open, present), present, bytes);
-        List<Candidate> candidates = candidates(listed, present, bytes);
+        List<CandidateCluster> candidates = candidates(listed, present, bytes);
         return new ComponentScores(component, candidates, open.size(), reasons, rejections);
     }
 
@@ -122,7 +122,7 @@ final class ScoreSheetTruncator {
         return fitting;
     }
 
-    private static List<Candidate> candidates(List<ScoredCluster> listed, Set<String> present, int bytes) {
+    private static List<CandidateCluster> candidates(List<ScoredCluster> listed, Set<String> present, int bytes) {
         int left = bytes;
         for (ScoredCluster scored : listed) {
             left -= ScoreSheetSizeEstimator.of(scored);

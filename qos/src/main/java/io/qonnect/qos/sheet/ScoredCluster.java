@@ -1,7 +1,7 @@
 package io.qonnect.qos.sheet;
 
 import io.qonnect.kb.application.Objective;
-import io.qonnect.kb.score.Candidate;
+import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.kb.score.ScoreTerm;
 import io.qonnect.qos.objective.ObjectiveCalculator;
 import io.qonnect.qos.objective.RawObjectiveValue;
@@ -63,12 +63,12 @@ record ScoredCluster(
                 parts);
     }
 
-    Candidate candidate(boolean withTerms) {
+    CandidateCluster candidate(boolean withTerms) {
         List<ScoreTerm> terms = new ArrayList<>();
         if (withTerms) {
             parts.forEach(part -> terms.add(part.term()));
         }
-        return new Candidate(cluster, total, tierRank, terms, broken);
+        return new CandidateCluster(cluster, total, tierRank, terms, broken);
     }
 
     /** Rounds to six decimals, which is enough to distinguish scores and keeps records short. */

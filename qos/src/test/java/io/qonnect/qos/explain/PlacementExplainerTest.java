@@ -13,7 +13,7 @@ import io.qonnect.kb.fixture.Bookinfo;
 import io.qonnect.kb.fixture.PaperTestbed;
 import io.qonnect.kb.fixture.PaperTestbed.Kind;
 import io.qonnect.kb.fixture.SpecBuilder;
-import io.qonnect.kb.score.Candidate;
+import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.qos.ProfileEdit;
 import io.qonnect.qos.sheet.ScoreRequest;
@@ -56,13 +56,13 @@ class PlacementExplainerTest {
 
     @Test
     void saysOnceThatPreferredLimitsAreBroken() {
-        Candidate best = new Candidate("a", 1, 0, List.of(), 1);
-        assertThat(PlacementExplainer.of(web(best, new Candidate("b", 0.5, 0, List.of(), 1)), "a"))
+        CandidateCluster best = new CandidateCluster("a", 1, 0, List.of(), 1);
+        assertThat(PlacementExplainer.of(web(best, new CandidateCluster("b", 0.5, 0, List.of(), 1)), "a"))
                 .containsExactly(
                         "web -> a: total 1.00 against 0.50 of b.",
                         "Nearest: b, 0.50 behind.",
                         "It breaks 1 of the preferred limits.");
-        assertThat(PlacementExplainer.of(web(best, new Candidate("b", 1, 0, List.of(), 2)), "a"))
+        assertThat(PlacementExplainer.of(web(best, new CandidateCluster("b", 1, 0, List.of(), 2)), "a"))
                 .containsExactly(
                         "web -> a: it breaks 1 of the preferred limits, and b 2 of the preferred limits.",
                         "Nearest: b, with other limits broken (total 1.00).");
@@ -72,7 +72,7 @@ class PlacementExplainerTest {
                         "It breaks 1 of the preferred limits.");
     }
 
-    private static ComponentScores web(Candidate... candidates) {
+    private static ComponentScores web(CandidateCluster... candidates) {
         return new ComponentScores("web", List.of(candidates), candidates.length, Map.of(), List.of());
     }
 

@@ -11,7 +11,7 @@ import io.qonnect.kb.fixture.Bookinfo;
 import io.qonnect.kb.fixture.PaperTestbed;
 import io.qonnect.kb.fixture.PaperTestbed.Kind;
 import io.qonnect.kb.fixture.SpecBuilder;
-import io.qonnect.kb.score.Candidate;
+import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.qos.ProfileEdit;
 import io.qonnect.qos.sheet.ScoreRequest;
 import io.qonnect.qos.sheet.Scorer;
@@ -80,7 +80,7 @@ class RelativeGainCalculatorTest {
     }
 
     private static double gain(SpecBuilder wish, ClusterProfile here, ClusterProfile there) {
-        List<Candidate> candidates = Scorer.score(
+        List<CandidateCluster> candidates = Scorer.score(
                         new ScoreRequest(Bookinfo.KEY, 1, wish.build(), List.of(here, there), 0, Map.of(), Map.of()))
                 .component("reviews")
                 .orElseThrow()
@@ -88,7 +88,7 @@ class RelativeGainCalculatorTest {
         return RelativeGainCalculator.percent(candidate(candidates, "there"), candidate(candidates, "here"));
     }
 
-    private static Candidate candidate(List<Candidate> all, String cluster) {
+    private static CandidateCluster candidate(List<CandidateCluster> all, String cluster) {
         return all.stream().filter(c -> c.cluster().equals(cluster)).findFirst().orElseThrow();
     }
 }

@@ -11,8 +11,8 @@ class FilterListTest {
     @Test
     void listsEveryImplementation() {
         assertThat(new ClassFileImporter()
-                        .importPackagesOf(Filter.class).stream()
-                                .filter(type -> type.isAssignableTo(Filter.class) && !type.isInterface())
+                        .importPackagesOf(ClusterFilter.class).stream()
+                                .filter(type -> type.isAssignableTo(ClusterFilter.class) && !type.isInterface())
                                 .map(JavaClass::getName))
                 .containsExactlyInAnyOrderElementsOf(ClusterFilterChain.ALL.stream()
                         .map(each -> each.getClass().getName())

@@ -38,7 +38,7 @@ class ProfileChangeTest {
         for (ClusterProfile before : VERSIONS) {
             for (ClusterProfile after : VERSIONS) {
                 ProfileChange change = new ProfileChange(before, after);
-                for (Filter filter : ClusterFilterChain.ALL) {
+                for (ClusterFilter filter : ClusterFilterChain.ALL) {
                     boolean changes = SPEC.components().stream()
                             .anyMatch(c -> !result(filter, c, before).equals(result(filter, c, after)));
                     assertThat(filter.mayChange(change, SPEC, MaxResourceRequest.of(SPEC)) || !changes)
@@ -82,7 +82,7 @@ class ProfileChangeTest {
         return versions;
     }
 
-    private static Feasibility result(Filter filter, ComponentSpec component, ClusterProfile cluster) {
+    private static Feasibility result(ClusterFilter filter, ComponentSpec component, ClusterProfile cluster) {
         return filter.check(new FilterInput(component, SPEC.qos(), cluster, false));
     }
 }

@@ -15,7 +15,7 @@ import io.qonnect.kb.cluster.reading.FactConverter;
 import io.qonnect.kb.fixture.Bookinfo;
 import io.qonnect.kb.fixture.PaperTestbed;
 import io.qonnect.kb.fixture.SpecBuilder;
-import io.qonnect.kb.score.Candidate;
+import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.qos.explain.RelativeGainCalculator;
 import java.util.List;
 import java.util.Map;
@@ -51,11 +51,11 @@ class MoveTargetPrefilterTest {
             List<ClusterProfile> some = all.stream()
                     .filter(profile -> profile.cluster().equals(present) || random.nextInt(3) > 0)
                     .toList();
-            List<Candidate> ranked = Scorer.scoreAllClusters(
+            List<CandidateCluster> ranked = Scorer.scoreAllClusters(
                             new ScoreRequest(Bookinfo.KEY, 1, spec, some, 0, Map.of("web", Set.of(present)), Map.of()),
                             component)
                     .candidates();
-            Candidate here = ranked.stream()
+            CandidateCluster here = ranked.stream()
                     .filter(one -> one.cluster().equals(present))
                     .findFirst()
                     .orElseThrow();
@@ -63,10 +63,10 @@ class MoveTargetPrefilterTest {
             List<String> left = new MoveTargetPrefilter(all).possibleOffers(spec, component, present);
 
             List<String> better = ranked.stream()
-                    .filter(one -> Candidate.RANK.compare(one, here) < 0
-                            || (Candidate.RANK.compare(one, here) == 0
+                    .filter(one -> CandidateCluster.RANK.compare(one, here) < 0
+                            || (CandidateCluster.RANK.compare(one, here) == 0
                                     && RelativeGainCalculator.percent(one, here) >= spec.minImprovementPercent()))
-                    .map(Candidate::cluster)
+                    .map(CandidateCluster::cluster)
                     .toList();
             assertThat(left).as("round %d", round).containsAll(better);
             offers += better.size();

@@ -19,7 +19,7 @@ import io.qonnect.kb.fixture.PaperTestbed;
 import io.qonnect.kb.fixture.PaperTestbed.Kind;
 import io.qonnect.kb.fixture.Seeds;
 import io.qonnect.kb.fixture.SpecBuilder;
-import io.qonnect.kb.score.Candidate;
+import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.qos.ProfileEdit;
 import java.util.ArrayList;
@@ -77,7 +77,7 @@ class ScorerPropertyTest {
         blind = random.nextBoolean() ? ProfileEdit.unknown(blind, metric) : ProfileEdit.stale(blind, metric);
         profiles.add(blind);
         List<String> order = score(spec, profiles).candidates().stream()
-                .map(Candidate::cluster)
+                .map(CandidateCluster::cluster)
                 .toList();
         if (weighs(spec, metric)) {
             assertThat(order.indexOf("a-blind")).isGreaterThan(order.indexOf(twin.cluster()));
@@ -94,7 +94,7 @@ class ScorerPropertyTest {
             blind = random.nextBoolean() ? ProfileEdit.unknown(blind, metric) : ProfileEdit.stale(blind, metric);
         }
         profiles.add(blind);
-        List<Candidate> candidates = score(spec, profiles).candidates();
+        List<CandidateCluster> candidates = score(spec, profiles).candidates();
         assertThat(candidates.get(candidates.size() - 1).cluster()).isEqualTo("a-blind");
     }
 
@@ -107,7 +107,7 @@ class ScorerPropertyTest {
                 .constraint("network.bandwidth", Op.gt, 2, "2 bit/s")
                 .build();
         List<ClusterProfile> profiles = federation(random, 0.3);
-        for (Candidate candidate : score(spec, profiles).candidates()) {
+        for (CandidateCluster candidate : score(spec, profiles).candidates()) {
             ClusterProfile profile = profiles.stream()
                     .filter(p -> p.cluster().equals(candidate.cluster()))
                     .findFirst()
@@ -142,7 +142,7 @@ class ScorerPropertyTest {
     void totalsAreBetweenZeroAndOneAndInOrder(long seed) {
         Random random = new Random(seed);
         ApplicationSpec spec = spec(random);
-        List<Candidate> candidates = score(spec, federation(random, 0.2)).candidates();
+        List<CandidateCluster> candidates = score(spec, federation(random, 0.2)).candidates();
         for (int i = 0; i < candidates.size(); i++) {
             assertThat(candidates.get(i).total()).isBetween(0.0, 1.0);
             if (i > 0 && candidates.get(i - 1).tierRank() == candidates.get(i).tierRank()) {

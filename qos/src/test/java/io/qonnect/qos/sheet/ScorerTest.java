@@ -21,7 +21,7 @@ import io.qonnect.kb.fixture.PaperTestbed;
 import io.qonnect.kb.fixture.PaperTestbed.Kind;
 import io.qonnect.kb.fixture.SpecBuilder;
 import io.qonnect.kb.record.Json;
-import io.qonnect.kb.score.Candidate;
+import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.kb.score.ClusterRejection;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.kb.score.ScoreSheet;
@@ -66,7 +66,8 @@ class ScorerTest {
     @Test
     void saysEveryTermOfASmallFederation() {
         ScoreSheet sheet = score(Bookinfo.spec().only(Objective.energy).build(), PaperTestbed.profiles());
-        Candidate best = sheet.component("reviews").orElseThrow().candidates().get(0);
+        CandidateCluster best =
+                sheet.component("reviews").orElseThrow().candidates().get(0);
         assertThat(best.terms())
                 .containsExactly(new ScoreTerm(
                         Objective.energy, 2.4042, "W", 1, 1, 1, FactState.Fresh, "declared", null, Map.of()));
@@ -86,7 +87,7 @@ class ScorerTest {
                 .components()
                 .get(0);
         assertThat(scores.candidates())
-                .extracting(Candidate::cluster)
+                .extracting(CandidateCluster::cluster)
                 .containsExactly(
                         "edge-energy",
                         "edge-cost",
@@ -94,7 +95,7 @@ class ScorerTest {
                         "cloud-energy",
                         "cloud-cost",
                         "cloud-performance");
-        assertThat(scores.candidates()).extracting(Candidate::tierRank).containsExactly(0, 0, 0, 1, 1, 1);
+        assertThat(scores.candidates()).extracting(CandidateCluster::tierRank).containsExactly(0, 0, 0, 1, 1, 1);
     }
 
     @Test
@@ -104,14 +105,14 @@ class ScorerTest {
                 .preferred("cost.node", Constraint.Op.lte, 20, "20 EUR/h")
                 .preferred("network.bandwidth", Constraint.Op.lte, 10e9, "10 Gbit/s")
                 .build();
-        List<Candidate> candidates = score(spec, PaperTestbed.profiles())
+        List<CandidateCluster> candidates = score(spec, PaperTestbed.profiles())
                 .component("reviews")
                 .orElseThrow()
                 .candidates();
         assertThat(candidates)
-                .extracting(Candidate::cluster)
+                .extracting(CandidateCluster::cluster)
                 .containsExactly("fog-cost", "fog-energy", "fog-performance");
-        assertThat(candidates).extracting(Candidate::broken).containsExactly(0, 1, 2);
+        assertThat(candidates).extracting(CandidateCluster::broken).containsExactly(0, 1, 2);
     }
 
     /**
@@ -169,7 +170,7 @@ class ScorerTest {
 
     private static List<String> order(ScoreSheet sheet) {
         return sheet.component("reviews").orElseThrow().candidates().stream()
-                .map(Candidate::cluster)
+                .map(CandidateCluster::cluster)
                 .toList();
     }
 
@@ -191,7 +192,7 @@ class ScorerTest {
         ComponentScores scores =
                 score(spec.build(), profiles).component("reviews").orElseThrow();
 
-        assertThat(scores.candidates()).extracting(Candidate::cluster).containsExactlyInAnyOrder("c0", "c1");
+        assertThat(scores.candidates()).extracting(CandidateCluster::cluster).containsExactlyInAnyOrder("c0", "c1");
         assertThat(scores.rejections())
                 .singleElement()
                 .extracting(ClusterRejection::text)
@@ -210,14 +211,14 @@ class ScorerTest {
                 .map(p -> ProfileEdit.unknown(p, Metric.BANDWIDTH))
                 .toList();
         assertThat(score(spec, silent).component("reviews").orElseThrow().candidates())
-                .extracting(Candidate::cluster)
+                .extracting(CandidateCluster::cluster)
                 .containsExactlyInAnyOrder("fog-energy", "fog-cost", "fog-performance");
 
         List<ClusterProfile> oneSays = silent.stream()
                 .map(p -> p.cluster().equals("fog-cost") ? ProfileEdit.fact(p, Metric.BANDWIDTH, 1e9) : p)
                 .toList();
         assertThat(score(spec, oneSays).component("reviews").orElseThrow().candidates())
-                .extracting(Candidate::cluster)
+                .extracting(CandidateCluster::cluster)
                 .containsExactly("fog-cost");
     }
 
@@ -261,7 +262,7 @@ class ScorerTest {
                     .hasSize(4)
                     .allSatisfy(c -> assertThat(c.total()).isBetween(0.0, 1.0))
                     .last()
-                    .extracting(Candidate::cluster)
+                    .extracting(CandidateCluster::cluster)
                     .isEqualTo("fog-empty");
         }
         List<ClusterProfile> profiles = new ArrayList<>(PaperTestbed.profiles());
@@ -271,7 +272,7 @@ class ScorerTest {
                         .orElseThrow()
                         .candidates())
                 .first()
-                .extracting(Candidate::cluster)
+                .extracting(CandidateCluster::cluster)
                 .isEqualTo("fog-empty");
     }
 
@@ -349,7 +350,7 @@ class ScorerTest {
                 .components()
                 .get(0);
 
-        assertThat(scores.candidates()).extracting(Candidate::cluster).containsAll(present);
+        assertThat(scores.candidates()).extracting(CandidateCluster::cluster).containsAll(present);
     }
 
     /**

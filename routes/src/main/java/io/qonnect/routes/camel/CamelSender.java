@@ -1,6 +1,6 @@
 package io.qonnect.routes.camel;
 
-import io.qonnect.planner.output.OutputRecord;
+import io.qonnect.planner.output.LeadOutputRecord;
 import io.qonnect.routes.process.LeadLoopAdapters;
 import io.qonnect.routes.process.LeadLoopMessage;
 import io.qonnect.routes.process.Mailbox;
@@ -42,7 +42,7 @@ final class CamelSender implements LeadLoopAdapters.Output, AutoCloseable {
     }
 
     @Override
-    public void send(List<OutputRecord> list) {
+    public void send(List<LeadOutputRecord> list) {
         try {
             thread.execute(() -> doSend(list));
         } catch (RejectedExecutionException e) {
@@ -50,7 +50,7 @@ final class CamelSender implements LeadLoopAdapters.Output, AutoCloseable {
         }
     }
 
-    private void doSend(List<OutputRecord> list) {
+    private void doSend(List<LeadOutputRecord> list) {
         AsyncProducer producer = route;
         if (producer == null) {
             mailbox.post(new LeadLoopMessage.SendResult(list, "the output route has not started"));
@@ -63,7 +63,7 @@ final class CamelSender implements LeadLoopAdapters.Output, AutoCloseable {
         producer.process(exchange, doneSync -> done(list, exchange.getException()));
     }
 
-    private void done(List<OutputRecord> list, @Nullable Exception failure) {
+    private void done(List<LeadOutputRecord> list, @Nullable Exception failure) {
         if (failure != null) {
             LOG.warn(
                     "A list of records was not sent completely; missing records will be sent again. why={}",

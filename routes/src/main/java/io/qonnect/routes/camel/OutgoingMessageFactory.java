@@ -2,7 +2,7 @@ package io.qonnect.routes.camel;
 
 import io.qonnect.kb.record.RecordHeaders;
 import io.qonnect.kb.topic.Topics;
-import io.qonnect.planner.output.OutputRecord;
+import io.qonnect.planner.output.LeadOutputRecord;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.UUID;
@@ -18,7 +18,7 @@ import org.apache.camel.support.DefaultMessage;
 final class OutgoingMessageFactory {
     private OutgoingMessageFactory() {}
 
-    static Message of(CamelContext context, OutputRecord outgoing, String source) {
+    static Message of(CamelContext context, LeadOutputRecord outgoing, String source) {
         Message message = new DefaultMessage(context);
         byte[] value = outgoing.value();
         message.setBody(value);

@@ -4,7 +4,7 @@ import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.event.Event;
 import io.qonnect.kb.score.RescoreRequest;
 import io.qonnect.planner.lead.LeadInput;
-import io.qonnect.planner.output.OutputRecord;
+import io.qonnect.planner.output.LeadOutputRecord;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -92,6 +92,6 @@ public record LeadLoopAdapters(Log log, Inputs inputs, Lease lease, Outbox outbo
          * Sends a list of records; several lists may be in flight. The result reaches the main loop as
          * {@link LeadLoopMessage.SendResult}.
          */
-        void send(List<OutputRecord> list);
+        void send(List<LeadOutputRecord> list);
     }
 }

@@ -3,7 +3,7 @@ package io.qonnect.routes.process;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.planner.lead.InputArrival;
 import io.qonnect.planner.lead.LeadInput;
-import io.qonnect.planner.output.OutputRecord;
+import io.qonnect.planner.output.LeadOutputRecord;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +42,7 @@ public sealed interface LeadLoopMessage {
     record PlacementTail(ComponentKey key, byte @Nullable [] value) implements LeadLoopMessage {}
 
     /** The result of sending a list of records. {@code failure} is null if Kafka acknowledged all of them. */
-    record SendResult(List<OutputRecord> list, @Nullable String failure) implements LeadLoopMessage {}
+    record SendResult(List<LeadOutputRecord> list, @Nullable String failure) implements LeadLoopMessage {}
 
     /**
      * The existing command topics. Delivered before any record of a new topic.

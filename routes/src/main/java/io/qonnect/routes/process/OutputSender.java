@@ -1,10 +1,10 @@
 package io.qonnect.routes.process;
 
+import io.qonnect.planner.output.ComponentOutputRecord;
+import io.qonnect.planner.output.LeadOutputRecord;
 import io.qonnect.planner.output.LinkReconciler;
-import io.qonnect.planner.output.LinkRecord;
-import io.qonnect.planner.output.OutgoingRecord;
+import io.qonnect.planner.output.NetworkingOutputRecord;
 import io.qonnect.planner.output.OutputReconciler;
-import io.qonnect.planner.output.OutputRecord;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -45,7 +45,7 @@ final class OutputSender {
      * Commands that are held back, by cluster. Either the cluster has no command topic yet, or it is isolated after a
      * failure and its previous batch is still in flight.
      */
-    private final Map<String, List<OutputRecord>> waiting = new HashMap<>();
+    private final Map<String, List<LeadOutputRecord>> waiting = new HashMap<>();
 
     /**
      * Clusters that had records in a failed batch. Each of these clusters is isolated: its records are sent in batches
@@ -57,7 +57,7 @@ final class OutputSender {
      * The batch of its own that an isolated cluster has in flight. Shared batches that were sent before the isolation
      * may be in flight too, even with equal records.
      */
-    private final Map<String, List<OutputRecord>> separateInFlight = new HashMap<>();
+    private final Map<String, List<LeadOutputRecord>> separateInFlight = new HashMap<>();
 
     private int listsInFlight;
     private boolean sending;
@@ -78,16 +78,16 @@ final class OutputSender {
     }
 
     private void release(String cluster) {
-        List<OutputRecord> buffered = waiting.remove(cluster);
+        List<LeadOutputRecord> buffered = waiting.remove(cluster);
         if (buffered != null) {
             buffered.forEach(this::failed);
         }
     }
 
-    private void failed(OutputRecord record) {
-        if (record instanceof LinkRecord link) {
+    private void failed(LeadOutputRecord record) {
+        if (record instanceof NetworkingOutputRecord link) {
             links.failed(link);
-        } else if (record instanceof OutgoingRecord outgoing) {
+        } else if (record instanceof ComponentOutputRecord outgoing) {
             reconciler.failed(outgoing);
         }
     }
@@ -131,7 +131,7 @@ final class OutputSender {
         while (now >= notBefore && listsInFlight < MAX_BATCHES_IN_FLIGHT) {
             // Send the records that connect Services across clusters before the commands that start workloads, so that
             // a starting pod finds the Services that it calls.
-            List<OutputRecord> next = new ArrayList<>(links.next(MAX_BATCH_SIZE));
+            List<LeadOutputRecord> next = new ArrayList<>(links.next(MAX_BATCH_SIZE));
             next.addAll(reconciler.next(MAX_BATCH_SIZE));
             if (next.isEmpty()) {
                 return;
@@ -140,10 +140,10 @@ final class OutputSender {
         }
     }
 
-    private void send(List<OutputRecord> next) {
-        List<OutputRecord> list = new ArrayList<>(next.size());
-        Map<String, List<OutputRecord>> alone = new TreeMap<>();
-        for (OutputRecord outgoing : next) {
+    private void send(List<LeadOutputRecord> next) {
+        List<LeadOutputRecord> list = new ArrayList<>(next.size());
+        Map<String, List<LeadOutputRecord>> alone = new TreeMap<>();
+        for (LeadOutputRecord outgoing : next) {
             String cluster = outgoing.cluster();
             if (cluster == null || (clusters.contains(cluster) && !isolatedClusters.contains(cluster))) {
                 list.add(outgoing);

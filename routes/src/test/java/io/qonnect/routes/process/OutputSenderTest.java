@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.planner.lead.LeadFixture;
 import io.qonnect.planner.lead.ShopWishes;
+import io.qonnect.planner.output.LeadOutputRecord;
 import io.qonnect.planner.output.LinkReconciler;
 import io.qonnect.planner.output.OutputReconciler;
-import io.qonnect.planner.output.OutputRecord;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -27,7 +27,7 @@ class OutputSenderTest {
 
     private final LeadFixture lead = new LeadFixture();
     private final OutputReconciler reconciler = new OutputReconciler();
-    private final List<List<OutputRecord>> sent = new ArrayList<>();
+    private final List<List<LeadOutputRecord>> sent = new ArrayList<>();
     private final OutputSender sender = new OutputSender(reconciler, new LinkReconciler(), sent::add);
     private int decisions;
     private long now;
@@ -52,7 +52,7 @@ class OutputSenderTest {
     @Test
     void sendsNewCommandsDespiteBlockedTopic() {
         carry();
-        List<OutputRecord> waited = sent.remove(1);
+        List<LeadOutputRecord> waited = sent.remove(1);
         answer(null);
 
         wish(2);
@@ -72,7 +72,7 @@ class OutputSenderTest {
         carry();
         answer(null);
         wish(2);
-        List<OutputRecord> shared = sent.remove(0);
+        List<LeadOutputRecord> shared = sent.remove(0);
         shared.sort(Comparator.comparing(outgoing -> !"a".equals(outgoing.cluster())));
         wish(3);
         answer("no leader");
@@ -106,7 +106,7 @@ class OutputSenderTest {
         return sent.stream().map(OutputSenderTest::clusters).toList();
     }
 
-    private static Set<String> clusters(List<OutputRecord> list) {
+    private static Set<String> clusters(List<LeadOutputRecord> list) {
         return list.stream()
                 .flatMap(outgoing -> Stream.ofNullable(outgoing.cluster()))
                 .collect(Collectors.toSet());
@@ -114,7 +114,7 @@ class OutputSenderTest {
 
     /** Completes all batches in flight; a null failure means success. */
     private void answer(@Nullable String failure) {
-        List<List<OutputRecord>> all = List.copyOf(sent);
+        List<List<LeadOutputRecord>> all = List.copyOf(sent);
         sent.clear();
         all.forEach(list -> sender.onSendResult(new LeadLoopMessage.SendResult(list, failure), now));
     }

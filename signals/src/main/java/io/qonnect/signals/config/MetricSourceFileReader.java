@@ -3,7 +3,7 @@ package io.qonnect.signals.config;
 import io.qonnect.kb.reader.ErrorCodes;
 import io.qonnect.kb.reader.LocatedValue;
 import io.qonnect.kb.reader.Problem;
-import io.qonnect.kb.reader.Problems;
+import io.qonnect.kb.reader.ProblemCollector;
 import io.qonnect.kb.reader.ReadResult;
 import io.qonnect.kb.reader.StrictDocumentParser;
 import io.qonnect.kb.reader.ValueChecks;
@@ -60,7 +60,7 @@ public final class MetricSourceFileReader {
     }
 
     private static ReadResult<List<MetricSource>> sources(LocatedValue document, Path file) {
-        ValueChecks checks = new ValueChecks(new Problems());
+        ValueChecks checks = new ValueChecks(new ProblemCollector());
         Map<String, MetricSource> sources = new LinkedHashMap<>();
         if (checks.isObject(document)) {
             checks.fields(document, List.of("sources"), List.of());

@@ -17,8 +17,8 @@ import io.qonnect.kb.record.UnreadableRecordException;
 import io.qonnect.kb.report.Heartbeat;
 import io.qonnect.kb.report.NodeReport;
 import io.qonnect.kb.report.Report;
-import io.qonnect.streams.core.Effect;
 import io.qonnect.streams.core.IncomingRecord;
+import io.qonnect.streams.core.StreamEffect;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -85,7 +85,7 @@ public final class AssessCore {
     }
 
     /**
-     * Restores a value written by {@link Effect.StoreValue}. Values must arrive in key order. A cluster that was not ready
+     * Restores a value written by {@link StreamEffect.StoreValue}. Values must arrive in key order. A cluster that was not ready
      * before the restart remains not ready until its next heartbeat.
      */
     public void restore(String key, byte[] value, long now) throws UnreadableRecordException {
@@ -130,7 +130,7 @@ public final class AssessCore {
      * {@link ClusterProfile} if that has changed. A tombstone unregisters the cluster. An invalid record goes to the
      * dead letter topic.
      */
-    public List<Effect> registration(IncomingRecord record, long now) {
+    public List<StreamEffect> registration(IncomingRecord record, long now) {
         byte[] value = record.value();
         String key = record.keyText();
         if (value == null) {
@@ -147,9 +147,9 @@ public final class AssessCore {
         return register(record, key, read.orElseThrow(), now);
     }
 
-    private List<Effect> register(
+    private List<StreamEffect> register(
             IncomingRecord record, String cluster, @Nullable ClusterRegistration registration, long now) {
-        List<Effect> effects = new ArrayList<>();
+        List<StreamEffect> effects = new ArrayList<>();
         if (restoredClusters.isNew(record.offset())) {
             effects.addAll(RegistrationEventFactory.of(
                     cluster,
@@ -166,20 +166,20 @@ public final class AssessCore {
      * Unregisters the restored clusters that are missing from the topic {@code clusters}. Called after all values were
      * restored and the topic was read to its end.
      */
-    public List<Effect> members(RegisteredClusters members, long now) {
-        List<Effect> effects = new ArrayList<>();
+    public List<StreamEffect> members(RegisteredClusters members, long now) {
+        List<StreamEffect> effects = new ArrayList<>();
         restoredClusters.takeUnregistered(members).forEach(gone -> effects.addAll(register(gone, null, now)));
         return effects;
     }
 
-    private List<Effect> register(String cluster, @Nullable ClusterRegistration registration, long now) {
+    private List<StreamEffect> register(String cluster, @Nullable ClusterRegistration registration, long now) {
         ClusterState state = state(cluster);
         state.register(registration);
         if (registration == null) {
             readings.forget(cluster);
         }
-        List<Effect> effects = new ArrayList<>();
-        effects.add(new Effect.StoreValue(REGISTRATION + cluster, registration));
+        List<StreamEffect> effects = new ArrayList<>();
+        effects.add(new StreamEffect.StoreValue(REGISTRATION + cluster, registration));
         effects.addAll(assess(state, now));
         return effects;
     }
@@ -189,7 +189,7 @@ public final class AssessCore {
      * {@link ClusterProfile}. A tombstone for a node removes that node. An invalid report goes to the dead letter
      * topic.
      */
-    public List<Effect> report(String cluster, IncomingRecord record, long now) {
+    public List<StreamEffect> report(String cluster, IncomingRecord record, long now) {
         byte[] value = record.value();
         String key = record.keyText();
         ClusterState state = state(cluster);
@@ -215,7 +215,7 @@ public final class AssessCore {
         return node != null && node.present() && state.nodeCount() >= MAX_NODES && !state.hasNode(node.name());
     }
 
-    private List<Effect> report(ClusterState state, Report report, long now) {
+    private List<StreamEffect> report(ClusterState state, Report report, long now) {
         Heartbeat heartbeat = report.heartbeat();
         NodeReport node = report.node();
         if (heartbeat != null) {
@@ -239,13 +239,13 @@ public final class AssessCore {
         return List.of();
     }
 
-    private List<Effect> heartbeat(ClusterState state, Report report, Heartbeat heartbeat, long now) {
+    private List<StreamEffect> heartbeat(ClusterState state, Report report, Heartbeat heartbeat, long now) {
         List<String> departed = state.dropDeparted(report);
         if (!state.recordHeartbeat(report, heartbeat, now) && departed.isEmpty()) {
             return List.of();
         }
-        List<Effect> effects = new ArrayList<>();
-        departed.forEach(node -> effects.add(new Effect.StoreValue(NODE + state.name() + "/" + node, null)));
+        List<StreamEffect> effects = new ArrayList<>();
+        departed.forEach(node -> effects.add(new StreamEffect.StoreValue(NODE + state.name() + "/" + node, null)));
         effects.addAll(withKeepEffect(HEARTBEAT_PREFIX + state.name(), report, assess(state, now)));
         return effects;
     }
@@ -263,9 +263,9 @@ public final class AssessCore {
      * The next {@link #tick} rebuilds their profiles. Must be called even without new records, because values expire
      * and announced values take effect as time passes.
      */
-    public List<Effect> readings(List<ReadingValidator.CheckedReading> records, Instant time) {
+    public List<StreamEffect> readings(List<ReadingValidator.CheckedReading> records, Instant time) {
         wallTime = time;
-        List<Effect> effects = new ArrayList<>();
+        List<StreamEffect> effects = new ArrayList<>();
         records.forEach(record ->
                 effects.addAll(readings.add(record, this::isMember, reading -> serviceReadings.add(reading, time))));
         for (ReadingSubject subject : readings.takeChanged(time)) {
@@ -312,7 +312,7 @@ public final class AssessCore {
      * recent heartbeats become not ready, and old measurements become stale. A cluster's state is deleted once it has
      * been unregistered and without heartbeats for {@link #FORGOTTEN_AFTER}.
      */
-    public List<Effect> tick(long now) {
+    public List<StreamEffect> tick(long now) {
         Set<ClusterState> changed = new LinkedHashSet<>(silence.tick(now, clusters.values()));
         for (ClusterState state : clusters.values()) {
             boolean ages = state.updateStaleness(now, settings.staleAfter());
@@ -320,7 +320,7 @@ public final class AssessCore {
                 changed.add(state);
             }
         }
-        List<Effect> effects = new ArrayList<>();
+        List<StreamEffect> effects = new ArrayList<>();
         changed.forEach(state -> effects.addAll(assess(state, now)));
         List<ClusterState> gone = clusters.values().stream()
                 .filter(state -> state.isGone(now, FORGOTTEN_AFTER))
@@ -329,20 +329,21 @@ public final class AssessCore {
         return effects;
     }
 
-    private List<Effect> forget(ClusterState state) {
+    private List<StreamEffect> forget(ClusterState state) {
         String cluster = state.name();
         clusters.remove(cluster);
-        List<Effect> effects = new ArrayList<>();
-        effects.add(new Effect.Unpublish(cluster));
-        state.nodes().forEach(node -> effects.add(new Effect.StoreValue(NODE + cluster + "/" + node.name(), null)));
-        effects.add(new Effect.StoreValue(HEARTBEAT_PREFIX + cluster, null));
-        effects.add(new Effect.StoreValue(SENT + cluster, null));
+        List<StreamEffect> effects = new ArrayList<>();
+        effects.add(new StreamEffect.Unpublish(cluster));
+        state.nodes()
+                .forEach(node -> effects.add(new StreamEffect.StoreValue(NODE + cluster + "/" + node.name(), null)));
+        effects.add(new StreamEffect.StoreValue(HEARTBEAT_PREFIX + cluster, null));
+        effects.add(new StreamEffect.StoreValue(SENT + cluster, null));
         return effects;
     }
 
     /** Publishes the current profile of every cluster, changed or not. */
-    public List<Effect> republishAll(long now) {
-        List<Effect> effects = new ArrayList<>();
+    public List<StreamEffect> republishAll(long now) {
+        List<StreamEffect> effects = new ArrayList<>();
         for (ClusterState state : clusters.values()) {
             ClusterProfile profile = profile(state, now);
             effects.addAll(send(state, profile));
@@ -354,7 +355,7 @@ public final class AssessCore {
      * Rebuilds a cluster's {@link ClusterProfile} after one of its nodes has changed. For a cluster with more than
      * {@link #MANY_NODES} nodes, this is left to the next {@link #tick}.
      */
-    private List<Effect> assessNode(ClusterState state, long now) {
+    private List<StreamEffect> assessNode(ClusterState state, long now) {
         if (state.nodeCount() > MANY_NODES) {
             state.assessLater();
             return List.of();
@@ -362,7 +363,7 @@ public final class AssessCore {
         return assess(state, now);
     }
 
-    private List<Effect> assess(ClusterState state, long now) {
+    private List<StreamEffect> assess(ClusterState state, long now) {
         state.markAssessed();
         ClusterProfile before = state.lastPublished();
         ClusterProfile next = profile(state, now);
@@ -374,17 +375,17 @@ public final class AssessCore {
         return hasChanged ? send(state, next) : List.of();
     }
 
-    private static List<Effect> send(ClusterState state, ClusterProfile now) {
+    private static List<StreamEffect> send(ClusterState state, ClusterProfile now) {
         ClusterProfile before = state.lastPublished();
         state.markPublished(now);
-        List<Effect> effects = new ArrayList<>();
-        effects.add(new Effect.Publish(now.cluster(), now));
-        effects.add(new Effect.StoreValue(SENT + now.cluster(), now));
+        List<StreamEffect> effects = new ArrayList<>();
+        effects.add(new StreamEffect.Publish(now.cluster(), now));
+        effects.add(new StreamEffect.StoreValue(SENT + now.cluster(), now));
         now.facts().forEach((metric, fact) -> {
             String problem = fact.problem();
             if (problem != null && !problem.equals(problemOf(before, metric))) {
                 String result = fact.course() == null ? " is not counted on: " : " keeps its last value: ";
-                effects.add(new Effect.EmitEvent(
+                effects.add(new StreamEffect.EmitEvent(
                         Severity.Warning,
                         fact.isReading() ? EventReasons.SOURCE_SILENT : EventReasons.VALUE_UNKNOWN,
                         null,
@@ -402,14 +403,14 @@ public final class AssessCore {
                 .orElse(null);
     }
 
-    private static List<Effect> withKeepEffect(String key, @Nullable Object value, List<Effect> rest) {
-        List<Effect> effects = new ArrayList<>();
-        effects.add(new Effect.StoreValue(key, value));
+    private static List<StreamEffect> withKeepEffect(String key, @Nullable Object value, List<StreamEffect> rest) {
+        List<StreamEffect> effects = new ArrayList<>();
+        effects.add(new StreamEffect.StoreValue(key, value));
         effects.addAll(rest);
         return effects;
     }
 
-    private List<Effect> nodeForgotten(ClusterState state, String node, long now) {
+    private List<StreamEffect> nodeForgotten(ClusterState state, String node, long now) {
         return state.removeNode(node)
                 ? withKeepEffect(NODE + state.name() + "/" + node, null, assessNode(state, now))
                 : List.of();

@@ -1,6 +1,6 @@
 package io.qonnect.streams.assess;
 
-import io.qonnect.streams.core.Effect;
+import io.qonnect.streams.core.StreamEffect;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -40,10 +40,10 @@ final class MissedUnregistrationDetector {
      * Notes that a cluster's record in {@code clusters} was read, and returns the effect that stores its offset. The
      * cluster's registration is now up to date, so {@link #takeUnregistered} will not return the cluster.
      */
-    Effect read(String cluster, long offset) {
+    StreamEffect read(String cluster, long offset) {
         names.remove(cluster);
         read = offset;
-        return new Effect.StoreValue(LAST_OFFSET_KEY, offset);
+        return new StreamEffect.StoreValue(LAST_OFFSET_KEY, offset);
     }
 
     /**

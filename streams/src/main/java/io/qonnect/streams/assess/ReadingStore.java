@@ -10,7 +10,7 @@ import io.qonnect.kb.record.Sha256;
 import io.qonnect.kb.record.UnreadableRecordException;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.qos.reading.ReadingSeries;
-import io.qonnect.streams.core.Effect;
+import io.qonnect.streams.core.StreamEffect;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -82,7 +82,7 @@ final class ReadingStore {
      * @param ofComponent receives the records that measure an application's component instead of a cluster; these are
      *     not stored here
      */
-    List<Effect> add(
+    List<StreamEffect> add(
             ReadingValidator.CheckedReading record, Predicate<String> isMember, Consumer<Reading> ofComponent) {
         nextOffset = record.offset() + 1;
         Reading reading = record.reading();
@@ -172,7 +172,7 @@ final class ReadingStore {
     }
 
     /** Reports each kind of refusal at most once a minute, so that a broken producer does not flood the events. */
-    private List<Effect> refusal(ReadingValidator.CheckedReading record, String why) {
+    private List<StreamEffect> refusal(ReadingValidator.CheckedReading record, String why) {
         refusedAt.values().removeIf(at -> at.plus(REFUSAL_INTERVAL).isBefore(record.arrival()));
         if (refusedAt.size() >= MAX_REFUSALS
                 || refusedAt.putIfAbsent(record.source() + why.replaceAll("\"[^\"]*\"|[0-9]", ""), record.arrival())
@@ -180,7 +180,7 @@ final class ReadingStore {
             return List.of();
         }
         String sourceSuffix = record.source().isEmpty() ? "" : " of source " + record.source();
-        return List.of(new Effect.EmitEvent(
+        return List.of(new StreamEffect.EmitEvent(
                 Severity.Warning,
                 EventReasons.READING_REFUSED,
                 null,
@@ -205,16 +205,16 @@ final class ReadingStore {
     }
 
     /** Returns the effects that store the changed series; none if the store interval has not elapsed. */
-    List<Effect> store(Instant now) {
+    List<StreamEffect> store(Instant now) {
         if ((dirtyKeys.isEmpty() && storedOffset == nextOffset)
                 || Duration.between(storedAt, now).abs().compareTo(STORE_INTERVAL) < 0) {
             return List.of();
         }
-        List<Effect> effects = new ArrayList<>();
-        dirtyKeys.forEach(key -> effects.add(new Effect.StoreValue(
+        List<StreamEffect> effects = new ArrayList<>();
+        dirtyKeys.forEach(key -> effects.add(new StreamEffect.StoreValue(
                 key,
                 Optional.ofNullable(series.get(key)).map(ReadingSeries::stored).orElse(null))));
-        effects.add(new Effect.StoreValue(OFFSET, nextOffset));
+        effects.add(new StreamEffect.StoreValue(OFFSET, nextOffset));
         dirtyKeys.clear();
         storedOffset = nextOffset;
         storedAt = now;

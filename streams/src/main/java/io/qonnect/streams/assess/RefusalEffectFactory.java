@@ -5,8 +5,8 @@ import io.qonnect.kb.event.EventReasons;
 import io.qonnect.kb.name.DnsLabel;
 import io.qonnect.kb.reader.ErrorCodes;
 import io.qonnect.kb.record.DeadLetterFactory;
-import io.qonnect.streams.core.Effect;
 import io.qonnect.streams.core.IncomingRecord;
+import io.qonnect.streams.core.StreamEffect;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -14,10 +14,10 @@ import org.jspecify.annotations.Nullable;
 final class RefusalEffectFactory {
     private RefusalEffectFactory() {}
 
-    static List<Effect> effects(
+    static List<StreamEffect> effects(
             IncomingRecord record, @Nullable String cluster, String code, List<String> sentences, String reason) {
         return List.of(
-                new Effect.WriteDeadLetter(DeadLetterFactory.of(
+                new StreamEffect.WriteDeadLetter(DeadLetterFactory.of(
                         record.topic(),
                         record.partition(),
                         record.offset(),
@@ -25,7 +25,7 @@ final class RefusalEffectFactory {
                         record.value(),
                         code,
                         sentences)),
-                new Effect.EmitEvent(
+                new StreamEffect.EmitEvent(
                         Severity.Warning,
                         reason,
                         null,
@@ -33,7 +33,7 @@ final class RefusalEffectFactory {
                         "The record in " + record.place() + " is refused: " + sentences.get(0)));
     }
 
-    static List<Effect> tooManyNodes(String cluster, IncomingRecord record) {
+    static List<StreamEffect> tooManyNodes(String cluster, IncomingRecord record) {
         return effects(
                 record,
                 cluster,

@@ -5,9 +5,9 @@ import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.event.Event.Severity;
 import io.qonnect.kb.event.EventReasons;
 import io.qonnect.kb.reader.SafeText;
-import io.qonnect.kb.record.Author;
+import io.qonnect.kb.record.AuthorNameSanitizer;
 import io.qonnect.kb.record.Json;
-import io.qonnect.streams.core.Effect;
+import io.qonnect.streams.core.StreamEffect;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -29,7 +29,7 @@ final class RegistrationEventFactory {
      * @param before previous registration; null = the cluster was not a member
      * @param after new registration; null = the cluster is removed
      */
-    static List<Effect> of(
+    static List<StreamEffect> of(
             String cluster,
             @Nullable ClusterRegistration before,
             @Nullable ClusterRegistration after,
@@ -37,8 +37,8 @@ final class RegistrationEventFactory {
         if (author == null || Objects.equals(before, after)) {
             return List.of();
         }
-        String message = cluster + " is " + describeChange(before, after, Author.by(author)) + ".";
-        return List.of(new Effect.EmitEvent(
+        String message = cluster + " is " + describeChange(before, after, AuthorNameSanitizer.by(author)) + ".";
+        return List.of(new StreamEffect.EmitEvent(
                 Severity.Normal, EventReasons.REGISTRATION_CHANGED, null, cluster, message, author));
     }
 

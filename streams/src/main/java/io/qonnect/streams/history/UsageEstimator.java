@@ -8,7 +8,7 @@ import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.placement.Placement;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.record.UnreadableRecordException;
-import io.qonnect.streams.core.Effect;
+import io.qonnect.streams.core.StreamEffect;
 import io.qonnect.streams.score.ScoreCore;
 import java.time.Duration;
 import java.time.Instant;
@@ -66,7 +66,7 @@ public final class UsageEstimator {
         this.sampled = now;
     }
 
-    /** Restores a value written by {@link Effect.StoreValue}. Keys that do not belong to the estimator are ignored. */
+    /** Restores a value written by {@link StreamEffect.StoreValue}. Keys that do not belong to the estimator are ignored. */
     public void restore(String key, byte[] value) throws UnreadableRecordException {
         if (key.startsWith(COMPONENT)) {
             restored.put(
@@ -81,13 +81,13 @@ public final class UsageEstimator {
      * locations are first corrected to match {@link ScoreCore}. They can be outdated after a temporary downgrade to a
      * release that did not maintain them.
      */
-    public List<Effect> start(Instant now) {
+    public List<StreamEffect> start(Instant now) {
         Instant from = isLongPause(written, now) ? now : written;
         restored.forEach((component, where) ->
                 account(component.application(), from).locations().put(component.component(), where));
         restored.clear();
         score.applications().forEach(application -> account(application, from));
-        List<Effect> effects = new ArrayList<>();
+        List<StreamEffect> effects = new ArrayList<>();
         accounts.forEach((application, account) -> updateUsage(application, account, null, now, effects));
         accounts.keySet().retainAll(score.applications());
         sampled = now;
@@ -99,8 +99,8 @@ public final class UsageEstimator {
      *
      * @param placement the placement that caused the change; null = another kind of record caused it
      */
-    public List<Effect> changed(AppKey application, @Nullable Placement placement, Instant now) {
-        List<Effect> effects = new ArrayList<>(isLongPause(sampled, now) ? sample(now) : List.of());
+    public List<StreamEffect> changed(AppKey application, @Nullable Placement placement, Instant now) {
+        List<StreamEffect> effects = new ArrayList<>(isLongPause(sampled, now) ? sample(now) : List.of());
         ApplicationUsage account = account(application, now);
         account.count(now, new HourlyConsumptionCalculator(score::profileOf));
         boolean moved = updateUsage(application, account, placement, now, effects);
@@ -115,8 +115,8 @@ public final class UsageEstimator {
     }
 
     /** Adds the usage since the last sample, and writes the totals that are due. */
-    public List<Effect> sample(Instant now) {
-        List<Effect> effects = new ArrayList<>();
+    public List<StreamEffect> sample(Instant now) {
+        List<StreamEffect> effects = new ArrayList<>();
         if (isLongPause(sampled, now)) {
             effects.addAll(countAndWrite(sampled, account -> true));
             accounts.values().forEach(account -> account.skipTo(now));
@@ -126,12 +126,12 @@ public final class UsageEstimator {
         effects.addAll(countAndWrite(now, account -> due || account.isWatched(now)));
         if (due) {
             written = now;
-            effects.add(new Effect.StoreValue(WRITTEN, accounts.isEmpty() ? null : now));
+            effects.add(new StreamEffect.StoreValue(WRITTEN, accounts.isEmpty() ? null : now));
         }
         return effects;
     }
 
-    private List<Effect> countAndWrite(Instant until, Predicate<ApplicationUsage> due) {
+    private List<StreamEffect> countAndWrite(Instant until, Predicate<ApplicationUsage> due) {
         HourlyConsumptionCalculator use = new HourlyConsumptionCalculator(score::profileOf);
         List<HistoryRecord.Total> totals = new ArrayList<>();
         accounts.forEach((application, account) -> {
@@ -153,7 +153,7 @@ public final class UsageEstimator {
             ApplicationUsage account,
             @Nullable Placement placement,
             Instant now,
-            List<Effect> effects) {
+            List<StreamEffect> effects) {
         // use the time of the decision, so that a record that is read twice yields the same move
         Instant at = placement == null ? now : placement.at();
         Set<String> gone = new TreeSet<>(account.locations().keySet());
@@ -174,7 +174,7 @@ public final class UsageEstimator {
             if (!where.equals(before)) {
                 account.locations().put(spec.name(), where);
                 account.watch(now);
-                effects.add(new Effect.StoreValue(COMPONENT + component, where));
+                effects.add(new StreamEffect.StoreValue(COMPONENT + component, where));
             }
             if (before != null && !before.home().equals(where.home())) {
                 effects.add(move(component, before, where.home(), placement, at));
@@ -186,7 +186,7 @@ public final class UsageEstimator {
         }
         for (String name : gone) {
             account.locations().remove(name);
-            effects.add(new Effect.StoreValue(COMPONENT + new ComponentKey(application, name), null));
+            effects.add(new StreamEffect.StoreValue(COMPONENT + new ComponentKey(application, name), null));
         }
         account.setRunning(running);
         return moved;
@@ -204,7 +204,7 @@ public final class UsageEstimator {
                 .orElseGet(() -> Collections.min(clusters));
     }
 
-    private static Effect move(
+    private static StreamEffect move(
             ComponentKey component, ComponentLocations before, String to, @Nullable Placement placement, Instant at) {
         Instant startedAt = Objects.requireNonNullElse(before.movingSince(), at);
         double seconds = Math.max(0, Duration.between(startedAt, at).toMillis()) / 1000.0;
@@ -214,18 +214,18 @@ public final class UsageEstimator {
                 .findFirst()
                 .orElse("");
         HistoryRecord.Move move = new HistoryRecord.Move(component, before.home(), to, seconds, reason);
-        return new Effect.Publish(component.toString(), new HistoryRecord(at, move, List.of()));
+        return new StreamEffect.Publish(component.toString(), new HistoryRecord(at, move, List.of()));
     }
 
     private static Stream<Placement.PlacedCopy> copies(@Nullable Placement placement) {
         return placement == null ? Stream.empty() : placement.copies().stream();
     }
 
-    private static List<Effect> records(List<HistoryRecord.Total> totals, Instant until) {
-        List<Effect> records = new ArrayList<>();
+    private static List<StreamEffect> records(List<HistoryRecord.Total> totals, Instant until) {
+        List<StreamEffect> records = new ArrayList<>();
         for (int i = 0; i < totals.size(); i += TOTALS_PER_RECORD) {
             List<HistoryRecord.Total> batch = totals.subList(i, Math.min(totals.size(), i + TOTALS_PER_RECORD));
-            records.add(new Effect.Publish("totals", new HistoryRecord(until, null, batch)));
+            records.add(new StreamEffect.Publish("totals", new HistoryRecord(until, null, batch)));
         }
         return records;
     }

@@ -17,7 +17,7 @@ import io.qonnect.kb.reader.Problem;
 import io.qonnect.kb.reader.ReadResult;
 import io.qonnect.kb.reader.SafeText;
 import io.qonnect.kb.reader.StrictDocumentParser;
-import io.qonnect.kb.record.Author;
+import io.qonnect.kb.record.AuthorNameSanitizer;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.record.UnreadableRecordException;
 import io.qonnect.kb.tenant.QuotaUsage;
@@ -25,8 +25,8 @@ import io.qonnect.kb.tenant.Tenant;
 import io.qonnect.kb.tenant.TenantCheck;
 import io.qonnect.kb.tenant.TenantDocumentCodec;
 import io.qonnect.kb.topic.Topics;
-import io.qonnect.streams.core.Effect;
 import io.qonnect.streams.core.IncomingRecord;
+import io.qonnect.streams.core.StreamEffect;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -57,7 +57,7 @@ public final class IntakeCore {
     private final List<String> superseded = new ArrayList<>();
     private long newest = -1;
 
-    /** Restores a value written by {@link Effect.StoreValue}. */
+    /** Restores a value written by {@link StreamEffect.StoreValue}. */
     public void restore(String key, byte[] value) throws UnreadableRecordException {
         if (key.startsWith(RecentRefusals.KEY)) {
             refusals.restore(key, Json.read(value, AppKey.class));
@@ -84,9 +84,9 @@ public final class IntakeCore {
     }
 
     /** Deletes the restored application versions and tenants that a newer version has superseded. */
-    public List<Effect> forgetSuperseded() {
-        List<Effect> effects = new ArrayList<>();
-        superseded.forEach(key -> effects.add(new Effect.StoreValue(key, null)));
+    public List<StreamEffect> forgetSuperseded() {
+        List<StreamEffect> effects = new ArrayList<>();
+        superseded.forEach(key -> effects.add(new StreamEffect.StoreValue(key, null)));
         superseded.clear();
         return effects;
     }
@@ -105,7 +105,7 @@ public final class IntakeCore {
      * Validates a record of the topic {@code specs}, and returns the effects that accept or refuse it. The record holds
      * an application, the deletion of an application, or the limits of a namespace ({@link Tenant}).
      */
-    public List<Effect> spec(IncomingRecord record) {
+    public List<StreamEffect> spec(IncomingRecord record) {
         byte[] value = record.value();
         if (value == null) {
             return delete(record, false);
@@ -140,7 +140,7 @@ public final class IntakeCore {
      *
      * @param problems problems already found in the record, such as a wrong key; any problem refuses the record
      */
-    private List<Effect> application(IncomingRecord record, Application application, List<Problem> problems) {
+    private List<StreamEffect> application(IncomingRecord record, Application application, List<Problem> problems) {
         AppKey key = application.key();
         if (tenants.isSetSince(key.namespace(), record.offset())) {
             // The namespace's limits come from a later offset, so this record is being read again after a restart. It
@@ -169,7 +169,7 @@ public final class IntakeCore {
         }
         problems.addAll(conflicts);
         if (!problems.isEmpty()) {
-            List<Effect> effects =
+            List<StreamEffect> effects =
                     new ArrayList<>(conflicts.isEmpty() ? List.of() : refusals.add(key, record.offset()));
             effects.addAll(RejectedRecordReporter.of(record, key, problems));
             return effects;
@@ -195,11 +195,11 @@ public final class IntakeCore {
      * Writes the limits of every namespace to the topic {@code tenants} again, in case an earlier write was lost.
      * Called at the start and periodically.
      */
-    public List<Effect> publishTenants() {
+    public List<StreamEffect> publishTenants() {
         return tenants.publishAll();
     }
 
-    private List<Effect> delete(IncomingRecord record, boolean orphan) {
+    private List<StreamEffect> delete(IncomingRecord record, boolean orphan) {
         String text = record.keyText();
         AppKey key;
         try {
@@ -248,11 +248,12 @@ public final class IntakeCore {
                 .ownedBy(record.change().owner());
     }
 
-    private List<Effect> accept(IncomingRecord record, Wish wish) {
+    private List<StreamEffect> accept(IncomingRecord record, Wish wish) {
         AppKey key = wish.application();
         AcceptedWish before = accepted.get(key);
         if (before != null && record.offset() == before.generation()) {
-            List<Effect> republishEffects = new ArrayList<>(List.of(new Effect.Publish(key.toString(), wish)));
+            List<StreamEffect> republishEffects =
+                    new ArrayList<>(List.of(new StreamEffect.Publish(key.toString(), wish)));
             republishEffects.addAll(versions.rearchive(wish));
             return republishEffects;
         }
@@ -273,20 +274,20 @@ public final class IntakeCore {
         }
         String kept = WISH + key + "/" + wish.generation();
         setCurrentWish(wish, kept);
-        List<Effect> effects = new ArrayList<>();
-        effects.add(new Effect.Publish(key.toString(), wish));
+        List<StreamEffect> effects = new ArrayList<>();
+        effects.add(new StreamEffect.Publish(key.toString(), wish));
         effects.addAll(versions.add(wish, before));
-        effects.add(new Effect.StoreValue(kept, wish));
+        effects.add(new StreamEffect.StoreValue(kept, wish));
         if (before != null) {
-            effects.add(new Effect.StoreValue(before.kept(), null));
+            effects.add(new StreamEffect.StoreValue(before.kept(), null));
         }
-        effects.add(new Effect.EmitEvent(
+        effects.add(new StreamEffect.EmitEvent(
                 Severity.Normal, EventReasons.SPEC_ACCEPTED, key.toString(), null, accepted(wish), wish.author()));
         return effects;
     }
 
     /** Removes the versions of applications that were deleted long ago. Called periodically. */
-    public List<Effect> expireVersions(Instant now) {
+    public List<StreamEffect> expireVersions(Instant now) {
         return versions.expire(
                 now, key -> !accepted.containsKey(key) || accepted.get(key).deleted());
     }
@@ -303,7 +304,7 @@ public final class IntakeCore {
      * @param offset the end offset of the topic
      * @param generation the highest accepted offset at the time when the end offset was requested
      */
-    public List<Effect> checkInboxEnd(long offset, long generation) {
+    public List<StreamEffect> checkInboxEnd(long offset, long generation) {
         return offset > generation
                 ? List.of()
                 : List.of(newEvent(
@@ -321,7 +322,7 @@ public final class IntakeCore {
                 ? "to be deleted" + (wish.orphan() ? ", with its objects left running" : "")
                 : spec.components().size() + (spec.components().size() == 1 ? " component" : " components");
         return wish.application() + " is accepted as generation " + wish.generation() + ": " + what
-                + (wish.author() == null ? "" : "," + Author.by(wish.author())) + ".";
+                + (wish.author() == null ? "" : "," + AuthorNameSanitizer.by(wish.author())) + ".";
     }
 
     private void setCurrentWish(Wish wish, String kept) {
@@ -341,8 +342,9 @@ public final class IntakeCore {
         return now != null && offset < now.generation();
     }
 
-    private static Effect newEvent(Severity severity, String reason, @Nullable AppKey application, String message) {
-        return new Effect.EmitEvent(
+    private static StreamEffect newEvent(
+            Severity severity, String reason, @Nullable AppKey application, String message) {
+        return new StreamEffect.EmitEvent(
                 severity, reason, application == null ? null : application.toString(), null, message);
     }
 }

@@ -1,7 +1,7 @@
 package io.qonnect.streams.intake;
 
 import io.qonnect.kb.name.AppKey;
-import io.qonnect.streams.core.Effect;
+import io.qonnect.streams.core.StreamEffect;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
@@ -33,13 +33,13 @@ final class RecentRefusals {
     }
 
     /** Adds a refusal, and drops the oldest ones beyond {@link #MAX_ENTRIES}. */
-    List<Effect> add(AppKey application, long offset) {
+    List<StreamEffect> add(AppKey application, long offset) {
         applications.put(offset, application);
-        List<Effect> effects = new ArrayList<>();
-        effects.add(new Effect.StoreValue(KEY + offset, application));
+        List<StreamEffect> effects = new ArrayList<>();
+        effects.add(new StreamEffect.StoreValue(KEY + offset, application));
         while (applications.size() > MAX_ENTRIES) {
-            effects.add(
-                    new Effect.StoreValue(KEY + applications.pollFirstEntry().getKey(), null));
+            effects.add(new StreamEffect.StoreValue(
+                    KEY + applications.pollFirstEntry().getKey(), null));
         }
         return effects;
     }

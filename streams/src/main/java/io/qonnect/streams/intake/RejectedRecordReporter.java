@@ -5,8 +5,8 @@ import io.qonnect.kb.event.EventReasons;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.reader.Problem;
 import io.qonnect.kb.record.DeadLetterFactory;
-import io.qonnect.streams.core.Effect;
 import io.qonnect.streams.core.IncomingRecord;
+import io.qonnect.streams.core.StreamEffect;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -17,13 +17,13 @@ final class RejectedRecordReporter {
 
     private RejectedRecordReporter() {}
 
-    static List<Effect> of(IncomingRecord record, @Nullable AppKey application, List<Problem> problems) {
+    static List<StreamEffect> of(IncomingRecord record, @Nullable AppKey application, List<Problem> problems) {
         String count = problems.size() == 1 ? "1 problem" : problems.size() + " problems";
         String what = application == null ? "A record" : application.toString();
         return List.of(
-                new Effect.WriteDeadLetter(DeadLetterFactory.of(
+                new StreamEffect.WriteDeadLetter(DeadLetterFactory.of(
                         record.topic(), record.partition(), record.offset(), record.key(), record.value(), problems)),
-                new Effect.EmitEvent(
+                new StreamEffect.EmitEvent(
                         Severity.Warning,
                         EventReasons.SPEC_REFUSED,
                         application == null ? null : application.toString(),

@@ -2,9 +2,9 @@ package io.qonnect.streams.intake;
 
 import io.qonnect.kb.event.Event.Severity;
 import io.qonnect.kb.event.EventReasons;
-import io.qonnect.kb.record.Author;
+import io.qonnect.kb.record.AuthorNameSanitizer;
 import io.qonnect.kb.tenant.Tenant;
-import io.qonnect.streams.core.Effect;
+import io.qonnect.streams.core.StreamEffect;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -60,21 +60,24 @@ final class TenantDirectory {
         return tenants.values().stream().mapToLong(Tenant::generation).max().orElse(-1);
     }
 
-    List<Effect> accept(Tenant tenant, @Nullable String author) {
+    List<StreamEffect> accept(Tenant tenant, @Nullable String author) {
         if (isSetSince(tenant.namespace(), tenant.generation())) {
             return List.of(); // the record is being reprocessed after a restart, and was already handled
         }
-        List<Effect> effects =
-                new ArrayList<>(List.of(new Effect.PublishTenant(tenant), new Effect.StoreValue(key(tenant), tenant)));
-        restore(tenant).ifPresent(older -> effects.add(new Effect.StoreValue(older, null)));
+        List<StreamEffect> effects = new ArrayList<>(
+                List.of(new StreamEffect.PublishTenant(tenant), new StreamEffect.StoreValue(key(tenant), tenant)));
+        restore(tenant).ifPresent(older -> effects.add(new StreamEffect.StoreValue(older, null)));
         String message = "The limits of the namespace " + tenant.namespace() + " are "
-                + (tenant.deleted() ? "removed" : "set") + Author.by(author) + ".";
-        effects.add(new Effect.EmitEvent(Severity.Normal, EventReasons.TENANT_CHANGED, null, null, message, author));
+                + (tenant.deleted() ? "removed" : "set") + AuthorNameSanitizer.by(author) + ".";
+        effects.add(
+                new StreamEffect.EmitEvent(Severity.Normal, EventReasons.TENANT_CHANGED, null, null, message, author));
         return effects;
     }
 
     /** Publishes every tenant again, since a crash may have lost a record. */
-    List<Effect> publishAll() {
-        return tenants.values().stream().<Effect>map(Effect.PublishTenant::new).toList();
+    List<StreamEffect> publishAll() {
+        return tenants.values().stream()
+                .<StreamEffect>map(StreamEffect.PublishTenant::new)
+                .toList();
     }
 }

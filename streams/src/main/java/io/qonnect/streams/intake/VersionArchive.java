@@ -3,7 +3,7 @@ package io.qonnect.streams.intake;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.topic.VersionTopicKeys;
-import io.qonnect.streams.core.Effect;
+import io.qonnect.streams.core.StreamEffect;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -54,19 +54,20 @@ final class VersionArchive {
      *
      * @param replaced the replaced version; null = the application is new
      */
-    List<Effect> add(Wish wish, @Nullable AcceptedWish replaced) {
+    List<StreamEffect> add(Wish wish, @Nullable AcceptedWish replaced) {
         AppKey key = wish.application();
         List<Long> generations = new ArrayList<>(generations(key));
-        List<Effect> effects = new ArrayList<>();
+        List<StreamEffect> effects = new ArrayList<>();
         if (replaced != null) {
-            effects.add(new Effect.ArchiveStored(
+            effects.add(new StreamEffect.ArchiveStored(
                     VersionTopicKeys.key(key, assignSlot(generations, replaced.generation())), replaced.kept()));
         }
-        effects.add(new Effect.Archive(VersionTopicKeys.key(key, assignSlot(generations, wish.generation())), wish));
+        effects.add(
+                new StreamEffect.Archive(VersionTopicKeys.key(key, assignSlot(generations, wish.generation())), wish));
         Slots slots = new Slots(List.copyOf(generations), Objects.requireNonNullElse(wish.at(), Instant.EPOCH));
         applications.put(key, slots);
         cleared.remove(key);
-        effects.add(new Effect.StoreValue(KEY + key, slots));
+        effects.add(new StreamEffect.StoreValue(KEY + key, slots));
         return effects;
     }
 
@@ -89,9 +90,11 @@ final class VersionArchive {
      * Archives an application version again when its record is reprocessed after a restart, because the crash may have
      * lost the archive record. Does nothing if the version has been displaced from the archive.
      */
-    List<Effect> rearchive(Wish wish) {
+    List<StreamEffect> rearchive(Wish wish) {
         int slot = generations(wish.application()).indexOf(wish.generation());
-        return slot < 0 ? List.of() : List.of(new Effect.Archive(VersionTopicKeys.key(wish.application(), slot), wish));
+        return slot < 0
+                ? List.of()
+                : List.of(new StreamEffect.Archive(VersionTopicKeys.key(wish.application(), slot), wish));
     }
 
     private List<Long> generations(AppKey application) {
@@ -103,18 +106,18 @@ final class VersionArchive {
      * Writes tombstones to the topic {@code versions} for applications that were deleted long ago. Their {@link Slots}
      * stay in the state store until the next call, so that the tombstones are written again if a crash loses them.
      */
-    List<Effect> expire(Instant now, Predicate<AppKey> deleted) {
-        List<Effect> effects = new ArrayList<>();
+    List<StreamEffect> expire(Instant now, Predicate<AppKey> deleted) {
+        List<StreamEffect> effects = new ArrayList<>();
         for (AppKey key : cleared) {
             applications.remove(key);
-            effects.add(new Effect.StoreValue(KEY + key, null));
+            effects.add(new StreamEffect.StoreValue(KEY + key, null));
         }
         cleared.clear();
         applications.forEach((key, slots) -> {
             if (deleted.test(key) && now.isAfter(slots.changed().plus(VersionTopicKeys.KEPT_AFTER_DELETION))) {
                 cleared.add(key);
                 for (int slot = 0; slot < slots.generations().size(); slot++) {
-                    effects.add(new Effect.Archive(VersionTopicKeys.key(key, slot), null));
+                    effects.add(new StreamEffect.Archive(VersionTopicKeys.key(key, slot), null));
                 }
             }
         });

@@ -4,7 +4,7 @@ import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Metrics;
 import io.qonnect.kb.event.EventReasons;
 import io.qonnect.kb.score.ScoreSheet;
-import io.qonnect.streams.core.Effect;
+import io.qonnect.streams.core.StreamEffect;
 import java.util.Map;
 import java.util.Optional;
 
@@ -36,12 +36,12 @@ final class StreamsMetrics {
                 .register(Metrics.globalRegistry);
     }
 
-    static void count(Effect effect) {
-        if (effect instanceof Effect.EmitEvent emit) {
+    static void count(StreamEffect effect) {
+        if (effect instanceof StreamEffect.EmitEvent emit) {
             Optional.ofNullable(WISHES.get(emit.reason())).ifPresent(Counter::increment);
-        } else if (effect instanceof Effect.WriteDeadLetter) {
+        } else if (effect instanceof StreamEffect.WriteDeadLetter) {
             DEAD_LETTERS.increment();
-        } else if (effect instanceof Effect.Publish publish && publish.value() instanceof ScoreSheet) {
+        } else if (effect instanceof StreamEffect.Publish publish && publish.value() instanceof ScoreSheet) {
             SHEETS.increment();
         }
     }

@@ -2,7 +2,7 @@ package io.qonnect.streams.kafka;
 
 import io.qonnect.kb.access.kafka.AuthFailureExplainer;
 import io.qonnect.kb.name.DnsLabel;
-import io.qonnect.kb.topic.TopicFindingLogger;
+import io.qonnect.kb.topic.TopicMisconfigurationLogger;
 import io.qonnect.kb.topic.TopicSpec;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.kb.topic.kafka.TopicAdmin;
@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class StreamsProcess implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(StreamsProcess.class);
-    private static final TopicFindingLogger FINDINGS = new TopicFindingLogger(LOG::warn, LOG::info);
+    private static final TopicMisconfigurationLogger FINDINGS = new TopicMisconfigurationLogger(LOG::warn, LOG::info);
     private static final Duration TOPICS_TIMEOUT = Duration.ofSeconds(60);
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
 

@@ -15,7 +15,7 @@ import io.qonnect.qos.filter.ProfileChange;
 import io.qonnect.qos.sheet.ScoreRequest;
 import io.qonnect.qos.sheet.Scorer;
 import io.qonnect.qos.sheet.ScoringTimeContext;
-import io.qonnect.streams.core.Effect;
+import io.qonnect.streams.core.StreamEffect;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -64,7 +64,7 @@ public final class ScoreCore {
     private Instant now = Instant.EPOCH;
     private long profileOffset = -1;
 
-    /** Restores a value written by {@link Effect.StoreValue}. */
+    /** Restores a value written by {@link StreamEffect.StoreValue}. */
     public void restore(String key, byte[] value) throws UnreadableRecordException {
         if (key.startsWith(WISH)) {
             Wish wish = Json.read(value, Wish.class);
@@ -97,7 +97,7 @@ public final class ScoreCore {
      * Stores a new version of an application, scores it, and publishes its {@link ScoreSheet}. Does nothing if the same
      * or a newer version is already known.
      */
-    public List<Effect> wish(Wish wish) {
+    public List<StreamEffect> wish(Wish wish) {
         ScoredApplication scored = applications.get(wish.application());
         long known = scored == null
                 ? deleted.getOrDefault(wish.application(), -1L)
@@ -107,8 +107,8 @@ public final class ScoreCore {
         }
         Wish bare = ScoredApplication.withoutManifests(wish);
         setCurrentWish(bare);
-        List<Effect> effects = new ArrayList<>();
-        effects.add(new Effect.StoreValue(WISH + wish.application(), bare));
+        List<StreamEffect> effects = new ArrayList<>();
+        effects.add(new StreamEffect.StoreValue(WISH + wish.application(), bare));
         effects.addAll(score(wish.application(), true));
         return effects;
     }
@@ -132,16 +132,16 @@ public final class ScoreCore {
      *
      * @param offset offset of the record in this task's partition of {@code cluster-profiles}
      */
-    public List<Effect> profile(ClusterProfile profile, long offset) {
+    public List<StreamEffect> profile(ClusterProfile profile, long offset) {
         profileOffset = Math.max(profileOffset, offset);
         ClusterProfile before = profiles.put(profile.cluster(), profile);
         ProfileChange change = before == null ? null : new ProfileChange(before, profile);
         if (change != null && change.isUnchanged()) {
             // the cluster profile is unchanged, as after a periodic republish: store only the offset, because storing
             // the profile again would lengthen the changelog
-            return List.of(new Effect.StoreValue(PROFILE_OFFSET, profileOffset));
+            return List.of(new StreamEffect.StoreValue(PROFILE_OFFSET, profileOffset));
         }
-        List<Effect> effects = new ArrayList<>();
+        List<StreamEffect> effects = new ArrayList<>();
         changes.add(profile.cluster(), change == null ? List.of() : change.newValues(), now);
         effects.add(keep(profile, offset));
         AffectedApplicationFinder.AffectedApplications affected = matcher.match(before, profile, rescoreThrottle::has);
@@ -151,8 +151,8 @@ public final class ScoreCore {
         return effects;
     }
 
-    private Effect keep(ClusterProfile profile, long offset) {
-        return new Effect.StoreValue(
+    private StreamEffect keep(ClusterProfile profile, long offset) {
+        return new StreamEffect.StoreValue(
                 PROFILE + profile.cluster(), new StoredProfile(offset, profile, changes.of(profile.cluster())));
     }
 
@@ -160,7 +160,7 @@ public final class ScoreCore {
      * Removes a cluster after its tombstone in the topic {@code cluster-profiles}, and queues all applications to be
      * scored again.
      */
-    public List<Effect> profileGone(String cluster, long offset) {
+    public List<StreamEffect> profileGone(String cluster, long offset) {
         if (profiles.remove(cluster) == null) {
             return List.of();
         }
@@ -169,12 +169,13 @@ public final class ScoreCore {
         // every application's published scores still count the removed cluster among the rejected ones
         marked.addAll(applications.keySet());
         return List.of(
-                new Effect.StoreValue(PROFILE_OFFSET, profileOffset), new Effect.StoreValue(PROFILE + cluster, null));
+                new StreamEffect.StoreValue(PROFILE_OFFSET, profileOffset),
+                new StreamEffect.StoreValue(PROFILE + cluster, null));
     }
 
     /** Records where the leader has placed a component. */
-    public List<Effect> placement(Placement placement) {
-        List<Effect> effects = new ArrayList<>();
+    public List<StreamEffect> placement(Placement placement) {
+        List<StreamEffect> effects = new ArrayList<>();
         if (changes.revealsReplay(placement.at())) {
             profiles.values().forEach(profile -> effects.add(keep(profile, profileOffset)));
         }
@@ -185,7 +186,7 @@ public final class ScoreCore {
         boolean nowhere = !copyLocations
                 .of(placement.component().application())
                 .containsKey(placement.component().component());
-        effects.add(new Effect.StoreValue(PLACEMENT + placement.component(), nowhere ? null : placement));
+        effects.add(new StreamEffect.StoreValue(PLACEMENT + placement.component(), nowhere ? null : placement));
         return effects;
     }
 
@@ -193,12 +194,12 @@ public final class ScoreCore {
      * Forgets where a component runs after its tombstone in the topic {@code placements}, and queues its application to
      * be scored again.
      */
-    public List<Effect> placementGone(ComponentKey component) {
+    public List<StreamEffect> placementGone(ComponentKey component) {
         if (!copyLocations.remove(component)) {
             return List.of();
         }
         mark(component.application());
-        return List.of(new Effect.StoreValue(PLACEMENT + component, null));
+        return List.of(new StreamEffect.StoreValue(PLACEMENT + component, null));
     }
 
     /**
@@ -206,7 +207,7 @@ public final class ScoreCore {
      * lists only the best candidates, so this makes room for others. A request for another version of the application
      * is ignored.
      */
-    public List<Effect> rescore(RescoreRequest rescore) {
+    public List<StreamEffect> rescore(RescoreRequest rescore) {
         ScoredApplication scored = applications.get(rescore.application());
         if (scored == null || scored.wish().generation() != rescore.generation()) {
             return List.of();
@@ -238,7 +239,7 @@ public final class ScoreCore {
     }
 
     /** Scores the next waiting application; empty = none is waiting. */
-    public Optional<List<Effect>> next() {
+    public Optional<List<StreamEffect>> next() {
         boolean again = marked.isEmpty();
         if (again && rescoreThrottle.next().isPresent()) {
             return rescoreThrottle.next().map(this::scoreForReadings);
@@ -261,7 +262,7 @@ public final class ScoreCore {
     }
 
     /** Scores an application. The score sheet is published if it changed, or if {@code always} is set. */
-    private List<Effect> score(AppKey key, boolean always) {
+    private List<StreamEffect> score(AppKey key, boolean always) {
         marked.remove(key);
         rescoreThrottle.remove(key);
         ScoredApplication scored = applications.get(key);
@@ -270,7 +271,7 @@ public final class ScoreCore {
             Long generation = deleted.get(key);
             return generation == null
                     ? List.of()
-                    : List.of(new Effect.Publish(key.toString(), Scorer.deleted(key, generation, profileOffset)));
+                    : List.of(new StreamEffect.Publish(key.toString(), Scorer.deleted(key, generation, profileOffset)));
         }
         ScoreSheet sheet = sheet(key, scored);
         boolean hasChanged = scored.recordSheet(sheet);
@@ -278,14 +279,14 @@ public final class ScoreCore {
             return List.of();
         }
         toRepublish.remove(key);
-        return List.of(new Effect.Publish(key.toString(), sheet));
+        return List.of(new StreamEffect.Publish(key.toString(), sheet));
     }
 
     /**
      * Scores an application after a value from the topic {@code readings}, such as a price, has changed. Such changes
      * are frequent, so the result is published only if it could make the leader choose another cluster.
      */
-    private List<Effect> scoreForReadings(AppKey key) {
+    private List<StreamEffect> scoreForReadings(AppKey key) {
         rescoreThrottle.remove(key);
         ScoredApplication scored = applications.get(key);
         if (scored == null) {
@@ -293,7 +294,7 @@ public final class ScoreCore {
         }
         ScoreSheet sheet = sheet(key, scored);
         return scored.mayChangeChoice(sheet) && scored.recordSheet(sheet)
-                ? List.of(new Effect.Publish(key.toString(), sheet))
+                ? List.of(new StreamEffect.Publish(key.toString(), sheet))
                 : List.of();
     }
 

@@ -3,9 +3,9 @@ package io.qonnect.streams.score;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.Wish;
-import io.qonnect.kb.score.Candidate;
+import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.kb.score.ComponentScores;
-import io.qonnect.kb.score.Offers;
+import io.qonnect.kb.score.MoveProposals;
 import io.qonnect.kb.score.ScoreSheet;
 import io.qonnect.kb.score.ScoreTerm;
 import io.qonnect.qos.filter.MaxResourceRequest;
@@ -126,11 +126,11 @@ final class ScoredApplication {
 
         static RankingSummary of(ComponentScores scores) {
             Map<String, List<Integer>> ranks = scores.candidates().stream()
-                    .collect(Collectors.toMap(Candidate::cluster, c -> List.of(c.tierRank(), c.broken())));
-            Offers offers = scores.offers();
+                    .collect(Collectors.toMap(CandidateCluster::cluster, c -> List.of(c.tierRank(), c.broken())));
+            MoveProposals offers = scores.offers();
             Stream<String> wanted = offers == null || offers.from().isEmpty()
-                    ? scores.candidates().stream().map(Candidate::cluster)
-                    : offers.worthwhile().stream().map(Offers.Offer::cluster);
+                    ? scores.candidates().stream().map(CandidateCluster::cluster)
+                    : offers.worthwhile().stream().map(MoveProposals.Offer::cluster);
             return new RankingSummary(ranks, scores.reasons(), wanted.limit(1).toList());
         }
     }
@@ -155,7 +155,7 @@ final class ScoredApplication {
                 scores.offers());
     }
 
-    private static Candidate bare(Candidate candidate) {
+    private static CandidateCluster bare(CandidateCluster candidate) {
         return candidate.with(
                 candidate.terms().stream().map(ScoredApplication::bare).toList());
     }

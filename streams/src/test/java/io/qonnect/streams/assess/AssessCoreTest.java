@@ -16,8 +16,8 @@ import io.qonnect.kb.report.NodeReading;
 import io.qonnect.kb.report.NodeReport;
 import io.qonnect.kb.report.Report;
 import io.qonnect.kb.topic.Topics;
-import io.qonnect.streams.core.Effect;
 import io.qonnect.streams.core.IncomingRecord;
+import io.qonnect.streams.core.StreamEffect;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -124,7 +124,7 @@ class AssessCoreTest {
                         .value())
                 .isEqualTo(10.0);
 
-        List<Effect> later = new ArrayList<>();
+        List<StreamEffect> later = new ArrayList<>();
         for (long second = 0; second <= RetainedNodeValues.RETENTION.toSeconds(); second++) {
             later.addAll(report("fog-1", "heartbeat", Report.of("next", 2 + second, new Heartbeat(1000, true, false))));
             later.addAll(pass(SECOND));
@@ -153,7 +153,7 @@ class AssessCoreTest {
                 .isEqualTo(2.0);
         assertThat(published(live("fog-1", RetainedNodeValues.RETENTION))).isEmpty();
 
-        List<Effect> effects = live("fog-1", Duration.ofSeconds(1));
+        List<StreamEffect> effects = live("fog-1", Duration.ofSeconds(1));
         assertThat(profile(effects).fact(Metric.POWER).problem()).isEqualTo("node n2 does not say its power.node");
         assertThat(told(effects)).hasSize(1);
         assertThat(published(live("fog-1", RetainedNodeValues.RETENTION))).isEmpty();
@@ -252,7 +252,7 @@ class AssessCoreTest {
     @Test
     void reportsInvalidValueOnce() {
         ready("fog-1");
-        List<Effect> effects = node("fog-1", "n1", USED, Map.of("power.node", label("abc", "kWh/h")));
+        List<StreamEffect> effects = node("fog-1", "n1", USED, Map.of("power.node", label("abc", "kWh/h")));
         assertThat(profile(effects).fact(Metric.POWER).state()).isEqualTo(FactState.Unknown);
         assertThat(told(effects))
                 .singleElement()
@@ -270,7 +270,7 @@ class AssessCoreTest {
         String json =
                 "{\"incarnation\":\"i\",\"sequence\":99,\"node\":{\"name\":\"n1\",\"present\":true,\"ready\":true,"
                         + "\"schedulable\":true,\"allocatable\":{\"cpuMillis\":1},\"requested\":{},\"readings\":{\"power.node\":{}}}}";
-        List<Effect> effects = core.report("fog-1", record("fog-1", "node/n1", json.getBytes(UTF_8)), now);
+        List<StreamEffect> effects = core.report("fog-1", record("fog-1", "node/n1", json.getBytes(UTF_8)), now);
         assertThat(profile(effects).fact(Metric.POWER).problem())
                 .isEqualTo("power.node of node n1 has no value or no unit");
     }
@@ -369,7 +369,7 @@ class AssessCoreTest {
     void aMeasuredReadingBecomesStale() {
         ready("fog-1");
         node("fog-1", "n1", USED, Map.of("power.node", measured("2")));
-        List<Effect> effects = new ArrayList<>();
+        List<StreamEffect> effects = new ArrayList<>();
         for (int i = 0; i < 61; i++) {
             beat("fog-1");
             effects.addAll(pass(SECOND));
@@ -423,10 +423,10 @@ class AssessCoreTest {
         now += AssessCore.FORGOTTEN_AFTER.toNanos() / 2;
         assertThat(core.tick(now))
                 .containsExactly(
-                        new Effect.Unpublish("fog-1"),
-                        new Effect.StoreValue("node/fog-1/n1", null),
-                        new Effect.StoreValue("heartbeat/fog-1", null),
-                        new Effect.StoreValue("sent/fog-1", null));
+                        new StreamEffect.Unpublish("fog-1"),
+                        new StreamEffect.StoreValue("node/fog-1/n1", null),
+                        new StreamEffect.StoreValue("heartbeat/fog-1", null),
+                        new StreamEffect.StoreValue("sent/fog-1", null));
         assertThat(published(core.republishAll(now)))
                 .extracting(ClusterProfile::cluster)
                 .as("who still reports would have no nodes when it joins again")
@@ -467,10 +467,10 @@ class AssessCoreTest {
 
     @Test
     void refusesARegistrationWithEveryProblem() {
-        List<Effect> effects =
+        List<StreamEffect> effects =
                 register("fog-1", "{\"name\":\"fog-2\",\"tier\":\"swamp\",\"facts\":{\"cost.node\":\"-1\"}}");
-        assertThat(effects).hasAtLeastOneElementOfType(Effect.WriteDeadLetter.class);
-        assertThat(((Effect.WriteDeadLetter) effects.get(0)).letter().problems())
+        assertThat(effects).hasAtLeastOneElementOfType(StreamEffect.WriteDeadLetter.class);
+        assertThat(((StreamEffect.WriteDeadLetter) effects.get(0)).letter().problems())
                 .hasSize(3);
         assertThat(published(effects)).isEmpty();
     }
@@ -503,11 +503,14 @@ class AssessCoreTest {
         ready("fog-1");
         node("fog-1", "n2", USED, power("2"));
         report("fog-1", "node/n3", Report.of("next", 1, nodeReport("n3", USED, power("2"))));
-        List<Effect> effects = report("fog-1", "heartbeat", Report.of("next", 2, new Heartbeat(1000, true, false)));
+        List<StreamEffect> effects =
+                report("fog-1", "heartbeat", Report.of("next", 2, new Heartbeat(1000, true, false)));
         assertThat(profile(effects).capacity().nodes()).isEqualTo(1);
         assertThat(effects)
-                .contains(new Effect.StoreValue("node/fog-1/n1", null), new Effect.StoreValue("node/fog-1/n2", null))
-                .doesNotContain(new Effect.StoreValue("node/fog-1/n3", null));
+                .contains(
+                        new StreamEffect.StoreValue("node/fog-1/n1", null),
+                        new StreamEffect.StoreValue("node/fog-1/n2", null))
+                .doesNotContain(new StreamEffect.StoreValue("node/fog-1/n3", null));
     }
 
     @Test
@@ -523,7 +526,7 @@ class AssessCoreTest {
 
     @Test
     void restoresStateAndSilence() throws UnreadableRecordException {
-        List<Effect> effects = new ArrayList<>(ready("fog-1"));
+        List<StreamEffect> effects = new ArrayList<>(ready("fog-1"));
         effects.addAll(ready("fog-2"));
         now += 5 * SECOND;
         effects.addAll(beat("fog-2"));
@@ -542,7 +545,7 @@ class AssessCoreTest {
      */
     @Test
     void unregistersClusterRemovedDuringDowntime() throws UnreadableRecordException {
-        List<Effect> before = new ArrayList<>(ready("fog-1"));
+        List<StreamEffect> before = new ArrayList<>(ready("fog-1"));
         before.addAll(ready("fog-2"));
         AssessCore restarted = restarted(before);
         assertThat(published(restarted.members(new RegisteredClusters(Set.of("fog-2"), 9), 8)))
@@ -575,11 +578,11 @@ class AssessCoreTest {
                 .isEmpty();
     }
 
-    private static AssessCore restarted(List<Effect> before) throws UnreadableRecordException {
+    private static AssessCore restarted(List<StreamEffect> before) throws UnreadableRecordException {
         TreeMap<String, Object> kept = new TreeMap<>();
         before.stream()
-                .filter(Effect.StoreValue.class::isInstance)
-                .map(Effect.StoreValue.class::cast)
+                .filter(StreamEffect.StoreValue.class::isInstance)
+                .map(StreamEffect.StoreValue.class::cast)
                 .forEach(k -> kept.put(k.key(), Objects.requireNonNull(k.value())));
         AssessCore restarted = new AssessCore(AssessSettings.defaults());
         for (Map.Entry<String, Object> entry : kept.entrySet()) {
@@ -588,8 +591,8 @@ class AssessCoreTest {
         return restarted;
     }
 
-    private List<Effect> ready(String cluster) {
-        List<Effect> effects = new ArrayList<>();
+    private List<StreamEffect> ready(String cluster) {
+        List<StreamEffect> effects = new ArrayList<>();
         effects.addAll(register(cluster, "{\"name\":\"" + cluster + "\",\"tier\":\"fog\"}"));
         effects.addAll(beat(cluster));
         effects.addAll(node(cluster, "n1", USED, power("2")));
@@ -597,17 +600,17 @@ class AssessCoreTest {
     }
 
     private String refusal(String key, String value) {
-        List<Effect> effects = core.report("fog-1", record("fog-1", key, value.getBytes(UTF_8)), now);
+        List<StreamEffect> effects = core.report("fog-1", record("fog-1", key, value.getBytes(UTF_8)), now);
         return effects.stream()
-                .filter(Effect.WriteDeadLetter.class::isInstance)
-                .map(e -> ((Effect.WriteDeadLetter) e).letter().problems().get(0))
+                .filter(StreamEffect.WriteDeadLetter.class::isInstance)
+                .map(e -> ((StreamEffect.WriteDeadLetter) e).letter().problems().get(0))
                 .findFirst()
                 .orElse("not refused");
     }
 
     /** Advances time while the cluster sends heartbeats. */
-    private List<Effect> live(String cluster, Duration time) {
-        List<Effect> effects = new ArrayList<>();
+    private List<StreamEffect> live(String cluster, Duration time) {
+        List<StreamEffect> effects = new ArrayList<>();
         for (long end = now + time.toNanos(); now < end; ) {
             effects.addAll(beat(cluster));
             effects.addAll(pass(SECOND));
@@ -616,8 +619,8 @@ class AssessCoreTest {
     }
 
     /** Advances time in steps of one second, so that Assess does not mistake the jump for a pause of its process. */
-    private List<Effect> pass(long nanos) {
-        List<Effect> effects = new ArrayList<>();
+    private List<StreamEffect> pass(long nanos) {
+        List<StreamEffect> effects = new ArrayList<>();
         for (long end = now + nanos; now < end; ) {
             now += SECOND;
             effects.addAll(core.tick(now));
@@ -625,7 +628,7 @@ class AssessCoreTest {
         return effects;
     }
 
-    private List<Effect> register(String cluster, @Nullable String json) {
+    private List<StreamEffect> register(String cluster, @Nullable String json) {
         return core.registration(registration(cluster, json), now);
     }
 
@@ -634,15 +637,16 @@ class AssessCoreTest {
                 Topics.CLUSTERS, 0, 1, cluster.getBytes(UTF_8), json == null ? null : json.getBytes(UTF_8));
     }
 
-    private List<Effect> beat(String cluster) {
+    private List<StreamEffect> beat(String cluster) {
         return report(cluster, "heartbeat", Report.of("i", ++sequence, new Heartbeat(1000, true, false)));
     }
 
-    private List<Effect> node(String cluster, String name, Resources requested, Map<String, NodeReading> readings) {
+    private List<StreamEffect> node(
+            String cluster, String name, Resources requested, Map<String, NodeReading> readings) {
         return report(cluster, "node/" + name, Report.of("i", ++sequence, nodeReport(name, requested, readings)));
     }
 
-    private List<Effect> node(
+    private List<StreamEffect> node(
             String cluster,
             String name,
             Resources requested,
@@ -664,7 +668,7 @@ class AssessCoreTest {
                 readings);
     }
 
-    private List<Effect> report(String cluster, String key, Report report) {
+    private List<StreamEffect> report(String cluster, String key, Report report) {
         return core.report(cluster, record(cluster, key, Json.bytes(report)), now);
     }
 
@@ -684,14 +688,14 @@ class AssessCoreTest {
         return new NodeReading(watts, "W", Instant.EPOCH, "measured");
     }
 
-    private static List<ClusterProfile> published(List<Effect> effects) {
+    private static List<ClusterProfile> published(List<StreamEffect> effects) {
         return effects.stream()
-                .filter(Effect.Publish.class::isInstance)
-                .map(e -> (ClusterProfile) ((Effect.Publish) e).value())
+                .filter(StreamEffect.Publish.class::isInstance)
+                .map(e -> (ClusterProfile) ((StreamEffect.Publish) e).value())
                 .toList();
     }
 
-    private static ClusterProfile profile(List<Effect> effects) {
+    private static ClusterProfile profile(List<StreamEffect> effects) {
         List<ClusterProfile> all = published(effects);
         return Optional.of(all)
                 .filter(l -> !l.isEmpty())
@@ -699,10 +703,10 @@ class AssessCoreTest {
                 .orElseThrow(() -> new AssertionError("no profile: " + effects));
     }
 
-    private static List<String> told(List<Effect> effects) {
+    private static List<String> told(List<StreamEffect> effects) {
         return effects.stream()
-                .filter(Effect.EmitEvent.class::isInstance)
-                .map(e -> ((Effect.EmitEvent) e).message())
+                .filter(StreamEffect.EmitEvent.class::isInstance)
+                .map(e -> ((StreamEffect.EmitEvent) e).message())
                 .toList();
     }
 }

@@ -14,8 +14,8 @@ import io.qonnect.kb.report.NodeReading;
 import io.qonnect.kb.report.NodeReport;
 import io.qonnect.kb.report.Report;
 import io.qonnect.kb.topic.Topics;
-import io.qonnect.streams.core.Effect;
 import io.qonnect.streams.core.IncomingRecord;
+import io.qonnect.streams.core.StreamEffect;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -41,9 +41,9 @@ class ElasticClusterTest {
         return Objects.requireNonNull(profile);
     }
 
-    private void take(List<Effect> effects) {
-        effects.stream().filter(Effect.Publish.class::isInstance).forEach(e -> {
-            profile = (ClusterProfile) ((Effect.Publish) e).value();
+    private void take(List<StreamEffect> effects) {
+        effects.stream().filter(StreamEffect.Publish.class::isInstance).forEach(e -> {
+            profile = (ClusterProfile) ((StreamEffect.Publish) e).value();
             profiles++;
         });
     }

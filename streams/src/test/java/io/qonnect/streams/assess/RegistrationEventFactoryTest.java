@@ -9,8 +9,8 @@ import io.qonnect.kb.record.ChangeHeaders;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.record.UnreadableRecordException;
 import io.qonnect.kb.topic.Topics;
-import io.qonnect.streams.core.Effect;
 import io.qonnect.streams.core.IncomingRecord;
+import io.qonnect.streams.core.StreamEffect;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -60,10 +60,10 @@ class RegistrationEventFactoryTest {
         IncomingRecord record = new IncomingRecord(
                 Topics.CLUSTERS, 0, offset++, "fog-1".getBytes(UTF_8), value, ChangeHeaders.by(author), null);
         return core.registration(record, 0).stream()
-                .filter(Effect.EmitEvent.class::isInstance)
-                .map(Effect.EmitEvent.class::cast)
+                .filter(StreamEffect.EmitEvent.class::isInstance)
+                .map(StreamEffect.EmitEvent.class::cast)
                 .filter(tell -> tell.reason().equals("RegistrationChanged"))
-                .map(Effect.EmitEvent::message)
+                .map(StreamEffect.EmitEvent::message)
                 .toList();
     }
 }

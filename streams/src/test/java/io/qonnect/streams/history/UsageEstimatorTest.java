@@ -22,7 +22,7 @@ import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.placement.Placement;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.record.UnreadableRecordException;
-import io.qonnect.streams.core.Effect;
+import io.qonnect.streams.core.StreamEffect;
 import io.qonnect.streams.score.ScoreCore;
 import java.time.Duration;
 import java.time.Instant;
@@ -245,13 +245,13 @@ class UsageEstimatorTest {
         facts.put(metric.id(), new Fact(value, metric.unit(), FactState.Fresh, "declared", null, null));
     }
 
-    private void run(List<Effect> effects) {
-        for (Effect effect : effects) {
-            if (effect instanceof Effect.StoreValue keep) {
+    private void run(List<StreamEffect> effects) {
+        for (StreamEffect effect : effects) {
+            if (effect instanceof StreamEffect.StoreValue keep) {
                 Object value = keep.value();
                 store.compute(keep.key(), (key, old) -> value == null ? null : Json.bytes(value));
             } else {
-                byte[] written = Json.bytes(((Effect.Publish) effect).value());
+                byte[] written = Json.bytes(((StreamEffect.Publish) effect).value());
                 records.add(Json.tryRead(written, HistoryRecord.class).orElseThrow());
             }
         }

@@ -1,6 +1,6 @@
 package io.qonnect.streams.hurt;
 
-import io.qonnect.streams.core.Effect;
+import io.qonnect.streams.core.StreamEffect;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -13,12 +13,12 @@ import java.util.function.Supplier;
  * @param code code of the dead letter; {@code taken} = there is no dead letter
  * @param read passes the record to a core; may be called repeatedly
  */
-record BadRecord(int number, String what, String where, String code, Supplier<List<Effect>> read) {
+record BadRecord(int number, String what, String where, String code, Supplier<List<StreamEffect>> read) {
     /** Returns the code of the dead letter among the effects; {@code taken} if there is none. */
-    static String code(List<Effect> effects) {
+    static String code(List<StreamEffect> effects) {
         return effects.stream()
-                .filter(Effect.WriteDeadLetter.class::isInstance)
-                .map(e -> ((Effect.WriteDeadLetter) e).letter().code())
+                .filter(StreamEffect.WriteDeadLetter.class::isInstance)
+                .map(e -> ((StreamEffect.WriteDeadLetter) e).letter().code())
                 .findFirst()
                 .orElse("taken");
     }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.qonnect.kb.event.Event;
 import io.qonnect.kb.fixture.BadInput;
 import io.qonnect.kb.record.Json;
-import io.qonnect.streams.core.Effect;
+import io.qonnect.streams.core.StreamEffect;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,14 +29,14 @@ class BadRecordTest {
     @ParameterizedTest(name = "{0}")
     @MethodSource("records")
     void endsWithItsCode(BadRecord bad) {
-        List<Effect> effects = bad.read().get();
+        List<StreamEffect> effects = bad.read().get();
         assertThat(BadRecord.code(effects)).as(effects.toString()).isEqualTo(bad.code());
-        for (Effect effect : effects) {
-            if (effect instanceof Effect.WriteDeadLetter refuse) {
+        for (StreamEffect effect : effects) {
+            if (effect instanceof StreamEffect.WriteDeadLetter refuse) {
                 assertThat(Json.bytes(refuse.letter())).hasSizeLessThan(MOST_LETTER_BYTES);
                 assertThat(refuse.letter().problems()).allSatisfy(BadRecordTest::isFitToBeShown);
             }
-            if (effect instanceof Effect.EmitEvent tell) {
+            if (effect instanceof StreamEffect.EmitEvent tell) {
                 isFitToBeShown(tell.message());
                 assertThat(tell.severity()).isNotEqualTo(Event.Severity.UNKNOWN);
             }

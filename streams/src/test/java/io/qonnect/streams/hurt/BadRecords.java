@@ -15,8 +15,8 @@ import io.qonnect.kb.report.Report;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.streams.assess.AssessCore;
 import io.qonnect.streams.assess.AssessSettings;
-import io.qonnect.streams.core.Effect;
 import io.qonnect.streams.core.IncomingRecord;
+import io.qonnect.streams.core.StreamEffect;
 import io.qonnect.streams.intake.IntakeCore;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -147,7 +147,7 @@ final class BadRecords {
             }
         }
 
-        List<Effect> oneMore() {
+        List<StreamEffect> oneMore() {
             return report(core, "node/n", node("2.4", "W"));
         }
     }
@@ -167,15 +167,15 @@ final class BadRecords {
                 () -> report(new AssessCore(AssessSettings.defaults()), key, value));
     }
 
-    private static List<Effect> report(AssessCore core, String key, String value) {
+    private static List<StreamEffect> report(AssessCore core, String key, String value) {
         return core.report("fog-1", incoming(Topics.reports("fog-1"), key, value), 1);
     }
 
-    private void add(int number, String what, String where, String code, Supplier<List<Effect>> read) {
+    private void add(int number, String what, String where, String code, Supplier<List<StreamEffect>> read) {
         all.add(new BadRecord(number, what, where, code, read));
     }
 
-    private static List<Effect> spec(@Nullable String key, byte @Nullable [] value) {
+    private static List<StreamEffect> spec(@Nullable String key, byte @Nullable [] value) {
         return new IntakeCore()
                 .spec(new IncomingRecord(Topics.SPECS, 0, 1, key == null ? null : key.getBytes(UTF_8), value));
     }

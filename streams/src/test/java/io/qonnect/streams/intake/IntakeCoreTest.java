@@ -12,8 +12,8 @@ import io.qonnect.kb.record.DeadLetter;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.record.UnreadableRecordException;
 import io.qonnect.kb.topic.Topics;
-import io.qonnect.streams.core.Effect;
 import io.qonnect.streams.core.IncomingRecord;
+import io.qonnect.streams.core.StreamEffect;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -26,12 +26,12 @@ class IntakeCoreTest {
 
     @Test
     void acceptsASpecAsTheGenerationOfItsOffset() {
-        List<Effect> effects = put(12, null, spec("shop", "web", 1));
+        List<StreamEffect> effects = put(12, null, spec("shop", "web", 1));
         Wish wish = published(effects);
         assertThat(wish.generation()).isEqualTo(12);
         assertThat(wish.application()).hasToString("shop/shop");
         assertThat(wish.deleted()).isFalse();
-        assertThat(effects).contains(new Effect.StoreValue("wish/shop/shop/" + wish.generation(), wish));
+        assertThat(effects).contains(new StreamEffect.StoreValue("wish/shop/shop/" + wish.generation(), wish));
         assertThat(told(effects)).isEqualTo("SpecAccepted: shop/shop is accepted as generation 12: 1 component.");
     }
 
@@ -48,7 +48,7 @@ class IntakeCoreTest {
                 """;
         Wish wish = published(put(12, null, paper));
         assertThat(wish.wanted().orElseThrow().component("fog")).isPresent();
-        List<Effect> effects = put(13, null, paper.replace("energy: 1.0", "energy: -1.0"));
+        List<StreamEffect> effects = put(13, null, paper.replace("energy: 1.0", "energy: -1.0"));
         assertThat(refused(effects).problems())
                 .singleElement()
                 .asString()
@@ -68,15 +68,16 @@ class IntakeCoreTest {
     void dropsOlderAndRepeatsEqualOffset() {
         Wish five = published(put(5, null, spec("shop", "web", 1)));
         Wish six = published(put(6, null, spec("shop", "web", 2)));
-        assertThat(put(5, null, spec("shop", "web", 1))).containsExactly(new Effect.Archive("shop/shop/0", five));
+        assertThat(put(5, null, spec("shop", "web", 1))).containsExactly(new StreamEffect.Archive("shop/shop/0", five));
         assertThat(put(6, null, spec("shop", "web", 2)))
-                .containsExactly(new Effect.Publish("shop/shop", six), new Effect.Archive("shop/shop/1", six));
+                .containsExactly(
+                        new StreamEffect.Publish("shop/shop", six), new StreamEffect.Archive("shop/shop/1", six));
     }
 
     @Test
     void namesEveryProblemAndKeepsTheAcceptedWish() {
         put(1, null, spec("shop", "web", 1));
-        List<Effect> effects = put(
+        List<StreamEffect> effects = put(
                 2,
                 null,
                 spec("shop", "web", 1).replace("replicas: 1", "replicas: -1").replace("energy", "enrgy"));
@@ -93,7 +94,7 @@ class IntakeCoreTest {
 
     @Test
     void refusesKeyThatDiffersFromName() {
-        List<Effect> effects = put(1, "other", spec("shop", "web", 1));
+        List<StreamEffect> effects = put(1, "other", spec("shop", "web", 1));
         assertThat(refused(effects).code()).isEqualTo(ErrorCodes.KEY_MISMATCH);
         assertThat(refused(effects).problems())
                 .containsExactly(
@@ -116,7 +117,7 @@ class IntakeCoreTest {
 
     @Test
     void refusesGarbage() {
-        List<Effect> effects = put(3, "x", "\u0000\u0001{{{");
+        List<StreamEffect> effects = put(3, "x", "\u0000\u0001{{{");
         assertThat(refused(effects).problems()).isNotEmpty();
         assertThat(told(effects))
                 .startsWith("SpecRefused: A record in qonnect.specs.v1/0 at offset 3 is refused with ");
@@ -192,7 +193,7 @@ class IntakeCoreTest {
         put(1, null, spec("shop", "web", 1));
         put(2, null, spec("shop", "front", 1));
         put(3, null, spec("copy", "web", 1).replace("name: copy}", "name: copy, namespace: shop}"));
-        assertThat(put(1, null, spec("shop", "web", 1))).hasOnlyElementsOfType(Effect.Archive.class);
+        assertThat(put(1, null, spec("shop", "web", 1))).hasOnlyElementsOfType(StreamEffect.Archive.class);
     }
 
     @Test
@@ -201,7 +202,7 @@ class IntakeCoreTest {
         IntakeCore restarted = new IntakeCore();
         restarted.restore("wish/shop/shop", Json.bytes(wish));
         assertThat(restarted.spec(incoming(7, null, spec("shop", "web", 1))))
-                .containsExactly(new Effect.Publish("shop/shop", wish));
+                .containsExactly(new StreamEffect.Publish("shop/shop", wish));
         assertThat(restarted.spec(incoming(6, null, spec("shop", "web", 2)))).isEmpty();
     }
 
@@ -209,7 +210,7 @@ class IntakeCoreTest {
     void ignoresLateStateOfDisconnectedInstance() throws UnreadableRecordException {
         TreeMap<String, Object> kept = new TreeMap<>();
         keep(kept, put(9, null, spec("shop", "web", 1)));
-        List<Effect> late = put(10, null, spec("shop", "web", 2));
+        List<StreamEffect> late = put(10, null, spec("shop", "web", 2));
         keep(kept, late);
         Wish newest = published(keep(kept, put(11, null, spec("shop", "front", 2))));
         assertThat(kept).containsOnlyKeys("versions/shop/shop", "wish/shop/shop/11");
@@ -219,10 +220,11 @@ class IntakeCoreTest {
         for (Map.Entry<String, Object> entry : kept.entrySet()) {
             restarted.restore(entry.getKey(), Json.bytes(entry.getValue()));
         }
-        assertThat(restarted.forgetSuperseded()).containsExactly(new Effect.StoreValue("wish/shop/shop/10", null));
+        assertThat(restarted.forgetSuperseded())
+                .containsExactly(new StreamEffect.StoreValue("wish/shop/shop/10", null));
         assertThat(restarted.forgetSuperseded()).isEmpty();
         assertThat(restarted.spec(incoming(11, null, spec("shop", "front", 2))))
-                .containsExactly(new Effect.Publish("shop/shop", newest));
+                .containsExactly(new StreamEffect.Publish("shop/shop", newest));
     }
 
     /**
@@ -257,9 +259,9 @@ class IntakeCoreTest {
         assertThat(kept).hasSize(2 + RecentRefusals.MAX_ENTRIES).doesNotContainKeys("refused/2", "refused/3");
     }
 
-    private static List<Effect> keep(Map<String, Object> kept, List<Effect> effects) {
-        for (Effect effect : effects) {
-            if (effect instanceof Effect.StoreValue keep) {
+    private static List<StreamEffect> keep(Map<String, Object> kept, List<StreamEffect> effects) {
+        for (StreamEffect effect : effects) {
+            if (effect instanceof StreamEffect.StoreValue keep) {
                 Object value = keep.value();
                 if (value == null) {
                     kept.remove(keep.key());
@@ -296,7 +298,7 @@ class IntakeCoreTest {
                 """.formatted(name, replicas, object);
     }
 
-    private List<Effect> put(long offset, @Nullable String key, @Nullable String value) {
+    private List<StreamEffect> put(long offset, @Nullable String key, @Nullable String value) {
         return core.spec(incoming(offset, key, value));
     }
 
@@ -309,28 +311,30 @@ class IntakeCoreTest {
                 value == null ? null : value.getBytes(UTF_8));
     }
 
-    private static Wish published(List<Effect> effects) {
+    private static Wish published(List<StreamEffect> effects) {
         return effects.stream()
-                .filter(Effect.Publish.class::isInstance)
-                .map(e -> (Wish) ((Effect.Publish) e).value())
+                .filter(StreamEffect.Publish.class::isInstance)
+                .map(e -> (Wish) ((StreamEffect.Publish) e).value())
                 .findFirst()
                 .orElseThrow(() -> new AssertionError("nothing published: " + effects));
     }
 
-    private static DeadLetter refused(List<Effect> effects) {
-        assertThat(effects).noneMatch(Effect.Publish.class::isInstance);
+    private static DeadLetter refused(List<StreamEffect> effects) {
+        assertThat(effects).noneMatch(StreamEffect.Publish.class::isInstance);
         return effects.stream()
-                .filter(Effect.WriteDeadLetter.class::isInstance)
-                .map(e -> ((Effect.WriteDeadLetter) e).letter())
+                .filter(StreamEffect.WriteDeadLetter.class::isInstance)
+                .map(e -> ((StreamEffect.WriteDeadLetter) e).letter())
                 .findFirst()
                 .orElseThrow(() -> new AssertionError("nothing refused: " + effects));
     }
 
-    private static String told(List<Effect> effects) {
+    private static String told(List<StreamEffect> effects) {
         return text(effects.get(effects.size() - 1));
     }
 
-    private static String text(Effect effect) {
-        return effect instanceof Effect.EmitEvent tell ? tell.reason() + ": " + tell.message() : effect.toString();
+    private static String text(StreamEffect effect) {
+        return effect instanceof StreamEffect.EmitEvent tell
+                ? tell.reason() + ": " + tell.message()
+                : effect.toString();
     }
 }

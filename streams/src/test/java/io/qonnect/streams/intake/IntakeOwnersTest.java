@@ -8,8 +8,8 @@ import io.qonnect.kb.record.Json;
 import io.qonnect.kb.record.UnreadableRecordException;
 import io.qonnect.kb.tenant.TenantDocumentCodec;
 import io.qonnect.kb.topic.Topics;
-import io.qonnect.streams.core.Effect;
 import io.qonnect.streams.core.IncomingRecord;
+import io.qonnect.streams.core.StreamEffect;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -126,15 +126,15 @@ class IntakeOwnersTest {
     }
 
     /** Executes the effects of a record, and returns how Intake judged the record. */
-    private String run(List<Effect> effects) {
+    private String run(List<StreamEffect> effects) {
         String verdict = "unchanged";
-        for (Effect effect : effects) {
-            if (effect instanceof Effect.StoreValue keep) {
+        for (StreamEffect effect : effects) {
+            if (effect instanceof StreamEffect.StoreValue keep) {
                 store.compute(keep.key(), (key, old) -> keep.value() == null ? null : Json.bytes(keep.value()));
-            } else if (effect instanceof Effect.Publish publish) {
+            } else if (effect instanceof StreamEffect.Publish publish) {
                 wishes.put(publish.key(), (Wish) publish.value());
                 verdict = "accepted";
-            } else if (effect instanceof Effect.WriteDeadLetter refuse) {
+            } else if (effect instanceof StreamEffect.WriteDeadLetter refuse) {
                 verdict = refuse.letter().code() + " " + refuse.letter().problems();
             }
         }

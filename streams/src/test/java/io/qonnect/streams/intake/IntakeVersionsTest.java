@@ -11,8 +11,8 @@ import io.qonnect.kb.record.ExpectedGeneration;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.record.UnreadableRecordException;
 import io.qonnect.kb.topic.Topics;
-import io.qonnect.streams.core.Effect;
 import io.qonnect.streams.core.IncomingRecord;
+import io.qonnect.streams.core.StreamEffect;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -34,7 +34,7 @@ class IntakeVersionsTest {
     private static final Instant START = Instant.parse("2026-03-02T09:00:00Z");
 
     private final List<IncomingRecord> inbox = new ArrayList<>();
-    private final List<Effect.StoreValue> changelog = new ArrayList<>();
+    private final List<StreamEffect.StoreValue> changelog = new ArrayList<>();
     private final Map<String, byte[]> store = new TreeMap<>();
     private final Map<String, Wish> versions = new TreeMap<>();
     private final Map<Long, String> refused = new TreeMap<>();
@@ -188,23 +188,23 @@ class IntakeVersionsTest {
         run(core.forgetSuperseded());
     }
 
-    private void keep(Effect.StoreValue keep) {
+    private void keep(StreamEffect.StoreValue keep) {
         Object value = keep.value();
         store.compute(keep.key(), (key, old) -> value == null ? null : Json.bytes(value));
     }
 
-    private void run(List<Effect> effects) throws UnreadableRecordException {
-        for (Effect effect : effects) {
-            if (effect instanceof Effect.StoreValue keep) {
+    private void run(List<StreamEffect> effects) throws UnreadableRecordException {
+        for (StreamEffect effect : effects) {
+            if (effect instanceof StreamEffect.StoreValue keep) {
                 changelog.add(keep);
                 keep(keep);
-            } else if (effect instanceof Effect.Archive archive) {
+            } else if (effect instanceof StreamEffect.Archive archive) {
                 versions.compute(archive.key(), (key, old) -> archive.wish());
-            } else if (effect instanceof Effect.ArchiveStored archive) {
+            } else if (effect instanceof StreamEffect.ArchiveStored archive) {
                 versions.put(archive.key(), Json.read(Objects.requireNonNull(store.get(archive.kept())), Wish.class));
-            } else if (effect instanceof Effect.Publish publish) {
+            } else if (effect instanceof StreamEffect.Publish publish) {
                 accepted.add(((Wish) publish.value()).generation());
-            } else if (effect instanceof Effect.WriteDeadLetter refuse) {
+            } else if (effect instanceof StreamEffect.WriteDeadLetter refuse) {
                 DeadLetter letter = refuse.letter();
                 refused.put(
                         letter.offset(), letter.code() + " " + letter.problems().get(0));

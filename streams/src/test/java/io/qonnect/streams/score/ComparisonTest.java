@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.qonnect.kb.application.RankingAlgorithm;
 import io.qonnect.kb.record.UnreadableRecordException;
-import io.qonnect.kb.score.Candidate;
+import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.kb.score.ClusterRejection;
 import io.qonnect.qos.explain.PlacementExplainer;
 import io.qonnect.qos.explain.RelativeGainCalculator;
@@ -25,7 +25,7 @@ class ComparisonTest {
     }
 
     private double raw(String cluster) {
-        Candidate candidate = signals.scores().candidates().stream()
+        CandidateCluster candidate = signals.scores().candidates().stream()
                 .filter(c -> c.cluster().equals(cluster))
                 .findFirst()
                 .orElseThrow();

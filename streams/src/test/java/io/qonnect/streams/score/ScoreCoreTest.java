@@ -20,10 +20,10 @@ import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.placement.Placement;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.record.UnreadableRecordException;
-import io.qonnect.kb.score.Candidate;
+import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.kb.score.RescoreRequest;
 import io.qonnect.kb.score.ScoreSheet;
-import io.qonnect.streams.core.Effect;
+import io.qonnect.streams.core.StreamEffect;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -86,8 +86,8 @@ class ScoreCoreTest {
         testbed();
         run(core.wish(Bookinfo.wish(7, Objective.energy)));
         ClusterProfile p = edit("fog-energy", null, null);
-        List<Effect> effects = profile(with(p, p.labels(), p.facts(), p.sequence() + 600));
-        assertThat(effects).containsExactly(new Effect.StoreValue("profile-offset", offset));
+        List<StreamEffect> effects = profile(with(p, p.labels(), p.facts(), p.sequence() + 600));
+        assertThat(effects).containsExactly(new StreamEffect.StoreValue("profile-offset", offset));
         run(effects);
         core.queueRepublish(false);
         ScoreSheet sheet = only(drain());
@@ -287,21 +287,21 @@ class ScoreCoreTest {
         drain();
     }
 
-    private List<Effect> profile(ClusterProfile profile) {
+    private List<StreamEffect> profile(ClusterProfile profile) {
         return core.profile(profile, ++offset);
     }
 
     private List<ScoreSheet> drain() {
         List<ScoreSheet> sheets = new ArrayList<>();
-        for (Optional<List<Effect>> next = core.next(); next.isPresent(); next = core.next()) {
+        for (Optional<List<StreamEffect>> next = core.next(); next.isPresent(); next = core.next()) {
             sheets.addAll(run(next.get()));
         }
         return sheets;
     }
 
-    private List<ScoreSheet> run(List<Effect> effects) {
-        for (Effect effect : effects) {
-            if (effect instanceof Effect.StoreValue keep) {
+    private List<ScoreSheet> run(List<StreamEffect> effects) {
+        for (StreamEffect effect : effects) {
+            if (effect instanceof StreamEffect.StoreValue keep) {
                 Object value = keep.value();
                 if (value == null) {
                     kept.remove(keep.key());
@@ -313,10 +313,10 @@ class ScoreCoreTest {
         return sheets(effects);
     }
 
-    private static List<ScoreSheet> sheets(List<Effect> effects) {
+    private static List<ScoreSheet> sheets(List<StreamEffect> effects) {
         return effects.stream()
-                .filter(Effect.Publish.class::isInstance)
-                .map(e -> (ScoreSheet) ((Effect.Publish) e).value())
+                .filter(StreamEffect.Publish.class::isInstance)
+                .map(e -> (ScoreSheet) ((StreamEffect.Publish) e).value())
                 .toList();
     }
 
@@ -326,7 +326,8 @@ class ScoreCoreTest {
     }
 
     private static String best(ScoreSheet sheet, String component) {
-        List<Candidate> candidates = sheet.component(component).orElseThrow().candidates();
+        List<CandidateCluster> candidates =
+                sheet.component(component).orElseThrow().candidates();
         return candidates.isEmpty() ? "none" : candidates.get(0).cluster();
     }
 

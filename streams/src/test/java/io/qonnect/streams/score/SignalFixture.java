@@ -18,16 +18,16 @@ import io.qonnect.kb.record.UnreadableRecordException;
 import io.qonnect.kb.report.Heartbeat;
 import io.qonnect.kb.report.NodeReport;
 import io.qonnect.kb.report.Report;
-import io.qonnect.kb.score.Candidate;
+import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.kb.score.ComponentScores;
-import io.qonnect.kb.score.Offers;
+import io.qonnect.kb.score.MoveProposals;
 import io.qonnect.kb.score.ScoreSheet;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.streams.assess.AssessCore;
 import io.qonnect.streams.assess.AssessSettings;
 import io.qonnect.streams.assess.ReadingValidator;
-import io.qonnect.streams.core.Effect;
 import io.qonnect.streams.core.IncomingRecord;
+import io.qonnect.streams.core.StreamEffect;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -194,7 +194,7 @@ final class SignalFixture {
         tick();
     }
 
-    private void assessed(List<Effect> effects) {
+    private void assessed(List<StreamEffect> effects) {
         for (Object value : run(effects, assessState)) {
             ClusterProfile profile = roundTrip(value, ClusterProfile.class);
             profiles.put(profile.cluster(), profile);
@@ -202,18 +202,18 @@ final class SignalFixture {
         }
     }
 
-    private void scored(List<Effect> effects) {
+    private void scored(List<StreamEffect> effects) {
         run(effects, scoreState).forEach(sheet -> sheets.add(roundTrip(sheet, ScoreSheet.class)));
     }
 
-    private List<Object> run(List<Effect> effects, Map<String, byte[]> state) {
+    private List<Object> run(List<StreamEffect> effects, Map<String, byte[]> state) {
         List<Object> published = new ArrayList<>();
-        for (Effect effect : effects) {
-            if (effect instanceof Effect.StoreValue keep) {
+        for (StreamEffect effect : effects) {
+            if (effect instanceof StreamEffect.StoreValue keep) {
                 state.compute(keep.key(), (key, old) -> keep.value() == null ? null : Json.bytes(keep.value()));
-            } else if (effect instanceof Effect.EmitEvent tell) {
+            } else if (effect instanceof StreamEffect.EmitEvent tell) {
                 events.add(tell.reason() + ": " + tell.message());
-            } else if (effect instanceof Effect.Publish publish) {
+            } else if (effect instanceof StreamEffect.Publish publish) {
                 published.add(publish.value());
             }
         }
@@ -233,7 +233,7 @@ final class SignalFixture {
     }
 
     List<String> ranking() {
-        return scores().candidates().stream().map(Candidate::cluster).toList();
+        return scores().candidates().stream().map(CandidateCluster::cluster).toList();
     }
 
     /** Returns the clusters that the newest sheet offers. */
@@ -244,7 +244,7 @@ final class SignalFixture {
     private static List<String> offered(ComponentScores scores) {
         return Stream.ofNullable(scores.offers())
                 .flatMap(offers -> offers.worthwhile().stream())
-                .map(Offers.Offer::cluster)
+                .map(MoveProposals.Offer::cluster)
                 .toList();
     }
 

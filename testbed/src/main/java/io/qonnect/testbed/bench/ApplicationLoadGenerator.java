@@ -2,7 +2,7 @@ package io.qonnect.testbed.bench;
 
 import io.qonnect.testbed.bench.load.OpenLoopPublisher;
 import io.qonnect.testbed.bench.load.SmallAppWorkload;
-import io.qonnect.testbed.bench.observe.MeasurementTimeoutException;
+import io.qonnect.testbed.bench.observe.MeasurementFailedException;
 import io.qonnect.testbed.bench.observe.MemberClusterWatcher;
 import java.time.Duration;
 import java.util.List;
@@ -70,7 +70,7 @@ public final class ApplicationLoadGenerator implements AutoCloseable {
     /**
      * Warms up the federation with applications, as {@link WarmUpPlan} describes.
      *
-     * @throws MeasurementTimeoutException if some applications are not created in time
+     * @throws MeasurementFailedException if some applications are not created in time
      */
     public WarmUpPlan warmUp(double rate, int max) throws InterruptedException {
         WarmUpPlan warmUpPlan = new WarmUpPlan(rate, max);
@@ -81,7 +81,7 @@ public final class ApplicationLoadGenerator implements AutoCloseable {
             if (!awaitCreated()) {
                 int missing = outstanding();
                 remove(0, first + count);
-                throw new MeasurementTimeoutException(missing + " of " + count + " applications were not there after "
+                throw new MeasurementFailedException(missing + " of " + count + " applications were not there after "
                         + TIMEOUT.toSeconds() + " s of the warm-up; they were removed again");
             }
             double median = new Percentiles(

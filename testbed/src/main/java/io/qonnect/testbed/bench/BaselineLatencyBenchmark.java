@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.kb.record.Json;
 import io.qonnect.testbed.bench.load.BenchmarkProducerFactory;
 import io.qonnect.testbed.kubernetes.ApiResource;
-import io.qonnect.testbed.kubernetes.ClusterView;
+import io.qonnect.testbed.kubernetes.ClusterApiClient;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -77,8 +77,8 @@ final class BaselineLatencyBenchmark {
     }
 
     private static Percentiles apiWrite(BenchmarkTarget target) {
-        ClusterView view =
-                ClusterView.of(target.kubeconfigs().values().iterator().next());
+        ClusterApiClient view =
+                ClusterApiClient.of(target.kubeconfigs().values().iterator().next());
         List<Long> nanos = new ArrayList<>();
         List<String> names = new ArrayList<>();
         for (int i = 0; i < SAMPLES; i++) {

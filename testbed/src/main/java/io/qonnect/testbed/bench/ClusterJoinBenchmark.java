@@ -2,7 +2,7 @@ package io.qonnect.testbed.bench;
 
 import io.qonnect.kb.application.ClusterAffinity;
 import io.qonnect.testbed.bench.load.SmallAppWorkload;
-import io.qonnect.testbed.bench.observe.MeasurementTimeoutException;
+import io.qonnect.testbed.bench.observe.MeasurementFailedException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -75,7 +75,7 @@ public final class ClusterJoinBenchmark {
             clusterChanges.get();
             return published;
         } catch (ExecutionException e) {
-            throw new MeasurementTimeoutException("a cluster could not join or leave: " + e.getCause(), e);
+            throw new MeasurementFailedException("a cluster could not join or leave: " + e.getCause(), e);
         } finally {
             operator.shutdownNow();
         }

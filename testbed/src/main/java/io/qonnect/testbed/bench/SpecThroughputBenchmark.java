@@ -124,12 +124,13 @@ public final class SpecThroughputBenchmark {
     private static final class DecisionArrivalRecorder implements AutoCloseable {
         private final EffectiveDecisionReader decisions;
         private final StageTimestamps times;
-        private final Ticker ticker;
+        private final RepeatingTaskThread ticker;
 
         DecisionArrivalRecorder(BenchmarkTarget target, StageTimestamps times) {
             this.times = times;
             this.decisions = new EffectiveDecisionReader(target.bootstrapServers());
-            this.ticker = new Ticker(0, iteration -> decisions.poll(Duration.ofMillis(100), this::onDecision));
+            this.ticker =
+                    new RepeatingTaskThread(0, iteration -> decisions.poll(Duration.ofMillis(100), this::onDecision));
         }
 
         private void onDecision(Decision decision, long atNanos) {

@@ -1,7 +1,7 @@
 package io.qonnect.testbed.bench;
 
 import io.qonnect.kb.topic.Topics;
-import io.qonnect.testbed.bench.observe.MeasurementTimeoutException;
+import io.qonnect.testbed.bench.observe.MeasurementFailedException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +36,7 @@ final class TopicSizeSnapshot {
                     .mapToLong(ListOffsetsResult.ListOffsetsResultInfo::offset)
                     .sum();
         } catch (ExecutionException e) {
-            throw new MeasurementTimeoutException("the broker does not tell the sizes of its topics", e);
+            throw new MeasurementFailedException("the broker does not tell the sizes of its topics", e);
         }
     }
 

@@ -6,7 +6,7 @@ import io.qonnect.testbed.TestbedException;
 import io.qonnect.testbed.images.CamelBinaries;
 import io.qonnect.testbed.images.CamelImages;
 import io.qonnect.testbed.kubernetes.ApiResource;
-import io.qonnect.testbed.kubernetes.ClusterView;
+import io.qonnect.testbed.kubernetes.ClusterApiClient;
 import io.qonnect.testbed.process.ChildProcess;
 import io.qonnect.testbed.process.ChildProcessSpec;
 import io.qonnect.testbed.process.Folders;
@@ -71,7 +71,7 @@ final class CamelKInstaller {
     void install(RealCluster cluster) {
         cluster.nodes().forEach(node -> node.trustRegistry(address));
         images.archives().forEach(cluster::importImage);
-        ClusterView view = cluster.view();
+        ClusterApiClient view = cluster.view();
         view.create(ApiResource.NAMESPACES, null, named(NAMESPACE));
         ObjectNode settings = named("maven");
         settings.putObject("data").put("settings.xml", CamelBinaries.settingsWithout("*"));

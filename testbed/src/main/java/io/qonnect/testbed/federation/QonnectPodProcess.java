@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.testbed.ManagedProcess;
 import io.qonnect.testbed.TestbedException;
 import io.qonnect.testbed.kubernetes.ApiResource;
-import io.qonnect.testbed.kubernetes.ClusterView;
+import io.qonnect.testbed.kubernetes.ClusterApiClient;
 import io.qonnect.testbed.process.UnixSignalSender;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,7 +23,7 @@ public final class QonnectPodProcess implements ManagedProcess {
     private static final long NONE = -1;
 
     private final String name;
-    private final ClusterView cluster;
+    private final ClusterApiClient cluster;
     private final String namespace;
     private final String selector;
     private final Path log;
@@ -41,7 +41,7 @@ public final class QonnectPodProcess implements ManagedProcess {
      *     {@code streams}
      * @param log file to which the pod's output is copied
      */
-    QonnectPodProcess(String name, ClusterView cluster, String namespace, String component, Path log) {
+    QonnectPodProcess(String name, ClusterApiClient cluster, String namespace, String component, Path log) {
         this.name = name;
         this.cluster = cluster;
         this.namespace = namespace;
@@ -54,7 +54,7 @@ public final class QonnectPodProcess implements ManagedProcess {
         return name;
     }
 
-    ClusterView cluster() {
+    ClusterApiClient cluster() {
         return cluster;
     }
 

@@ -2,7 +2,7 @@ package io.qonnect.testbed.federation;
 
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.decision.CopyState;
-import io.qonnect.kb.link.Driver;
+import io.qonnect.kb.link.ConnectivityDriverType;
 import io.qonnect.kb.link.ServiceExposureMode;
 import io.qonnect.kb.placement.Placement;
 import io.qonnect.testbed.ManagedProcess;
@@ -17,7 +17,7 @@ import io.qonnect.testbed.process.ParallelTaskRunner;
 import io.qonnect.testbed.process.ServerLocation;
 import io.qonnect.testbed.real.HostRequirements;
 import io.qonnect.testbed.real.RealCluster;
-import io.qonnect.testbed.real.RealNetwork;
+import io.qonnect.testbed.real.VirtualNodeNetwork;
 import io.qonnect.testbed.tools.ExternalToolProvider;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -42,7 +42,7 @@ public final class RealMemberClusters implements AutoCloseable {
     private static final int METRICS_PORT = 9464;
 
     private final FederationOptions options;
-    private final RealNetwork network;
+    private final VirtualNodeNetwork network;
     private final Path folder;
     private final Helm helm;
     private final RealClusterImages images;
@@ -63,7 +63,7 @@ public final class RealMemberClusters implements AutoCloseable {
         this.folder = options.folder().resolve("members");
         remove(options.folder());
         Folders.delete(folder);
-        this.network = RealNetwork.create(options.folder());
+        this.network = VirtualNodeNetwork.create(options.folder());
     }
 
     /**
@@ -71,7 +71,7 @@ public final class RealMemberClusters implements AutoCloseable {
      * nothing if nothing is left.
      */
     public static void remove(Path folder) {
-        RealNetwork.remove(folder);
+        VirtualNodeNetwork.remove(folder);
     }
 
     /**
@@ -239,10 +239,10 @@ public final class RealMemberClusters implements AutoCloseable {
     }
 
     /**
-     * Switches the agents to another {@link Driver}, the mechanism that routes calls between clusters. Upgrades the
+     * Switches the agents to another {@link ConnectivityDriverType}, the mechanism that routes calls between clusters. Upgrades the
      * agent's chart in every cluster, which also grants the permissions that the driver needs.
      */
-    public void useDriver(Driver driver, String bootstrapServers) {
+    public void useDriver(ConnectivityDriverType driver, String bootstrapServers) {
         for (String cluster : clusters.keySet()) {
             Map<String, Object> values = agentValues(cluster, bootstrapServers);
             values.put("connectivity.driver", driver.id());
@@ -254,7 +254,7 @@ public final class RealMemberClusters implements AutoCloseable {
         Map<String, Object> values = values(bootstrapServers, TestbedImages.AGENT, images.agent());
         values.put("cluster", cluster);
         if (options.links()) {
-            values.put("connectivity.driver", Driver.SERVICE.id());
+            values.put("connectivity.driver", ConnectivityDriverType.SERVICE.id());
             values.put("connectivity.expose", ServiceExposureMode.NODES.id());
         }
         values.putAll(addedValues);

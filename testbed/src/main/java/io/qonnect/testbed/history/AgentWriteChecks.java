@@ -49,7 +49,7 @@ final class AgentWriteChecks {
     private final Set<String> createdNamespaces = new HashSet<>();
 
     /** A command and the Kafka record that carried it. */
-    private record RecordedCommand(TopicRecord record, Command command) {}
+    private record RecordedCommand(RecordedKafkaRecord record, Command command) {}
 
     private record LastWrite(ComponentKey owner, Stamp stamp, boolean there) {}
 
@@ -57,7 +57,7 @@ final class AgentWriteChecks {
         this.cluster = cluster;
         this.history = history;
         this.violations = violations;
-        for (TopicRecord record : history.records(Topics.commands(cluster))) {
+        for (RecordedKafkaRecord record : history.records(Topics.commands(cluster))) {
             IndexedHistory.read(record, Command.class)
                     .ifPresent(c -> commands.computeIfAbsent(c.component(), k -> new ArrayList<>())
                             .add(new RecordedCommand(record, c)));

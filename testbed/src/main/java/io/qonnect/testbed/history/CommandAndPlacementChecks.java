@@ -49,7 +49,7 @@ final class CommandAndPlacementChecks {
 
     private void placements() {
         Map<String, @Nullable Placement> tails = new TreeMap<>();
-        for (TopicRecord record : history.records(Topics.PLACEMENTS)) {
+        for (RecordedKafkaRecord record : history.records(Topics.PLACEMENTS)) {
             Placement placement = IndexedHistory.read(record, Placement.class).orElse(null);
             tails.put(String.valueOf(record.key()), placement);
             if (placement != null) {
@@ -62,7 +62,7 @@ final class CommandAndPlacementChecks {
         }
     }
 
-    private void placement(TopicRecord record, Placement placement) {
+    private void placement(RecordedKafkaRecord record, Placement placement) {
         ComponentKey component = placement.component();
         Entry entry = history.log().effective(placement.stamp());
         if (entry == null || !component.application().equals(entry.decision().application())) {
@@ -140,11 +140,11 @@ final class CommandAndPlacementChecks {
         }
     }
 
-    private void commands(String cluster, List<TopicRecord> records) {
+    private void commands(String cluster, List<RecordedKafkaRecord> records) {
         Map<String, @Nullable Command> tails = new TreeMap<>();
         Map<String, String> contents = new HashMap<>();
         Map<ComponentKey, Stamp> highest = new HashMap<>();
-        for (TopicRecord record : records) {
+        for (RecordedKafkaRecord record : records) {
             Command command = IndexedHistory.read(record, Command.class).orElse(null);
             tails.put(String.valueOf(record.key()), command);
             if (command == null) {
@@ -173,7 +173,7 @@ final class CommandAndPlacementChecks {
         }
     }
 
-    private void command(String cluster, TopicRecord record, Command command) {
+    private void command(String cluster, RecordedKafkaRecord record, Command command) {
         CopyKey place = new CopyKey(cluster, command.component());
         CopyVersion known = history.copy(place, command.stamp());
         if (known == null) {

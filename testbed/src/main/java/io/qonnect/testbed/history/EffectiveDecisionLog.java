@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class EffectiveDecisionLog {
     /** A parsed record of the {@code decisions} topic; {@code standing} tells whether it took effect. */
-    record Entry(TopicRecord record, Decision decision, RecordStatus standing) {}
+    record Entry(RecordedKafkaRecord record, Decision decision, RecordStatus standing) {}
 
     private final List<Entry> entries = new ArrayList<>();
     private final Map<Stamp, Entry> effective = new LinkedHashMap<>();
@@ -31,10 +31,10 @@ final class EffectiveDecisionLog {
 
     private EffectiveDecisionLog() {}
 
-    static EffectiveDecisionLog of(List<TopicRecord> records) {
+    static EffectiveDecisionLog of(List<RecordedKafkaRecord> records) {
         EffectiveDecisionLog log = new EffectiveDecisionLog();
         ReferenceLogReducer reducer = new ReferenceLogReducer();
-        for (TopicRecord record : records) {
+        for (RecordedKafkaRecord record : records) {
             Optional<Decision> read = Optional.ofNullable(record.value())
                     .flatMap(v -> Json.tryRead(v.getBytes(StandardCharsets.UTF_8), Decision.class))
                     .filter(d -> d.kind() != Decision.Kind.UNKNOWN);

@@ -37,7 +37,7 @@ final class ExclusiveComponentChecks {
         }
     }
 
-    private void onRecord(String cluster, TopicRecord record) {
+    private void onRecord(String cluster, RecordedKafkaRecord record) {
         IndexedHistory.read(record, Report.class).ifPresent(report -> {
             Heartbeat heartbeat = report.heartbeat();
             if (heartbeat != null) {

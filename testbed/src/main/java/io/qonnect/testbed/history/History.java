@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record History(
         List<PublisherOperation> operations,
-        List<TopicRecord> records,
+        List<RecordedKafkaRecord> records,
         List<ApiWrite> writes,
         List<ProcessFault> faults,
         List<RemainingManagedObject> objects,

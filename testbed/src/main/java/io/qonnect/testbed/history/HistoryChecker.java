@@ -8,7 +8,7 @@ public final class HistoryChecker {
     private HistoryChecker() {}
 
     /** Checks every guarantee for which the history has records. */
-    public static Verdict check(History history) {
+    public static HistoryCheckResult check(History history) {
         IndexedHistory indexed = new IndexedHistory(history);
         ViolationCollector violations = new ViolationCollector();
         PublishedSpecChecks.check(indexed, violations);

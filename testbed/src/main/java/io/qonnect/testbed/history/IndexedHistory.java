@@ -34,7 +34,7 @@ final class IndexedHistory implements CopyTransitionChecker.ApplicationVersionLo
     record CopyVersion(Copy copy, EffectiveDecisionLog.Entry first) {}
 
     private final History history;
-    private final Map<String, List<TopicRecord>> topics = new TreeMap<>();
+    private final Map<String, List<RecordedKafkaRecord>> topics = new TreeMap<>();
     private final EffectiveDecisionLog log;
     private final Map<CopyKey, Map<Stamp, CopyVersion>> copies = new HashMap<>();
     private final Map<AppKey, TreeMap<Long, Wish>> wishes = new HashMap<>();
@@ -46,7 +46,7 @@ final class IndexedHistory implements CopyTransitionChecker.ApplicationVersionLo
                         .add(r));
         this.log = EffectiveDecisionLog.of(records(Topics.DECISIONS));
         log.effective().forEach(this::index);
-        for (TopicRecord record : records(Topics.APPLICATIONS)) {
+        for (RecordedKafkaRecord record : records(Topics.APPLICATIONS)) {
             read(record, Wish.class)
                     .ifPresent(w -> wishes.computeIfAbsent(w.application(), a -> new TreeMap<>())
                             .put(w.generation(), w));
@@ -76,7 +76,7 @@ final class IndexedHistory implements CopyTransitionChecker.ApplicationVersionLo
     /**
      * Returns the records of a topic, in order within each partition; empty when the history does not have the topic.
      */
-    List<TopicRecord> records(String topic) {
+    List<RecordedKafkaRecord> records(String topic) {
         return topics.getOrDefault(topic, List.of());
     }
 
@@ -88,7 +88,7 @@ final class IndexedHistory implements CopyTransitionChecker.ApplicationVersionLo
         return List.copyOf(topics.keySet());
     }
 
-    static <T> Optional<T> read(TopicRecord record, Class<T> type) {
+    static <T> Optional<T> read(RecordedKafkaRecord record, Class<T> type) {
         return Optional.ofNullable(record.value()).flatMap(v -> Json.tryRead(v.getBytes(StandardCharsets.UTF_8), type));
     }
 

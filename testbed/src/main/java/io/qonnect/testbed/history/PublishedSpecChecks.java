@@ -24,7 +24,7 @@ import java.util.Set;
 final class PublishedSpecChecks {
     private final IndexedHistory history;
     private final ViolationCollector violations;
-    private final List<TopicRecord> inbox;
+    private final List<RecordedKafkaRecord> inbox;
 
     private PublishedSpecChecks(IndexedHistory history, ViolationCollector violations) {
         this.history = history;
@@ -41,8 +41,8 @@ final class PublishedSpecChecks {
     }
 
     private void acknowledged() {
-        Map<String, List<TopicRecord>> byId = new HashMap<>();
-        for (TopicRecord record : inbox) {
+        Map<String, List<RecordedKafkaRecord>> byId = new HashMap<>();
+        for (RecordedKafkaRecord record : inbox) {
             if (record.id() != null) {
                 byId.computeIfAbsent(record.id(), i -> new ArrayList<>()).add(record);
             }
@@ -54,8 +54,8 @@ final class PublishedSpecChecks {
         }
     }
 
-    private void acknowledged(PublisherOperation op, List<TopicRecord> found) {
-        List<String> where = found.stream().map(TopicRecord::place).toList();
+    private void acknowledged(PublisherOperation op, List<RecordedKafkaRecord> found) {
+        List<String> where = found.stream().map(RecordedKafkaRecord::place).toList();
         if (found.size() > 1) {
             violations.add(
                     CheckedGuarantee.C1,
@@ -172,16 +172,16 @@ final class PublishedSpecChecks {
             return;
         }
         Set<Long> dead = new HashSet<>();
-        for (TopicRecord record : history.records(Topics.deadLetters(Topics.SPECS))) {
+        for (RecordedKafkaRecord record : history.records(Topics.deadLetters(Topics.SPECS))) {
             IndexedHistory.read(record, DeadLetter.class).ifPresent(d -> dead.add(d.offset()));
         }
         violations.count("dead letters", dead.size());
         Set<Long> accepted = new HashSet<>();
-        for (TopicRecord record : history.records(Topics.APPLICATIONS)) {
+        for (RecordedKafkaRecord record : history.records(Topics.APPLICATIONS)) {
             IndexedHistory.read(record, Wish.class).ifPresent(w -> accepted.add(w.generation()));
         }
         Map<String, String> present = new HashMap<>();
-        for (TopicRecord record : inbox) {
+        for (RecordedKafkaRecord record : inbox) {
             String key = String.valueOf(record.key());
             boolean unchanged = record.hash().equals(present.getOrDefault(key, ""));
             if (accepted.contains(record.offset())) {

@@ -25,7 +25,7 @@ final class ViolationCollector {
         counts.merge(what, by, Long::sum);
     }
 
-    Verdict verdict() {
-        return new Verdict(violations, counts);
+    HistoryCheckResult verdict() {
+        return new HistoryCheckResult(violations, counts);
     }
 }

@@ -36,13 +36,13 @@ public final class KubeCluster implements MemberCluster {
 
     private final ControlPlaneCommandLines plane;
     private final ChildProcess apiServer;
-    private final ClusterView view;
+    private final ClusterApiClient view;
     private final ChildProcess controllerManager;
     private final ChildProcess scheduler;
     private final ChildProcess kubelets;
 
     private KubeCluster(
-            ControlPlaneCommandLines plane, ChildProcess apiServer, ClusterView view, List<ChildProcess> others) {
+            ControlPlaneCommandLines plane, ChildProcess apiServer, ClusterApiClient view, List<ChildProcess> others) {
         this.plane = plane;
         this.apiServer = apiServer;
         this.view = view;
@@ -83,7 +83,7 @@ public final class KubeCluster implements MemberCluster {
 
         ChildProcess apiServer = ChildProcess.start(plane.apiServer());
         try {
-            ClusterView view = awaitApi(plane, apiServer);
+            ClusterApiClient view = awaitApi(plane, apiServer);
             NodeObjectWriter.put(view, node);
             List<ChildProcess> others = List.of(
                     ChildProcess.start(plane.controllerManager()),
@@ -96,10 +96,10 @@ public final class KubeCluster implements MemberCluster {
         }
     }
 
-    private static ClusterView awaitApi(ControlPlaneCommandLines plane, ChildProcess apiServer) {
+    private static ClusterApiClient awaitApi(ControlPlaneCommandLines plane, ChildProcess apiServer) {
         ReadinessWaiter.await(
                 apiServer, TIMEOUT, () -> Files.exists(plane.certificate()) && PortAllocator.isListening(plane.port()));
-        ClusterView view = new ClusterView(
+        ClusterApiClient view = new ClusterApiClient(
                 plane.name(), plane.apiUrl(), plane.credentials().token(User.ADMIN), plane.certificate());
         ReadinessWaiter.await(apiServer, TIMEOUT, POLL_MILLIS, view::isReady);
         return view;
@@ -122,7 +122,7 @@ public final class KubeCluster implements MemberCluster {
     }
 
     @Override
-    public ClusterView view() {
+    public ClusterApiClient view() {
         return view;
     }
 

@@ -51,7 +51,7 @@ public final class ListWatcher implements AutoCloseable {
         }
     }
 
-    private final ClusterView view;
+    private final ClusterApiClient view;
     private final Selection selection;
     private final Recovery recovery;
     private final Consumer<RecordedChange> sink;
@@ -69,7 +69,7 @@ public final class ListWatcher implements AutoCloseable {
      * @param sink receives every change on the watcher's thread, after the change has become visible in
      *     {@link #objects}
      */
-    public ListWatcher(ClusterView view, Selection selection, Recovery recovery, Consumer<RecordedChange> sink) {
+    public ListWatcher(ClusterApiClient view, Selection selection, Recovery recovery, Consumer<RecordedChange> sink) {
         this.view = view;
         this.selection = selection;
         this.recovery = recovery;

@@ -9,7 +9,7 @@ public final class NodeObjectWriter {
     private NodeObjectWriter() {}
 
     /** Creates the node, or updates its metadata and status. */
-    public static void put(ClusterView view, NodeSpec node) {
+    public static void put(ClusterApiClient view, NodeSpec node) {
         if (view.get(ApiResource.NODES, null, node.name()).isEmpty()) {
             view.create(ApiResource.NODES, null, of(node));
             return;

@@ -8,7 +8,7 @@ public final class WatchRecorder implements AutoCloseable {
     private final List<RecordedChange> history = new CopyOnWriteArrayList<>();
     private final ListWatcher watcher;
 
-    WatchRecorder(ClusterView view, ListWatcher.Selection selection) {
+    WatchRecorder(ClusterApiClient view, ListWatcher.Selection selection) {
         watcher = new ListWatcher(view, selection, ListWatcher.Recovery.RESUME, history::add);
         watcher.start();
     }

@@ -3,7 +3,7 @@ package io.qonnect.testbed.real;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.testbed.kubernetes.ApiResource;
-import io.qonnect.testbed.kubernetes.ClusterView;
+import io.qonnect.testbed.kubernetes.ClusterApiClient;
 import io.qonnect.testbed.kubernetes.ListWatcher;
 import io.qonnect.testbed.process.Folders;
 import java.io.IOException;
@@ -64,7 +64,7 @@ final class ClusterSetDnsPublisher implements AutoCloseable {
         private int missed;
         private boolean excluded;
 
-        Member(ClusterView view, String gateway) {
+        Member(ClusterApiClient view, String gateway) {
             this.gateway = gateway;
             this.probes =
                     prober.scheduleWithFixedDelay(() -> probe(this), PROBE_MILLIS, PROBE_MILLIS, TimeUnit.MILLISECONDS);
@@ -120,7 +120,7 @@ final class ClusterSetDnsPublisher implements AutoCloseable {
      *
      * @param gateway address of the cluster's DNS server, which is probed to see whether the cluster is reachable
      */
-    synchronized void add(ClusterView view, String gateway) {
+    synchronized void add(ClusterApiClient view, String gateway) {
         members.put(view.cluster(), new Member(view, gateway));
         write();
     }
@@ -231,7 +231,7 @@ final class ClusterSetDnsPublisher implements AutoCloseable {
         members.clear();
     }
 
-    private ListWatcher watcher(ClusterView view, ApiResource resource) {
+    private ListWatcher watcher(ClusterApiClient view, ApiResource resource) {
         return new ListWatcher(
                 view, ListWatcher.Selection.all(resource), ListWatcher.Recovery.RESUME, change -> write());
     }

@@ -1,7 +1,7 @@
 package io.qonnect.testbed.real;
 
 import io.qonnect.testbed.kubernetes.ApiResource;
-import io.qonnect.testbed.kubernetes.ClusterView;
+import io.qonnect.testbed.kubernetes.ClusterApiClient;
 import java.nio.file.Path;
 
 /** Configuration of CoreDNS. */
@@ -48,7 +48,7 @@ final class CoreDnsConfig {
     }
 
     /** Grants CoreDNS read access to the objects it needs. */
-    static void allow(ClusterView view) {
+    static void allow(ClusterApiClient view) {
         InitialObjectCreator.create(view, ROLES, ConfigFiles.json("""
             {"apiVersion": "rbac.authorization.k8s.io/v1", "kind": "ClusterRole", "metadata": {"name": "system:coredns"}, "rules": [
               {"apiGroups": [""], "resources": ["endpoints", "services", "pods", "namespaces"], "verbs": ["list", "watch"]},

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.testbed.TestbedException;
 import io.qonnect.testbed.kubernetes.ApiErrorResponseException;
 import io.qonnect.testbed.kubernetes.ApiResource;
-import io.qonnect.testbed.kubernetes.ClusterView;
+import io.qonnect.testbed.kubernetes.ClusterApiClient;
 
 /** Creates the initial objects of a cluster. */
 final class InitialObjectCreator {
@@ -16,7 +16,7 @@ final class InitialObjectCreator {
     /**
      * Creates an object unless it exists. Retries, as a new API server may not answer for a while on a busy machine.
      */
-    static void create(ClusterView view, ApiResource resource, JsonNode object) {
+    static void create(ClusterApiClient view, ApiResource resource, JsonNode object) {
         for (int left = TRIES; left > 0; left--) {
             try {
                 view.create(resource, null, object);

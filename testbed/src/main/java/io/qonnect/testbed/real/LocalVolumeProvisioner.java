@@ -1,7 +1,7 @@
 package io.qonnect.testbed.real;
 
 import io.qonnect.testbed.kubernetes.ApiResource;
-import io.qonnect.testbed.kubernetes.ClusterView;
+import io.qonnect.testbed.kubernetes.ClusterApiClient;
 
 /**
  * Storage for PersistentVolumeClaims: a fixed number of folders on the disk of each node. The folder of a deleted claim
@@ -20,7 +20,7 @@ final class LocalVolumeProvisioner {
     private LocalVolumeProvisioner() {}
 
     /** Creates the default storage class. */
-    static void createClass(ClusterView view) {
+    static void createClass(ClusterApiClient view) {
         InitialObjectCreator.create(view, CLASSES, ConfigFiles.json("""
                 {"apiVersion": "storage.k8s.io/v1", "kind": "StorageClass", "provisioner": "kubernetes.io/no-provisioner",
                  "metadata": {"name": "local", "annotations": {"storageclass.kubernetes.io/is-default-class": "true"}},
@@ -29,7 +29,7 @@ final class LocalVolumeProvisioner {
     }
 
     /** Creates the volumes of a node. */
-    static void create(ClusterView view, String node) {
+    static void create(ClusterApiClient view, String node) {
         for (int i = 1; i <= COUNT; i++) {
             InitialObjectCreator.create(view, VOLUMES, ConfigFiles.json("""
                     {"apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": "%1$s-%2$d"},

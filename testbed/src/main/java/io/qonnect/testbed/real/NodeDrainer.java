@@ -6,7 +6,7 @@ import io.qonnect.kb.record.Json;
 import io.qonnect.testbed.TestbedException;
 import io.qonnect.testbed.kubernetes.ApiErrorResponseException;
 import io.qonnect.testbed.kubernetes.ApiResource;
-import io.qonnect.testbed.kubernetes.ClusterView;
+import io.qonnect.testbed.kubernetes.ClusterApiClient;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -20,10 +20,10 @@ final class NodeDrainer {
     private static final int TOO_MANY_REQUESTS = 429;
     private static final int NOT_FOUND = 404;
 
-    private final ClusterView view;
+    private final ClusterApiClient view;
     private final String node;
 
-    NodeDrainer(ClusterView view, String node) {
+    NodeDrainer(ClusterApiClient view, String node) {
         this.view = view;
         this.node = node;
     }

@@ -7,7 +7,7 @@ import io.qonnect.testbed.MemberCluster;
 import io.qonnect.testbed.NodeSpec;
 import io.qonnect.testbed.TestbedException;
 import io.qonnect.testbed.kubernetes.ApiResource;
-import io.qonnect.testbed.kubernetes.ClusterView;
+import io.qonnect.testbed.kubernetes.ClusterApiClient;
 import io.qonnect.testbed.kubernetes.Credentials;
 import io.qonnect.testbed.kubernetes.Credentials.User;
 import io.qonnect.testbed.process.ChildProcess;
@@ -35,10 +35,10 @@ public final class RealCluster implements MemberCluster {
      */
     private static final int POLL_MILLIS = 100;
 
-    private final RealNetwork network;
+    private final VirtualNodeNetwork network;
     private final ClusterMachines machines;
     private final RealControlPlaneCommandLines control;
-    private final ClusterView view;
+    private final ClusterApiClient view;
     private final List<RealNode> nodes;
     private final ChildProcess etcd;
     private final ChildProcess apiServer;
@@ -46,10 +46,10 @@ public final class RealCluster implements MemberCluster {
     private boolean powerCut;
 
     private RealCluster(
-            RealNetwork network,
+            VirtualNodeNetwork network,
             ClusterMachines machines,
             RealControlPlaneCommandLines control,
-            ClusterView view,
+            ClusterApiClient view,
             List<RealNode> nodes,
             List<ChildProcess> processes) {
         this.network = network;
@@ -69,7 +69,7 @@ public final class RealCluster implements MemberCluster {
      * @param folder folder for keys, kubeconfigs, data and logs
      */
     public static RealCluster start(
-            RealNetwork network, String name, List<NodeSpec> nodes, List<Path> images, Path folder) {
+            VirtualNodeNetwork network, String name, List<NodeSpec> nodes, List<Path> images, Path folder) {
         ClusterMachines machines = network.join(name);
         try {
             return start(network, machines, name, nodes, images, Folders.create(folder.toAbsolutePath()));
@@ -81,7 +81,7 @@ public final class RealCluster implements MemberCluster {
     }
 
     private static RealCluster start(
-            RealNetwork network,
+            VirtualNodeNetwork network,
             ClusterMachines machines,
             String name,
             List<NodeSpec> specs,
@@ -119,7 +119,7 @@ public final class RealCluster implements MemberCluster {
         steps.add(() -> ReadinessWaiter.await(apiServer, TIMEOUT, () -> Files.exists(certificate)));
         ParallelTaskRunner.run(steps);
 
-        ClusterView view = new ClusterView(name, apiUrl, credentials.token(User.ADMIN), certificate);
+        ClusterApiClient view = new ClusterApiClient(name, apiUrl, credentials.token(User.ADMIN), certificate);
         ReadinessWaiter.await(apiServer, TIMEOUT, POLL_MILLIS, view::isReady);
         CoreDnsConfig.allow(view);
         network.names().add(view, machines.addresses().control());
@@ -246,7 +246,7 @@ public final class RealCluster implements MemberCluster {
     }
 
     @Override
-    public ClusterView view() {
+    public ClusterApiClient view() {
         return view;
     }
 

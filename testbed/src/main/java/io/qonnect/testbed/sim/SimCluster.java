@@ -3,7 +3,7 @@ package io.qonnect.testbed.sim;
 import io.qonnect.kb.record.Json;
 import io.qonnect.testbed.MemberCluster;
 import io.qonnect.testbed.NodeSpec;
-import io.qonnect.testbed.kubernetes.ClusterView;
+import io.qonnect.testbed.kubernetes.ClusterApiClient;
 import io.qonnect.testbed.kubernetes.Credentials;
 import io.qonnect.testbed.kubernetes.Credentials.User;
 import io.qonnect.testbed.kubernetes.NodeObjectWriter;
@@ -22,7 +22,7 @@ public final class SimCluster implements MemberCluster {
     private final SimClusterProcess process;
     private final SimClusterProcessConfig.Member member;
     private final Credentials credentials;
-    private final ClusterView view;
+    private final ClusterApiClient view;
     private volatile boolean killed;
     private volatile @Nullable NodeSpec node;
 
@@ -34,7 +34,7 @@ public final class SimCluster implements MemberCluster {
         this.process = process;
         this.member = member;
         this.credentials = credentials;
-        this.view = new ClusterView(member.name(), apiUrl(), token(), certificate);
+        this.view = new ClusterApiClient(member.name(), apiUrl(), token(), certificate);
     }
 
     static SimCluster of(
@@ -73,7 +73,7 @@ public final class SimCluster implements MemberCluster {
     }
 
     @Override
-    public ClusterView view() {
+    public ClusterApiClient view() {
         return view;
     }
 

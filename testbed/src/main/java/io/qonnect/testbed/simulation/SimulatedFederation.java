@@ -22,7 +22,7 @@ import io.qonnect.testbed.simulation.model.SimClusterProfileTask;
 import io.qonnect.testbed.simulation.model.SimEtcd;
 import io.qonnect.testbed.simulation.model.SimKafkaTopics;
 import io.qonnect.testbed.simulation.model.SimLead;
-import io.qonnect.testbed.simulation.model.SimMember;
+import io.qonnect.testbed.simulation.model.SimMemberCluster;
 import io.qonnect.testbed.simulation.model.SimReadingSources;
 import io.qonnect.testbed.simulation.model.SimScoringTask;
 import io.qonnect.testbed.simulation.model.SimUsers;
@@ -74,7 +74,7 @@ public final class SimulatedFederation {
     public final SimReadingSources sources;
     public final SimClusterProfileTask assess;
     public final SimScoringTask score;
-    public final Map<String, SimMember> clusters = new TreeMap<>();
+    public final Map<String, SimMemberCluster> clusters = new TreeMap<>();
     public final List<SimLead> leads = new ArrayList<>();
 
     /**
@@ -144,7 +144,7 @@ public final class SimulatedFederation {
                 SimKafkaTopics.SHEETS));
         for (ClusterProfile template : ClusterFactory.profiles(options.clusters())) {
             inputs.add(SimKafkaTopics.reports(template.cluster()));
-            clusters.put(template.cluster(), new SimMember(this, template));
+            clusters.put(template.cluster(), new SimMemberCluster(this, template));
             operators.register(template);
         }
         clusters.keySet().forEach(c -> inputs.add(SimKafkaTopics.commands(c)));
@@ -172,7 +172,7 @@ public final class SimulatedFederation {
         return inputs;
     }
 
-    public SimMember cluster(String name) {
+    public SimMemberCluster cluster(String name) {
         return Objects.requireNonNull(clusters.get(name), name);
     }
 
@@ -270,7 +270,7 @@ public final class SimulatedFederation {
                 engine.now() + Duration.ofSeconds(options.faultySeconds()).toNanos());
         faults = false;
         engine.trace(() -> "the faults end");
-        clusters.values().forEach(SimMember::heal);
+        clusters.values().forEach(SimMemberCluster::heal);
         operators.settle();
         engine.runUntil(engine.now() + SETTLING_TIME);
         users.publishFinalVersions();
@@ -321,7 +321,7 @@ public final class SimulatedFederation {
         // Keep tombstones until the agent has applied them, because an agent that missed the tombstone of its
         // cross-cluster routes would keep them. The simulation thus assumes that no cluster is offline for longer than
         // tombstones are retained.
-        for (SimMember cluster : clusters.values()) {
+        for (SimMemberCluster cluster : clusters.values()) {
             read = topic.equals(SimKafkaTopics.commands(cluster.name)) ? Math.min(read, cluster.appliedUpTo()) : read;
         }
         return read;

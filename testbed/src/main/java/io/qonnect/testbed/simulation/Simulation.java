@@ -7,9 +7,9 @@ package io.qonnect.testbed.simulation;
 public final class Simulation {
     private Simulation() {}
 
-    /** Runs a seed in a federation of size {@link Profile#small}. */
+    /** Runs a seed in a federation of size {@link SimulationSizeLimits#small}. */
     public static SimulationOutcome run(long seed) {
-        return run(SimulationOptions.draw(seed, Profile.small));
+        return run(SimulationOptions.draw(seed, SimulationSizeLimits.small));
     }
 
     /** Runs a simulation with the given options until it ends or an invariant is violated. */

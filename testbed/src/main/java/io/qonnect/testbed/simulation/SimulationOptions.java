@@ -38,7 +38,7 @@ public record SimulationOptions(
      *
      * @param profile limits for the size of the federation and the length of the run
      */
-    public static SimulationOptions draw(long seed, Profile profile) {
+    public static SimulationOptions draw(long seed, SimulationSizeLimits profile) {
         Map<Fault, Double> faults = new EnumMap<>(Fault.class);
         for (Fault fault : Fault.values()) {
             SplittableRandom random = random(seed, fault.name());

@@ -1,6 +1,6 @@
 package io.qonnect.testbed.soak;
 
-import io.qonnect.testbed.history.Verdict;
+import io.qonnect.testbed.history.HistoryCheckResult;
 import io.qonnect.testbed.history.Violation;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param convergedAfter time from the last repair to convergence; null = the federation did not converge
  */
-record SoakReport(SoakPlan plan, Verdict verdict, @Nullable Duration convergedAfter) {
+record SoakReport(
+        SoakPlan plan, HistoryCheckResult verdict, @Nullable Duration convergedAfter) {
     private static final int SHOWN = 20;
 
     boolean passed() {

@@ -8,10 +8,10 @@ import io.qonnect.testbed.federation.TestbedClusterSpec;
 import io.qonnect.testbed.history.ApiWrite;
 import io.qonnect.testbed.history.CheckedGuarantee;
 import io.qonnect.testbed.history.History;
+import io.qonnect.testbed.history.HistoryCheckResult;
 import io.qonnect.testbed.history.HistoryChecker;
 import io.qonnect.testbed.history.PublisherOperation;
 import io.qonnect.testbed.history.RemainingManagedObject;
-import io.qonnect.testbed.history.Verdict;
 import io.qonnect.testbed.history.Violation;
 import io.qonnect.testbed.history.kafka.TopicRecorder;
 import java.io.IOException;
@@ -73,7 +73,7 @@ public final class SoakRunner {
             Instant repaired = Instant.now();
             Instant converged = phaseRunner.awaitConvergence();
             History history = phaseRunner.quiet(converged);
-            Verdict verdict = HistoryChecker.check(history);
+            HistoryCheckResult verdict = HistoryChecker.check(history);
             write(folder.resolve("history.json"), history);
             SoakReport report = new SoakReport(
                     plan, verdict, converged.equals(Instant.MAX) ? null : Duration.between(repaired, converged));

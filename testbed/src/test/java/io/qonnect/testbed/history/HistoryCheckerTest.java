@@ -39,7 +39,7 @@ final class HistoryCheckerTest {
 
     @Test
     void acceptsCleanHistory() {
-        Verdict verdict = story.verdict();
+        HistoryCheckResult verdict = story.verdict();
 
         assertThat(verdict.violations()).isEmpty();
         assertThat(verdict.counts())

@@ -37,7 +37,7 @@ final class Story {
     static final String EDGE = "edge";
 
     final List<PublisherOperation> operations = new ArrayList<>();
-    final List<TopicRecord> records = new ArrayList<>();
+    final List<RecordedKafkaRecord> records = new ArrayList<>();
     final List<ApiWrite> writes = new ArrayList<>();
     final List<RemainingManagedObject> objects = new ArrayList<>();
     private long millis = 1_000_000;
@@ -67,7 +67,7 @@ final class Story {
                 operations, records, writes, List.of(), objects, new History.End(quiet, quiet.plusSeconds(10)));
     }
 
-    Verdict verdict() {
+    HistoryCheckResult verdict() {
         return HistoryChecker.check(history());
     }
 
@@ -93,7 +93,7 @@ final class Story {
         boolean delete = components.length == 0;
         @Nullable String value = delete ? null : application + " " + offset;
         Instant sent = now();
-        TopicRecord record = record(Topics.SPECS, id, application.toString(), value);
+        RecordedKafkaRecord record = record(Topics.SPECS, id, application.toString(), value);
         tick();
         operations.add(new PublisherOperation(
                 id, application.toString(), delete, record.hash(), sent, sent, now(), Outcome.Acknowledged, offset));
@@ -282,20 +282,20 @@ final class Story {
                 .count();
     }
 
-    TopicRecord record(String topic, @Nullable String id, @Nullable String key, @Nullable String value) {
+    RecordedKafkaRecord record(String topic, @Nullable String id, @Nullable String key, @Nullable String value) {
         tick();
         String hash = value == null ? "" : Sha256.hex(value.getBytes(StandardCharsets.UTF_8));
-        TopicRecord record = new TopicRecord(topic, 0, next(topic, 0), millis, id, key, value, hash);
+        RecordedKafkaRecord record = new RecordedKafkaRecord(topic, 0, next(topic, 0), millis, id, key, value, hash);
         records.add(record);
         return record;
     }
 
     /** Replaces the value of a record. */
-    void replace(TopicRecord record, UnaryOperator<String> value) {
+    void replace(RecordedKafkaRecord record, UnaryOperator<String> value) {
         String text = value.apply(String.valueOf(record.value()));
         records.set(
                 records.indexOf(record),
-                new TopicRecord(
+                new RecordedKafkaRecord(
                         record.topic(),
                         record.partition(),
                         record.offset(),
@@ -307,7 +307,7 @@ final class Story {
     }
 
     /** Returns the record of a topic at an offset. */
-    TopicRecord at(String topic, int offset) {
+    RecordedKafkaRecord at(String topic, int offset) {
         return records.stream()
                 .filter(r -> r.topic().equals(topic) && r.offset() == offset)
                 .findFirst()

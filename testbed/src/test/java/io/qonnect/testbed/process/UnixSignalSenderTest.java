@@ -1,8 +1,8 @@
 package io.qonnect.testbed.process;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import io.qonnect.testbed.TestbedException;
-import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 
 class UnixSignalSenderTest {
@@ -12,7 +12,9 @@ class UnixSignalSenderTest {
     @Test
     void refusesIdsThatNameManyProcesses() {
         for (long pid : new long[] {0, -1}) {
-            assertThatThrownBy(() -> UnixSignalSender.send(HARMLESS, pid)).isInstanceOf(TestbedException.class).hasMessageContaining("does not run");
+            assertThatThrownBy(() -> UnixSignalSender.send(HARMLESS, pid))
+                    .isInstanceOf(TestbedException.class)
+                    .hasMessageContaining("does not run");
         }
     }
 }

@@ -50,7 +50,7 @@ class AddressPlanTest {
 
     @Test
     void detectsRangesRoutedByHost() {
-        List<Subnet> routed = RealNetwork.routed("""
+        List<Subnet> routed = VirtualNodeNetwork.routed("""
                 default via 192.0.2.1 dev eth0
                 0.0.0.0/1 via 10.9.0.1 dev tun0
                 10.128.0.0/15 via 10.9.0.1 dev tun0

@@ -39,7 +39,7 @@ class SimulationTest {
 
     @Test
     void distinguishesViolationsFromDefects() {
-        SimulatedFederation world = new SimulatedFederation(SimulationOptions.draw(1, Profile.small));
+        SimulatedFederation world = new SimulatedFederation(SimulationOptions.draw(1, SimulationSizeLimits.small));
         world.engine.after(
                 DiscreteEventEngine.MS,
                 "a test",
@@ -48,7 +48,7 @@ class SimulationTest {
         assertThat(violated.violation()).hasMessage("S5: it went");
         assertThat(violated.holds()).isFalse();
 
-        world = new SimulatedFederation(SimulationOptions.draw(1, Profile.small));
+        world = new SimulatedFederation(SimulationOptions.draw(1, SimulationSizeLimits.small));
         world.engine.after(DiscreteEventEngine.MS, "a test", () -> {
             throw new IllegalStateException("nobody's invariant");
         });
@@ -59,7 +59,7 @@ class SimulationTest {
 
     @Test
     void replayTracesTheSameRun() {
-        SimulationOptions options = SimulationOptions.draw(7, Profile.small);
+        SimulationOptions options = SimulationOptions.draw(7, SimulationSizeLimits.small);
         SimulationOutcome told = Simulation.replay(options, 50);
         assertThat(told.trace()).hasSize(50).anyMatch(line -> line.contains(" decision "));
         assertThat(told.hash()).isEqualTo(Simulation.run(options).hash());

@@ -35,11 +35,11 @@ public final class ApiPathResolver {
             "batch/v1",
             Map.of("CronJob", "cronjobs", "Job", "jobs"));
 
-    private final KubeHttp http;
+    private final KubeHttpClient http;
     private final Map<String, Map<String, String>> pluralsByVersion = new ConcurrentHashMap<>();
     private final MissingKindTracker missing = new MissingKindTracker();
 
-    public ApiPathResolver(KubeHttp http) {
+    public ApiPathResolver(KubeHttpClient http) {
         this.http = http;
     }
 

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * The two HTTP clients of the agent: one for calls, with a short timeout, and one for watches, which may be silent for
  * long.
  */
-public record KubeClients(KubeHttp calls, KubeHttp watches) {
+public record KubeClients(KubeHttpClient calls, KubeHttpClient watches) {
     /** Timeout of a call. A busy API server may queue a request for about 15 s before it refuses the request. */
     private static final Duration CALL_TIMEOUT = Duration.ofSeconds(20);
 
@@ -66,11 +66,11 @@ public record KubeClients(KubeHttp calls, KubeHttp watches) {
      * Creates the client of a watchdog. Its timeout is shorter, since a watchdog has little time to stop exclusive
      * workloads (allowed in only one cluster at a time).
      */
-    public static KubeHttp ofWatchdog(@Nullable Path kubeconfig) throws IOException {
+    public static KubeHttpClient ofWatchdog(@Nullable Path kubeconfig) throws IOException {
         return http(ApiClientFactory.of(kubeconfig, System::nanoTime), WATCHDOG_CALL_TIMEOUT);
     }
 
-    private static KubeHttp http(ApiClient access, Duration timeout) {
+    private static KubeHttpClient http(ApiClient access, Duration timeout) {
         OkHttpClient client = access.getHttpClient()
                 .newBuilder()
                 .addInterceptor(new RequestCounter())
@@ -82,7 +82,7 @@ public record KubeClients(KubeHttp calls, KubeHttp watches) {
                 .connectionSpecs(List.of(chaChaPreferredTls(), ConnectionSpec.CLEARTEXT))
                 .protocols(List.of(Protocol.HTTP_2, Protocol.HTTP_1_1))
                 .build();
-        return new KubeHttp(access.getBasePath(), client);
+        return new KubeHttpClient(access.getBasePath(), client);
     }
 
     /**

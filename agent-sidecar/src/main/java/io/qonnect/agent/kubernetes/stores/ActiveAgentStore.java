@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.agent.drift.AgentOwnedFields;
 import io.qonnect.agent.kubernetes.KubeMemberClusterApi;
-import io.qonnect.agent.kubernetes.client.KubeHttp;
+import io.qonnect.agent.kubernetes.client.KubeHttpClient;
 import io.qonnect.agent.kubernetes.client.QueryParameter;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
@@ -23,9 +23,9 @@ public final class ActiveAgentStore {
     private static final String JSON = "application/json";
     public static final String COLLECTION = "/api/v1/namespaces/" + KubeMemberClusterApi.NAMESPACE + "/configmaps";
 
-    private final KubeHttp http;
+    private final KubeHttpClient http;
 
-    public ActiveAgentStore(KubeHttp http) {
+    public ActiveAgentStore(KubeHttpClient http) {
         this.http = http;
     }
 

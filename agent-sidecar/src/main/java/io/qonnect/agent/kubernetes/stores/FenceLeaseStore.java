@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.agent.drift.AgentOwnedFields;
 import io.qonnect.agent.fence.FenceLease;
 import io.qonnect.agent.kubernetes.KubeMemberClusterApi;
-import io.qonnect.agent.kubernetes.client.KubeHttp;
+import io.qonnect.agent.kubernetes.client.KubeHttpClient;
 import io.qonnect.agent.kubernetes.client.QueryParameter;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.agent.reconcile.api.FencedWorkloadMarker;
@@ -32,9 +32,9 @@ public final class FenceLeaseStore {
     private static final DateTimeFormatter MICRO_TIME =
             DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSSSS'Z'").withZone(ZoneOffset.UTC);
 
-    private final KubeHttp http;
+    private final KubeHttpClient http;
 
-    public FenceLeaseStore(KubeHttp http) {
+    public FenceLeaseStore(KubeHttpClient http) {
         this.http = http;
     }
 

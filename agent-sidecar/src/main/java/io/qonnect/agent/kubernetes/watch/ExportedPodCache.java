@@ -1,7 +1,7 @@
 package io.qonnect.agent.kubernetes.watch;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.qonnect.agent.kubernetes.client.KubeHttp;
+import io.qonnect.agent.kubernetes.client.KubeHttpClient;
 import io.qonnect.agent.kubernetes.views.ExportedServiceMapper;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import java.util.HashMap;
@@ -19,10 +19,10 @@ final class ExportedPodCache {
     private static final int MAX_PODS = 2_000;
     private static final int ATTEMPTS = 3;
 
-    private final KubeHttp http;
+    private final KubeHttpClient http;
     private final Map<String, ExportedServiceMapper.Pod> byUid = new HashMap<>();
 
-    ExportedPodCache(KubeHttp http) {
+    ExportedPodCache(KubeHttpClient http) {
         this.http = http;
     }
 

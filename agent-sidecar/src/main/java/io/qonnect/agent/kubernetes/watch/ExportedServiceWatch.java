@@ -1,7 +1,7 @@
 package io.qonnect.agent.kubernetes.watch;
 
 import io.qonnect.agent.kubernetes.client.KubeClients;
-import io.qonnect.agent.kubernetes.client.KubeHttp;
+import io.qonnect.agent.kubernetes.client.KubeHttpClient;
 import io.qonnect.agent.kubernetes.views.ExportedServiceMapper;
 import io.qonnect.agent.link.ExportedServiceTracker;
 import io.qonnect.agent.loop.AgentTaskExecutor;
@@ -40,7 +40,7 @@ public final class ExportedServiceWatch implements AutoCloseable {
             Runnable allListed) {
         this.taskExecutor = taskExecutor;
         this.allListed = allListed;
-        KubeHttp http = clients.watches();
+        KubeHttpClient http = clients.watches();
         ExportedPodCache pods = new ExportedPodCache(clients.calls());
         watches.add(new ListWatch<>(
                 http,

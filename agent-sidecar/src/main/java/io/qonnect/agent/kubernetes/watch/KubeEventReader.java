@@ -3,7 +3,7 @@ package io.qonnect.agent.kubernetes.watch;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.agent.drift.ObjectFingerprint;
 import io.qonnect.agent.inventory.ObjectRef;
-import io.qonnect.agent.kubernetes.client.KubeHttp;
+import io.qonnect.agent.kubernetes.client.KubeHttpClient;
 import io.qonnect.agent.kubernetes.client.QueryParameter;
 import io.qonnect.agent.kubernetes.views.ContainerExitDescriber;
 import io.qonnect.agent.loop.AgentLoop;
@@ -50,7 +50,7 @@ public final class KubeEventReader {
      */
     private static final Set<String> IGNORED_REASONS = Set.of("DNSConfigForming", "FailedScheduling", "BackOff");
 
-    private final KubeHttp http;
+    private final KubeHttpClient http;
     private final AgentTaskExecutor taskExecutor;
     private final ObservedCluster observed;
     private final Consumer<ObjectOwner> changed;
@@ -71,7 +71,7 @@ public final class KubeEventReader {
 
     private record EventQuery(ObjectRef about, ObjectOwner owner) {}
 
-    public KubeEventReader(KubeHttp http, AgentTaskExecutor taskExecutor, AgentLoop loop) {
+    public KubeEventReader(KubeHttpClient http, AgentTaskExecutor taskExecutor, AgentLoop loop) {
         this(http, taskExecutor, loop.watched(), loop::changed);
     }
 
@@ -81,7 +81,10 @@ public final class KubeEventReader {
      * @param changed called in the event loop's thread with the owner of an object that has new Events
      */
     KubeEventReader(
-            KubeHttp http, AgentTaskExecutor taskExecutor, ObservedCluster observed, Consumer<ObjectOwner> changed) {
+            KubeHttpClient http,
+            AgentTaskExecutor taskExecutor,
+            ObservedCluster observed,
+            Consumer<ObjectOwner> changed) {
         this.http = http;
         this.taskExecutor = taskExecutor;
         this.observed = observed;

@@ -3,7 +3,7 @@ package io.qonnect.agent.kubernetes.watch;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.agent.drift.ObjectFingerprint;
-import io.qonnect.agent.kubernetes.client.KubeHttp;
+import io.qonnect.agent.kubernetes.client.KubeHttpClient;
 import io.qonnect.agent.kubernetes.client.QueryParameter;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import java.io.IOException;
@@ -45,7 +45,7 @@ public final class ListWatch<T> implements Runnable, AutoCloseable {
 
     private static final long MAX_REFUSED_MILLIS = 5_000;
 
-    private final KubeHttp http;
+    private final KubeHttpClient http;
     private final String path;
     private final Function<JsonNode, T> view;
     private final Sink<T> sink;
@@ -101,11 +101,11 @@ public final class ListWatch<T> implements Runnable, AutoCloseable {
      *
      * @param view converts an object; called once for each, in this watch's thread
      */
-    public ListWatch(KubeHttp http, String path, Function<JsonNode, T> view, Sink<T> sink) {
+    public ListWatch(KubeHttpClient http, String path, Function<JsonNode, T> view, Sink<T> sink) {
         this(http, path, view, sink, TimeUnit.MILLISECONDS::sleep);
     }
 
-    ListWatch(KubeHttp http, String path, Function<JsonNode, T> view, Sink<T> sink, Sleeper sleeper) {
+    ListWatch(KubeHttpClient http, String path, Function<JsonNode, T> view, Sink<T> sink, Sleeper sleeper) {
         this.sleeper = sleeper;
         this.http = http;
         this.path = path;
@@ -149,7 +149,7 @@ public final class ListWatch<T> implements Runnable, AutoCloseable {
      * other error causes a new list.
      */
     private void refused(ApiFailure failure) {
-        if (KubeHttp.lacksVersion(failure)) {
+        if (KubeHttpClient.lacksVersion(failure)) {
             version = "";
             expired();
         } else {
@@ -225,15 +225,15 @@ public final class ListWatch<T> implements Runnable, AutoCloseable {
         try (Response response = call.execute()) {
             ResponseBody body = response.body();
             if (!response.isSuccessful() || body == null) {
-                throw KubeHttp.refused(response, body == null ? new byte[0] : body.bytes());
+                throw KubeHttpClient.refused(response, body == null ? new byte[0] : body.bytes());
             }
             if (health.succeeded()) {
                 LOG.info("the watch works again path={}", path);
             }
             sink.connectionChanged(true);
-            try (JsonParser events = KubeHttp.parser(body.byteStream())) {
+            try (JsonParser events = KubeHttpClient.parser(body.byteStream())) {
                 while (!version.isEmpty() && !closed && events.nextToken() != null) {
-                    version = handleEvent(KubeHttp.value(events));
+                    version = handleEvent(KubeHttpClient.value(events));
                 }
             } finally {
                 sink.connectionChanged(false);
@@ -260,7 +260,7 @@ public final class ListWatch<T> implements Runnable, AutoCloseable {
             case "DELETED" -> sink.deleted(view.apply(object), ObjectFingerprint.version(object));
             case "BOOKMARK" -> {}
             case "ERROR" -> {
-                return handleError(KubeHttp.fromWatchError(object));
+                return handleError(KubeHttpClient.fromWatchError(object));
             }
             default -> {
                 return "";

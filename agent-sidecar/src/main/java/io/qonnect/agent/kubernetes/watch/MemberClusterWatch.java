@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.agent.drift.ObjectFingerprint;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.kubernetes.client.ApiPathResolver;
-import io.qonnect.agent.kubernetes.client.KubeHttp;
+import io.qonnect.agent.kubernetes.client.KubeHttpClient;
 import io.qonnect.agent.kubernetes.views.KubeObjectViewMapper;
 import io.qonnect.agent.kubernetes.views.NonWorkloadViewMapper;
 import io.qonnect.agent.loop.AgentLoop;
@@ -35,7 +35,7 @@ public final class MemberClusterWatch implements AutoCloseable {
     private final Runnable allListed;
     private final Runnable clusterRestored;
     private final ApiPathResolver kinds;
-    private final KubeHttp http;
+    private final KubeHttpClient http;
     private int unlisted;
 
     /**
@@ -47,7 +47,7 @@ public final class MemberClusterWatch implements AutoCloseable {
      *     thread and several times
      */
     public MemberClusterWatch(
-            KubeHttp http,
+            KubeHttpClient http,
             AgentTaskExecutor taskExecutor,
             AgentLoop loop,
             Runnable allListed,
@@ -97,7 +97,7 @@ public final class MemberClusterWatch implements AutoCloseable {
         }
     }
 
-    private void workloads(KubeHttp http, String apiVersion, String kind, String path) {
+    private void workloads(KubeHttpClient http, String apiVersion, String kind, String path) {
         collection(
                 http,
                 path + OnDemandWatch.MANAGED_SELECTOR,
@@ -207,7 +207,7 @@ public final class MemberClusterWatch implements AutoCloseable {
     }
 
     private <T> void collection(
-            KubeHttp http,
+            KubeHttpClient http,
             String path,
             Function<JsonNode, T> view,
             Function<T, String> id,

@@ -1,7 +1,7 @@
 package io.qonnect.agent.kubernetes.watch;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.qonnect.agent.kubernetes.client.KubeHttp;
+import io.qonnect.agent.kubernetes.client.KubeHttpClient;
 import java.util.List;
 import java.util.function.Function;
 
@@ -22,7 +22,7 @@ public final class ObjectChangeWatch implements AutoCloseable {
      * @param http client whose timeout is longer than a watch
      * @param collection path of the object's collection
      */
-    public ObjectChangeWatch(KubeHttp http, String collection, String name, Runnable listener) {
+    public ObjectChangeWatch(KubeHttpClient http, String collection, String name, Runnable listener) {
         this.listener = listener;
         watch = new ListWatch<>(
                 http, collection + "?fieldSelector=metadata.name%3D" + name, Function.identity(), new ChangeSink());

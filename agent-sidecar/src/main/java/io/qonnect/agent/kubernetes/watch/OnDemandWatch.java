@@ -2,7 +2,7 @@ package io.qonnect.agent.kubernetes.watch;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.agent.kubernetes.client.ApiPathResolver;
-import io.qonnect.agent.kubernetes.client.KubeHttp;
+import io.qonnect.agent.kubernetes.client.KubeHttpClient;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import java.util.concurrent.CountDownLatch;
@@ -23,7 +23,7 @@ final class OnDemandWatch<T> implements Runnable, AutoCloseable {
     /** Query that selects only objects with QONNECT's label. In a large cluster most objects belong to others. */
     static final String MANAGED_SELECTOR = "?labelSelector=" + OwnershipLabeler.SYSTEM.replace("/", "%2F");
 
-    private final KubeHttp http;
+    private final KubeHttpClient http;
     private final ApiPathResolver kinds;
     private final String apiVersion;
     private final String kind;
@@ -33,7 +33,7 @@ final class OnDemandWatch<T> implements Runnable, AutoCloseable {
     private @Nullable ListWatch<T> current;
 
     OnDemandWatch(
-            KubeHttp http,
+            KubeHttpClient http,
             ApiPathResolver kinds,
             String apiVersion,
             String kind,

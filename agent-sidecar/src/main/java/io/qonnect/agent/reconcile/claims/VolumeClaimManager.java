@@ -3,7 +3,7 @@ package io.qonnect.agent.reconcile.claims;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.agent.inventory.InventoryEntry;
 import io.qonnect.agent.inventory.ObjectRef;
-import io.qonnect.agent.reconcile.Reconciler;
+import io.qonnect.agent.reconcile.ComponentReconciler;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.agent.reconcile.api.MemberClusterApi;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
@@ -93,7 +93,7 @@ public final class VolumeClaimManager {
             if (forGood ? !HelmResourcePolicy.keeps(live) : !holdsData(live)) {
                 ObjectRef ref = ObjectRef.of(live);
                 left.add(ref);
-                if (!Reconciler.isDeleted(live)) {
+                if (!ComponentReconciler.isDeleted(live)) {
                     api.delete(ref, live);
                 }
             }

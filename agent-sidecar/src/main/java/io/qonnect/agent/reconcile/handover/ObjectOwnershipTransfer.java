@@ -5,7 +5,7 @@ import io.qonnect.agent.inventory.AppInventory;
 import io.qonnect.agent.inventory.CreatedJob;
 import io.qonnect.agent.inventory.InventoryEntry;
 import io.qonnect.agent.inventory.ObjectRef;
-import io.qonnect.agent.reconcile.Reconciler;
+import io.qonnect.agent.reconcile.ComponentReconciler;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.agent.reconcile.claims.VolumeClaimManager;
 import io.qonnect.kb.application.ObjectIds;
@@ -82,7 +82,7 @@ public final class ObjectOwnershipTransfer {
      * component. The records of moved Jobs and the volume claims of moved StatefulSets are moved too.
      */
     public static Map<String, InventoryEntry> take(Command command, InventoryEntry entry, AppInventory inventory) {
-        List<ObjectRef> wanted = Reconciler.refs(command);
+        List<ObjectRef> wanted = ComponentReconciler.refs(command);
         Set<String> prefixes = VolumeClaimManager.createdNames(command);
         Map<String, CreatedJob> jobs = new TreeMap<>(entry.jobs());
         Map<String, InventoryEntry> entries = new TreeMap<>(inventory.components());

@@ -11,7 +11,7 @@ import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.agent.reconcile.jobs.JobRunPolicy;
 import io.qonnect.kb.application.HostReferenceScanner;
 import io.qonnect.kb.application.manifest.ServiceSelectorMatcher;
-import io.qonnect.kb.application.reading.manifest.Kind;
+import io.qonnect.kb.application.reading.manifest.ManifestKind;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.link.LinkObjectKind;
 import io.qonnect.kb.name.AppKey;
@@ -35,7 +35,7 @@ public final class HostAliasInjector {
     /** Annotation of a workload with the names of the Services for which it has host aliases. */
     static final String ALIASED_SERVICES_ANNOTATION = "qonnect.io/own-services";
 
-    private static final Set<String> WORKLOADS = Kind.names(Kind::isWorkload);
+    private static final Set<String> WORKLOADS = ManifestKind.names(ManifestKind::isWorkload);
     private static final String SUFFIX = "-qonnect-own";
     private static final int MAX_NAME = 63;
     private static final int HASH_LENGTH = 8;

@@ -3,9 +3,9 @@ package io.qonnect.agent.reconcile.replace;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.agent.inventory.ObjectRef;
+import io.qonnect.agent.reconcile.ComponentReconciler;
 import io.qonnect.agent.reconcile.DefaultServiceAccount;
 import io.qonnect.agent.reconcile.ExclusiveWorkloadStartGuard;
-import io.qonnect.agent.reconcile.Reconciler;
 import io.qonnect.agent.reconcile.ReplicaCountPreserver;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.agent.reconcile.api.FencedWorkloadMarker;
@@ -267,7 +267,7 @@ public final class ComponentUpdatePreparer {
 
     private boolean isSame(JsonNode now, JsonNode before) {
         return now.at("/metadata/uid").equals(before.at("/metadata/uid"))
-                && !Reconciler.isDeleted(now)
+                && !ComponentReconciler.isDeleted(now)
                 && objectLabels.stampOf(now).equals(objectLabels.stampOf(before));
     }
 

@@ -61,7 +61,7 @@ class KubeClientsTest {
     /** A busy server queues a request for up to 15 s before it refuses the request. */
     @Test
     void waitsLongerThanTheQueueOfABusyServer() throws Exception {
-        KubeHttp calls = KubeClients.of(kubeconfig(NOWHERE, "token: one")).calls();
+        KubeHttpClient calls = KubeClients.of(kubeconfig(NOWHERE, "token: one")).calls();
 
         assertThat(calls.client().readTimeoutMillis()).isGreaterThan(15_000);
         assertThat(calls.client().pingIntervalMillis())
@@ -84,7 +84,7 @@ class KubeClientsTest {
         server.start();
         try {
             String address = "http://127.0.0.1:" + server.getAddress().getPort() + "/";
-            KubeHttp http = KubeClients.of(kubeconfig(address, "tokenFile: " + file), nanos::get)
+            KubeHttpClient http = KubeClients.of(kubeconfig(address, "tokenFile: " + file), nanos::get)
                     .calls();
             http.get("/version");
             assertThat(tokens.remove()).isEqualTo("Bearer one");

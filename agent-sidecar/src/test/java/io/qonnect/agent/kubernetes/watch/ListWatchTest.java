@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.qonnect.agent.kubernetes.FakeApiServer;
-import io.qonnect.agent.kubernetes.client.KubeHttp;
+import io.qonnect.agent.kubernetes.client.KubeHttpClient;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -45,7 +45,7 @@ class ListWatchTest {
         server.setExecutor(threads);
         server.createContext("/", this::answer);
         server.start();
-        KubeHttp http = FakeApiServer.http(server, 0);
+        KubeHttpClient http = FakeApiServer.http(server, 0);
         watch = new ListWatch<>(http, "/api/v1/pods", this::view, new Nobody(), pauses::add);
     }
 

@@ -7,7 +7,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.qonnect.agent.kubernetes.FakeApiServer;
 import io.qonnect.agent.kubernetes.client.ApiPathResolver;
-import io.qonnect.agent.kubernetes.client.KubeHttp;
+import io.qonnect.agent.kubernetes.client.KubeHttpClient;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -34,7 +34,7 @@ class OnDemandWatchTest {
         server.setExecutor(threads);
         server.createContext("/", this::answer);
         server.start();
-        KubeHttp http = FakeApiServer.http(server, 0);
+        KubeHttpClient http = FakeApiServer.http(server, 0);
         watch = new OnDemandWatch<>(http, new ApiPathResolver(http), "v1", "ConfigMap", item -> item, new Nobody());
     }
 

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.cli.ExitCode;
 import io.qonnect.cli.command.BaseCommand;
 import io.qonnect.cli.command.options.ConnectionOptions;
-import io.qonnect.client.view.SpecAcceptancePredictor;
+import io.qonnect.client.view.TenantLimitPredictor;
 import io.qonnect.kb.tenant.Tenant;
 import io.qonnect.kb.tenant.TenantDocumentCodec;
 import java.util.List;
@@ -69,7 +69,7 @@ public final class SetTenantCommand extends BaseCommand {
     @Override
     public Integer call() {
         ObjectNode document = TenantDocumentCodec.of(
-                SpecAcceptancePredictor.tenant(connection.view(ConnectionOptions.ViewTopic.Applications), namespace)
+                TenantLimitPredictor.tenant(connection.view(ConnectionOptions.ViewTopic.Applications), namespace)
                         .orElse(new Tenant(namespace, 0, false, List.of(), List.of(), List.of(), Tenant.Quota.NONE)));
         ObjectNode limits = document.withObjectProperty("spec");
         setList(limits, "clusters", clusters);

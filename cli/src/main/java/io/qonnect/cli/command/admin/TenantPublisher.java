@@ -8,7 +8,7 @@ import io.qonnect.client.RequestFailed;
 import io.qonnect.client.kafka.RecordSender;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.OperationProgress;
-import io.qonnect.client.view.SpecAcceptancePredictor;
+import io.qonnect.client.view.TenantLimitPredictor;
 import io.qonnect.kb.reader.ReadResult;
 import io.qonnect.kb.reader.SafeText;
 import io.qonnect.kb.reader.StrictDocumentParser;
@@ -40,7 +40,7 @@ public record TenantPublisher(ConnectionOptions connection, Console console) {
     public void delete(List<String> namespaces) {
         FederationView view = connection.view(ConnectionOptions.ViewTopic.Applications);
         for (String namespace : namespaces) {
-            if (SpecAcceptancePredictor.tenant(view, namespace).isEmpty()) {
+            if (TenantLimitPredictor.tenant(view, namespace).isEmpty()) {
                 throw RequestFailed.notAccepted("There is no tenant " + SafeText.quoted(namespace) + ".");
             }
         }

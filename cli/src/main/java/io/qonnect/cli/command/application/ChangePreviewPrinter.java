@@ -6,7 +6,7 @@ import io.qonnect.client.dryrun.ServerDryRun;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.PublishWarnings;
 import io.qonnect.kb.application.Application;
-import io.qonnect.planner.connectivity.UnlinkedCallDetector;
+import io.qonnect.planner.connectivity.UnroutedCallDetector;
 
 /** Prints what a version of an application would do, before it is published. */
 final class ChangePreviewPrinter {
@@ -29,7 +29,7 @@ final class ChangePreviewPrinter {
     static void warn(Console console, Application application, FederationView view) {
         PublishWarnings.ofChange(application.key(), application.spec(), view.wishes())
                 .forEach(console::message);
-        UnlinkedCallDetector.unlinked(application.key(), application.spec(), view.wishes())
+        UnroutedCallDetector.unlinked(application.key(), application.spec(), view.wishes())
                 .forEach(console::message);
     }
 }

@@ -8,7 +8,7 @@ import io.qonnect.client.RequestFailed;
 import io.qonnect.client.versions.SpecDiffGenerator;
 import io.qonnect.client.versions.VersionHistory;
 import io.qonnect.client.view.FederationView;
-import io.qonnect.client.view.SpecAcceptancePredictor;
+import io.qonnect.client.view.TenantLimitPredictor;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.name.AppKey;
@@ -123,7 +123,7 @@ public final class DiffCommand extends BaseCommand {
 
     /** Compares a published version with the file as it would be stored, restricted to the clusters of its tenant. */
     String ofFile(FederationView view, Application file) {
-        Application accepted = SpecAcceptancePredictor.accepted(view, file);
+        Application accepted = TenantLimitPredictor.accepted(view, file);
         return SpecDiffGenerator.of(
                 file.key(), published(view, file.key()), new SpecDiffGenerator.Side("to publish", accepted.spec()));
     }

@@ -3,14 +3,14 @@ package io.qonnect.cli.command.application;
 import io.qonnect.cli.Console;
 import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.page.DryRunFormatter;
-import io.qonnect.client.dryrun.FederationState;
+import io.qonnect.client.dryrun.DryRunSnapshot;
 import io.qonnect.client.dryrun.ServerDryRun;
 import io.qonnect.client.kafka.TopicFollower;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.DryRunResult;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.QualifiedNames;
-import io.qonnect.client.view.SpecAcceptancePredictor;
+import io.qonnect.client.view.TenantLimitPredictor;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.name.AppKey;
@@ -23,20 +23,20 @@ public final class DryRunExecutor {
 
     static ServerDryRun.Result runDryRun(ConnectionOptions connection, AppKey application, ApplicationSpec wanted) {
         FederationView view = view(connection);
-        ApplicationSpec confined = SpecAcceptancePredictor.accepted(view, new Application(application, wanted))
+        ApplicationSpec confined = TenantLimitPredictor.accepted(view, new Application(application, wanted))
                 .spec();
-        return new ServerDryRun(FederationState.of(view)).run(application, confined);
+        return new ServerDryRun(DryRunSnapshot.of(view)).run(application, confined);
     }
 
-    public static FederationState state(ConnectionOptions connection) {
-        return FederationState.of(view(connection));
+    public static DryRunSnapshot state(ConnectionOptions connection) {
+        return DryRunSnapshot.of(view(connection));
     }
 
     private static FederationView view(ConnectionOptions connection) {
         FederationView view = new FederationView();
         try (TopicFollower follower = new TopicFollower(
                 connection.kafka(),
-                topic -> FederationState.reads(topic) || topic.equals(Topics.TENANTS),
+                topic -> DryRunSnapshot.reads(topic) || topic.equals(Topics.TENANTS),
                 view::accept)) {
             connection.readToEnd(follower);
         }

@@ -11,12 +11,12 @@ import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.PublishWarnings;
 import io.qonnect.client.view.QualifiedNames;
-import io.qonnect.client.view.SpecAcceptancePredictor;
+import io.qonnect.client.view.TenantLimitPredictor;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.FormatConversion;
 import io.qonnect.kb.record.ExpectedGeneration;
 import io.qonnect.kb.topic.Topics;
-import io.qonnect.planner.connectivity.UnlinkedCallDetector;
+import io.qonnect.planner.connectivity.UnroutedCallDetector;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
@@ -101,7 +101,7 @@ public final class PublishCommand extends BaseCommand {
             PlacementExplanationFormatter.lines(converted).forEach(console()::message);
         }
         if (dryRun == DryRun.client) {
-            UnlinkedCallDetector.unlinked(
+            UnroutedCallDetector.unlinked(
                             published.application().key(),
                             published.application().spec(),
                             Map.of())
@@ -137,7 +137,7 @@ public final class PublishCommand extends BaseCommand {
     }
 
     private void checkGeneration(FederationView view, Application application) {
-        generation.check(connection, view, application.key(), SpecAcceptancePredictor.hash(view, application));
+        generation.check(connection, view, application.key(), TenantLimitPredictor.hash(view, application));
     }
 
     private void preview(PreparedApplication published) {

@@ -10,7 +10,7 @@ import io.qonnect.client.versions.Rollback;
 import io.qonnect.client.versions.SpecDiffGenerator;
 import io.qonnect.client.versions.VersionHistory;
 import io.qonnect.client.view.FederationView;
-import io.qonnect.client.view.SpecAcceptancePredictor;
+import io.qonnect.client.view.TenantLimitPredictor;
 import io.qonnect.kb.name.AppKey;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -88,7 +88,7 @@ public final class RollbackCommand extends BaseCommand {
         takeOver.check(view, key);
         console()
                 .message(
-                        SpecAcceptancePredictor.hash(view, rollback.application())
+                        TenantLimitPredictor.hash(view, rollback.application())
                                         .equals(rollback.from().hash())
                                 ? "The content of generation " + rollback.to().generation()
                                         + " is in force already, so nothing changes."

@@ -10,7 +10,7 @@ import io.qonnect.client.kafka.RecordSender;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.OperationProgress;
 import io.qonnect.client.view.QualifiedNames;
-import io.qonnect.client.view.SpecAcceptancePredictor;
+import io.qonnect.client.view.TenantLimitPredictor;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.record.ExpectedGeneration;
@@ -71,8 +71,7 @@ final class SpecPublisher {
                 connection,
                 console,
                 timeout,
-                view -> OperationProgress.ofSpec(
-                        view, key, at.offset(), SpecAcceptancePredictor.hash(view, application)));
+                view -> OperationProgress.ofSpec(view, key, at.offset(), TenantLimitPredictor.hash(view, application)));
         if (end.outcome() == OperationProgress.Outcome.Refused) {
             throw RequestFailed.refused(end.sentences());
         }

@@ -3,7 +3,7 @@ package io.qonnect.cli.command.application;
 import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.view.FederationView;
-import io.qonnect.client.view.SpecAcceptancePredictor;
+import io.qonnect.client.view.TenantLimitPredictor;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.change.ApplicationOwnershipCheck;
 import io.qonnect.kb.name.AppKey;
@@ -50,7 +50,7 @@ final class TakeOverOption {
      */
     void check(FederationView view, Application application) {
         check(view, application.key());
-        List<Problem> problems = SpecAcceptancePredictor.problems(view, application);
+        List<Problem> problems = TenantLimitPredictor.problems(view, application);
         if (!problems.isEmpty()) {
             throw RequestFailed.refused(problems.stream().map(Problem::sentence).toList());
         }

@@ -3,7 +3,7 @@ package io.qonnect.cli.command.cluster;
 import io.qonnect.client.SuggestedCommandFormatter;
 import io.qonnect.client.rights.AgentRbacManifests;
 import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
-import io.qonnect.kb.link.Driver;
+import io.qonnect.kb.link.ConnectivityDriverType;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,7 +31,11 @@ final class AgentSetupInstructions {
      * @param kafkaConfig the client settings that the command line uses for Kafka; null = Kafka needs none
      */
     static List<String> lines(
-            String cluster, String bootstrap, @Nullable String kafkaConfig, String profile, Driver driver) {
+            String cluster,
+            String bootstrap,
+            @Nullable String kafkaConfig,
+            String profile,
+            ConnectivityDriverType driver) {
         String program = SuggestedCommandFormatter.PROGRAM;
         String times = profile.equals("default") ? "" : "QONNECT_PROFILE=" + profile + " ";
         String secret = "kubectl -n " + AgentRbacManifests.NAMESPACE + " get secret " + AgentRbacManifests.TOKEN
@@ -41,7 +45,8 @@ final class AgentSetupInstructions {
         String config = "kubectl config --kubeconfig=" + cluster + ".kubeconfig ";
         List<String> lines = new ArrayList<>(List.of(
                 "1. Give its agent the rights it needs, with the kubeconfig of an administrator of " + cluster + ":",
-                "  " + program + " rbac" + (driver == Driver.VALUES ? "" : " --connectivity " + driver.id())
+                "  " + program + " rbac"
+                        + (driver == ConnectivityDriverType.VALUES ? "" : " --connectivity " + driver.id())
                         + " | kubectl apply -f -",
                 "2. Make a kubeconfig that has these rights only:",
                 "  SERVER=$(kubectl config view --minify -o jsonpath='{.clusters[0].cluster.server}')",

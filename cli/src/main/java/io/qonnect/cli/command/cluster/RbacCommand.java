@@ -4,7 +4,7 @@ import io.qonnect.cli.ExitCode;
 import io.qonnect.cli.command.BaseCommand;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.rights.AgentRbacManifests;
-import io.qonnect.kb.link.Driver;
+import io.qonnect.kb.link.ConnectivityDriverType;
 import io.qonnect.kb.reader.DidYouMean;
 import io.qonnect.kb.reader.SafeText;
 import java.util.ArrayList;
@@ -28,7 +28,7 @@ public final class RbacCommand extends BaseCommand {
             paramLabel = "DRIVER",
             completionCandidates = ConnectivityDriverNames.class,
             description = "Adds the rights of the cluster's driver: ${COMPLETION-CANDIDATES}.")
-    String connectivity = Driver.VALUES.id();
+    String connectivity = ConnectivityDriverType.VALUES.id();
 
     @Option(
             names = "--custom-resources",
@@ -40,10 +40,10 @@ public final class RbacCommand extends BaseCommand {
 
     @Override
     public Integer call() {
-        Driver driver = Driver.byId().get(connectivity);
+        ConnectivityDriverType driver = ConnectivityDriverType.byId().get(connectivity);
         if (driver == null) {
             throw RequestFailed.usage("--connectivity is \"" + connectivity + "\"; it must be "
-                    + DidYouMean.joinWithOr(Driver.byId().keySet()) + ".");
+                    + DidYouMean.joinWithOr(ConnectivityDriverType.byId().keySet()) + ".");
         }
         for (String name : customResources) {
             if (!DEFINITION.matcher(name).matches()) {

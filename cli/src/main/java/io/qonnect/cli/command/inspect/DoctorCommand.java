@@ -7,7 +7,7 @@ import io.qonnect.cli.command.options.EtcdOption;
 import io.qonnect.cli.page.DiagnosisFormatter;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.doctor.Diagnosis;
-import io.qonnect.client.doctor.FederationSnapshot;
+import io.qonnect.client.doctor.DiagnosisInput;
 import io.qonnect.client.kafka.BootstrapServerProbe;
 import io.qonnect.client.kafka.KafkaInspector;
 import io.qonnect.client.text.DisplayFormatter;
@@ -78,7 +78,7 @@ public final class DoctorCommand extends BaseCommand {
         return diagnosis.healthy() ? ExitCode.OK : ExitCode.REFUSED;
     }
 
-    private FederationSnapshot observe() {
+    private DiagnosisInput observe() {
         KafkaConnectionSettings kafka = connection.kafkaUnchecked();
         String bootstrap = kafka.bootstrapServers();
         FederationView view = new FederationView();
@@ -87,8 +87,8 @@ public final class DoctorCommand extends BaseCommand {
                 : new KafkaInspection(
                         KafkaInspector.unreachable(bootstrap, "nothing listens there"), view.highestReferencedStamp());
         String systemId = view.decisionState().systemId().orElse(DEFAULT_SYSTEM_ID);
-        List<FederationSnapshot.Etcd> members = etcd.members(connection, systemId);
-        return new FederationSnapshot(
+        List<DiagnosisInput.Etcd> members = etcd.members(connection, systemId);
+        return new DiagnosisInput(
                 console().commands(),
                 connection.isContext(),
                 Clock.systemUTC().instant(),
@@ -98,7 +98,7 @@ public final class DoctorCommand extends BaseCommand {
                 reading.cited());
     }
 
-    private record KafkaInspection(FederationSnapshot.Kafka kafka, FederationView.ReferencedStamp cited) {}
+    private record KafkaInspection(DiagnosisInput.Kafka kafka, FederationView.ReferencedStamp cited) {}
 
     /**
      * Reads the topics into the view, and inspects the brokers. The topics are read to their end twice: a record from

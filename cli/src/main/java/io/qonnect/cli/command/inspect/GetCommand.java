@@ -13,7 +13,7 @@ import io.qonnect.cli.page.ResourceListing;
 import io.qonnect.cli.page.ResourceListings;
 import io.qonnect.cli.render.Table;
 import io.qonnect.client.RequestFailed;
-import io.qonnect.client.doctor.FederationSnapshot;
+import io.qonnect.client.doctor.DiagnosisInput;
 import io.qonnect.client.kafka.TopicFollower;
 import io.qonnect.client.publish.ApplicationExporter;
 import io.qonnect.client.text.DisplayFormatter;
@@ -178,7 +178,7 @@ public final class GetCommand extends BaseCommand {
         if (systemId.isEmpty()) {
             return null;
         }
-        List<FederationSnapshot.Etcd> members = etcd.members(connection, systemId.get());
+        List<DiagnosisInput.Etcd> members = etcd.members(connection, systemId.get());
         Long leaseEpoch = EtcdOption.leaseEpoch(members);
         whyUnknown = leaseEpoch == null ? EtcdOption.whyUnknown(members) : "";
         return leaseEpoch;

@@ -7,7 +7,7 @@ import io.qonnect.cli.command.application.DryRunExecutor;
 import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.command.options.NamespaceOption;
 import io.qonnect.cli.page.WhatIfAnswerFormatter;
-import io.qonnect.client.dryrun.FederationState;
+import io.qonnect.client.dryrun.DryRunSnapshot;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.whatif.WhatIfAnswer;
 import io.qonnect.client.whatif.WhatIfEvaluator;
@@ -54,7 +54,7 @@ public final class WhatIfCommand extends BaseCommand {
     @Override
     public Integer call() {
         WhatIfQuestion request = whatIfOptions.question();
-        FederationState state = DryRunExecutor.state(connection);
+        DryRunSnapshot state = DryRunExecutor.state(connection);
         Spinner spinner = console().spinner("planning all applications");
         WhatIfAnswer answer;
         try {

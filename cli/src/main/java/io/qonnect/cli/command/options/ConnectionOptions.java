@@ -15,7 +15,7 @@ import io.qonnect.client.view.LatestDecisionFilter;
 import io.qonnect.client.view.TopicRecord;
 import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
 import io.qonnect.kb.name.AppKey;
-import io.qonnect.kb.record.Author;
+import io.qonnect.kb.record.AuthorNameSanitizer;
 import io.qonnect.kb.record.ProductVersion;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.telemetry.Traces;
@@ -198,10 +198,10 @@ public final class ConnectionOptions {
 
     /** Returns the author of changes: {@code $QONNECT_AUTHOR}, else the login name; null = neither is known. */
     public static @Nullable String author() {
-        String stated = Author.of(System.getenv("QONNECT_AUTHOR"));
+        String stated = AuthorNameSanitizer.of(System.getenv("QONNECT_AUTHOR"));
         String login = System.getProperty("user.name");
         // Java reports the name "?" for a user who has no entry in /etc/passwd, as is common in containers
-        return stated != null || "?".equals(login) ? stated : Author.of(login);
+        return stated != null || "?".equals(login) ? stated : AuthorNameSanitizer.of(login);
     }
 
     public Spinner spinner() {

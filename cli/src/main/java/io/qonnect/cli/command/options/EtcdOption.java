@@ -1,7 +1,7 @@
 package io.qonnect.cli.command.options;
 
 import io.qonnect.client.context.FederationContext;
-import io.qonnect.client.doctor.FederationSnapshot;
+import io.qonnect.client.doctor.DiagnosisInput;
 import io.qonnect.client.etcd.EtcdHttpClient;
 import io.qonnect.client.etcd.EtcdInspector;
 import java.util.List;
@@ -23,7 +23,7 @@ public final class EtcdOption {
     List<String> configuredEndpoints = List.of();
 
     /** Inspects every known member of etcd. */
-    public List<FederationSnapshot.Etcd> members(ConnectionOptions connection, String systemId) {
+    public List<DiagnosisInput.Etcd> members(ConnectionOptions connection, String systemId) {
         List<String> endpoints = configuredEndpoints.isEmpty() && connection.isContext()
                 ? connection.context().etcdEndpoints()
                 : configuredEndpoints.stream()
@@ -39,16 +39,16 @@ public final class EtcdOption {
     }
 
     /** The epoch of the leader that holds the lease; 0 = nobody holds it, null = no member answers. */
-    public static @Nullable Long leaseEpoch(List<FederationSnapshot.Etcd> members) {
+    public static @Nullable Long leaseEpoch(List<DiagnosisInput.Etcd> members) {
         return members.stream()
                 .filter(member -> member.fault() == null)
-                .map(FederationSnapshot.Etcd::epoch)
+                .map(DiagnosisInput.Etcd::epoch)
                 .findFirst()
                 .orElse(null);
     }
 
     /** Explains why the present leader is not known. */
-    public static String whyUnknown(List<FederationSnapshot.Etcd> members) {
+    public static String whyUnknown(List<DiagnosisInput.Etcd> members) {
         return members.isEmpty()
                 ? "give it with --etcd URL"
                 : members.stream()

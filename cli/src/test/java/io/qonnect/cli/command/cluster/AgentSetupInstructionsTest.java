@@ -2,14 +2,15 @@ package io.qonnect.cli.command.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.qonnect.kb.link.Driver;
+import io.qonnect.kb.link.ConnectivityDriverType;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class AgentSetupInstructionsTest {
     @Test
     void usesAbsolutePathOfTheLauncher() {
-        List<String> lines = AgentSetupInstructions.lines("edge-7", "kafka:9092", null, "default", Driver.VALUES);
+        List<String> lines =
+                AgentSetupInstructions.lines("edge-7", "kafka:9092", null, "default", ConnectivityDriverType.VALUES);
 
         assertThat(lines.get(lines.size() - 1)).matches("    '?/.+/bin/qonnect-agent'?");
     }
@@ -20,7 +21,8 @@ class AgentSetupInstructionsTest {
      */
     @Test
     void doesNotExportTheAgentsKubeconfig() {
-        List<String> lines = AgentSetupInstructions.lines("edge-7", "kafka:9092", null, "default", Driver.VALUES);
+        List<String> lines =
+                AgentSetupInstructions.lines("edge-7", "kafka:9092", null, "default", ConnectivityDriverType.VALUES);
 
         assertThat(lines).noneMatch(line -> line.contains("export "));
         assertThat(lines)
@@ -34,13 +36,13 @@ class AgentSetupInstructionsTest {
     /** If the agent used the operator's Kafka password, a compromised cluster could control the whole federation. */
     @Test
     void givesAgentItsOwnKafkaSettings() {
-        List<String> lines =
-                AgentSetupInstructions.lines("edge-7", "kafka:9093", "operator.properties", "default", Driver.VALUES);
+        List<String> lines = AgentSetupInstructions.lines(
+                "edge-7", "kafka:9093", "operator.properties", "default", ConnectivityDriverType.VALUES);
 
         assertThat(lines)
                 .anyMatch(line -> line.contains("as in operator.properties, but with a user of the agent's own"))
                 .anyMatch(line -> line.contains(" QONNECT_KAFKA_CONFIG=$PWD/edge-7.properties "));
-        assertThat(AgentSetupInstructions.lines("edge-7", "kafka:9092", null, "default", Driver.VALUES))
+        assertThat(AgentSetupInstructions.lines("edge-7", "kafka:9092", null, "default", ConnectivityDriverType.VALUES))
                 .noneMatch(line -> line.contains("QONNECT_KAFKA_CONFIG"));
     }
 
@@ -50,9 +52,9 @@ class AgentSetupInstructionsTest {
      */
     @Test
     void givesAgentTheTimingProfileOfTheLeads() {
-        assertThat(AgentSetupInstructions.lines("edge-7", "kafka:9092", null, "fast", Driver.VALUES))
+        assertThat(AgentSetupInstructions.lines("edge-7", "kafka:9092", null, "fast", ConnectivityDriverType.VALUES))
                 .anyMatch(line -> line.startsWith("  QONNECT_PROFILE=fast QONNECT_CLUSTER=edge-7 "));
-        assertThat(AgentSetupInstructions.lines("edge-7", "kafka:9092", null, "default", Driver.VALUES))
+        assertThat(AgentSetupInstructions.lines("edge-7", "kafka:9092", null, "default", ConnectivityDriverType.VALUES))
                 .noneMatch(line -> line.contains("PROFILE"));
     }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import io.qonnect.cli.command.inspect.GetCommand;
-import io.qonnect.client.doctor.FederationSnapshot;
+import io.qonnect.client.doctor.DiagnosisInput;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -42,15 +42,15 @@ class EtcdOptionTest {
 
     @Test
     void explainsUnknownLead() {
-        List<FederationSnapshot.Etcd> none = members();
+        List<DiagnosisInput.Etcd> none = members();
         assertThat(EtcdOption.leaseEpoch(none)).isNull();
         assertThat(EtcdOption.whyUnknown(none)).isEqualTo("give it with --etcd URL");
-        List<FederationSnapshot.Etcd> silent = members("--etcd", "127.0.0.1:1");
+        List<DiagnosisInput.Etcd> silent = members("--etcd", "127.0.0.1:1");
         assertThat(EtcdOption.leaseEpoch(silent)).isNull();
         assertThat(EtcdOption.whyUnknown(silent)).isEqualTo("http://127.0.0.1:1 does not answer: no connection");
     }
 
-    private static List<FederationSnapshot.Etcd> members(String... etcd) {
+    private static List<DiagnosisInput.Etcd> members(String... etcd) {
         List<String> arguments = new ArrayList<>(List.of("leads", "--bootstrap-servers", "kafka:9092"));
         arguments.addAll(List.of(etcd));
         GetCommand get = new GetCommand();

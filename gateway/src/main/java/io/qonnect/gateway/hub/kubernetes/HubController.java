@@ -11,9 +11,9 @@ import io.kubernetes.client.openapi.ApiClient;
 import io.kubernetes.client.util.ClientBuilder;
 import io.kubernetes.client.util.KubeConfig;
 import io.qonnect.gateway.api.UserChangeWriter;
+import io.qonnect.gateway.hub.ApplicationResourceReconciler;
 import io.qonnect.gateway.hub.HubApi;
 import io.qonnect.gateway.hub.HubSettings;
-import io.qonnect.gateway.hub.Reconciler;
 import io.qonnect.gateway.hub.kubernetes.ApplicationListerWatcher.Item;
 import io.qonnect.gateway.model.FederationModel;
 import io.qonnect.kb.access.LogThrottle;
@@ -31,7 +31,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the {@link Reconciler} whenever a resource or its application changes. Every gateway replica watches the
+ * Runs the {@link ApplicationResourceReconciler} whenever a resource or its application changes. Every gateway replica watches the
  * resources, but only the elected leader reconciles them.
  */
 public final class HubController implements AutoCloseable {
@@ -50,7 +50,7 @@ public final class HubController implements AutoCloseable {
             threads, new ItemExponentialFailureRateLimiter<>(Duration.ofMillis(200), Duration.ofSeconds(10)));
     private final SharedIndexInformer<Item> informer;
     private final HubClient client;
-    private final Reconciler reconciler;
+    private final ApplicationResourceReconciler reconciler;
     private final HubElection election;
     private final FederationModel model;
 
@@ -69,7 +69,7 @@ public final class HubController implements AutoCloseable {
         client = new HubClient(
                 api,
                 () -> informer.getIndexer().list().stream().map(Item::resource).toList());
-        reconciler = new Reconciler(settings.owner(), client, model, writer, Clock.systemUTC());
+        reconciler = new ApplicationResourceReconciler(settings.owner(), client, model, writer, Clock.systemUTC());
         election = new HubElection(
                 api,
                 settings.leaseNamespace(),

@@ -19,7 +19,7 @@ import io.qonnect.kb.reader.DocumentParseResult;
 import io.qonnect.kb.reader.ErrorCodes;
 import io.qonnect.kb.reader.LocatedValue;
 import io.qonnect.kb.reader.Problem;
-import io.qonnect.kb.reader.Problems;
+import io.qonnect.kb.reader.ProblemCollector;
 import io.qonnect.kb.reader.ReadResult;
 import io.qonnect.kb.reader.StrictDocumentParser;
 import io.qonnect.kb.reader.ValueChecks;
@@ -41,7 +41,7 @@ public final class ApplicationReader {
 
     private static final Pattern RESERVED = Pattern.compile("default|istio-system|kube-.*|qonnect.*");
 
-    private final ValueChecks checks = new ValueChecks(new Problems());
+    private final ValueChecks checks = new ValueChecks(new ProblemCollector());
     private final HelmHooks hooks = new HelmHooks();
     private final LocatedValue root;
     private final @Nullable PaperFormatConverter paper;
@@ -128,7 +128,7 @@ public final class ApplicationReader {
         all.sort(Comparator.comparing((Problem p) -> p.file() == null ? "" : p.file())
                 .thenComparingInt(Problem::line)
                 .thenComparingInt(Problem::column));
-        return all.subList(0, Math.min(all.size(), Problems.MAX_PROBLEMS));
+        return all.subList(0, Math.min(all.size(), ProblemCollector.MAX_PROBLEMS));
     }
 
     private static boolean isCausedBy(Problem meaning, Problem writing) {
@@ -223,7 +223,8 @@ public final class ApplicationReader {
         // deleted
         at.field("deletionPolicy")
                 .ifPresent(policy -> checks.oneOf(policy, new TreeMap<>(Map.of("Delete", false, "Orphan", true))));
-        Optional<ClusterAffinity> placement = at.field("placement").map(p -> new PlacementReader(checks).placement(p));
+        Optional<ClusterAffinity> placement =
+                at.field("placement").map(p -> new PlacementConstraintReader(checks).placement(p));
         List<UnresolvedComponent> drafts = drafts(at, key);
         TimeSpanReader spans = new TimeSpanReader(checks);
         Integer startDeadline = spans.startDeadline(at).orElse(null);

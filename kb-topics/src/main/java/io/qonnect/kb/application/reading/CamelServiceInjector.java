@@ -1,7 +1,7 @@
 package io.qonnect.kb.application.reading;
 
-import io.qonnect.kb.application.reading.manifest.Kind;
 import io.qonnect.kb.application.reading.manifest.Manifest;
+import io.qonnect.kb.application.reading.manifest.ManifestKind;
 import io.qonnect.kb.camel.CamelServiceGenerator;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +19,7 @@ final class CamelServiceInjector {
     static List<UnresolvedComponent> add(List<UnresolvedComponent> components) {
         Set<String> listed = components.stream()
                 .flatMap(component -> component.manifests().stream())
-                .filter(object -> object.kind() == Kind.Service)
+                .filter(object -> object.kind() == ManifestKind.Service)
                 .map(Manifest::name)
                 .collect(Collectors.toSet());
         return components.stream().map(component -> add(component, listed)).toList();
@@ -31,7 +31,7 @@ final class CamelServiceInjector {
             if (object.kind().isIntegration() && !listed.contains(object.name())) {
                 CamelServiceGenerator.extractFrom(object.object())
                         .ifPresent(service -> manifests.add(new Manifest(
-                                Kind.Service,
+                                ManifestKind.Service,
                                 "Service",
                                 object.name(),
                                 object.at().withValue(service.objectNode()),

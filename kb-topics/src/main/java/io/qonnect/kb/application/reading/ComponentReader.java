@@ -41,7 +41,7 @@ final class ComponentReader {
     private final ValueChecks checks;
     private final HelmHooks hooks;
     private final ManifestReader manifests;
-    private final PlacementReader placement;
+    private final PlacementConstraintReader placement;
     private final PodSecurityCheck security;
     private final DuplicateListKeyCheck lists;
     private final PodRequestCalculator requests;
@@ -52,7 +52,7 @@ final class ComponentReader {
         this.checks = checks;
         this.hooks = hooks;
         this.manifests = new ManifestReader(checks, namespace, hooks);
-        this.placement = new PlacementReader(checks);
+        this.placement = new PlacementConstraintReader(checks);
         this.security = new PodSecurityCheck(checks);
         this.lists = new DuplicateListKeyCheck(checks);
         this.requests = new PodRequestCalculator(checks);

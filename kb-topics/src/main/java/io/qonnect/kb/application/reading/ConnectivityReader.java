@@ -6,8 +6,8 @@ import io.qonnect.kb.application.Dependency;
 import io.qonnect.kb.application.EndpointPlaceholderResolver;
 import io.qonnect.kb.application.EndpointPlaceholderResolver.Placeholder;
 import io.qonnect.kb.application.ExternalEndpoint;
-import io.qonnect.kb.application.reading.manifest.Kind;
 import io.qonnect.kb.application.reading.manifest.Manifest;
+import io.qonnect.kb.application.reading.manifest.ManifestKind;
 import io.qonnect.kb.camel.CamelServiceGenerator;
 import io.qonnect.kb.cluster.Metric;
 import io.qonnect.kb.name.AppKey;
@@ -238,7 +238,7 @@ final class ConnectivityReader {
     private static Map<String, Set<Integer>> services(UnresolvedComponent provider) {
         Map<String, Set<Integer>> services = new TreeMap<>();
         for (Manifest object : provider.manifests()) {
-            if (object.kind() == Kind.Service) {
+            if (object.kind() == ManifestKind.Service) {
                 JsonNode ports = object.object().path("spec").path("ports");
                 ports.forEach(p -> {
                     int port = p.path("port").asInt();

@@ -8,8 +8,8 @@ import io.qonnect.kb.application.EndpointPlaceholderResolver;
 import io.qonnect.kb.application.EntryPointSpec;
 import io.qonnect.kb.application.EntryPointSplitter;
 import io.qonnect.kb.application.manifest.EntryPointObjectFinder;
-import io.qonnect.kb.application.reading.manifest.Kind;
 import io.qonnect.kb.application.reading.manifest.Manifest;
+import io.qonnect.kb.application.reading.manifest.ManifestKind;
 import io.qonnect.kb.name.DnsLabel;
 import io.qonnect.kb.reader.ErrorCodes;
 import io.qonnect.kb.reader.LocatedValue;
@@ -128,7 +128,9 @@ final class EntryPointReader {
         Set<String> backends = EntryPointObjectFinder.backends(component.manifests());
         List<Manifest> objects =
                 drafts.stream().flatMap(draft -> draft.manifests().stream()).toList();
-        objects.stream().filter(object -> object.kind() == Kind.Service).forEach(s -> backends.remove(s.name()));
+        objects.stream()
+                .filter(object -> object.kind() == ManifestKind.Service)
+                .forEach(s -> backends.remove(s.name()));
         objects.stream()
                 .filter(object -> object.kind().isIntegration() && backends.contains(object.name()))
                 .forEach(integration -> checks.add(at.problem(

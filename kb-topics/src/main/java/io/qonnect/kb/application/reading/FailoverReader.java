@@ -1,8 +1,8 @@
 package io.qonnect.kb.application.reading;
 
 import io.qonnect.kb.application.Fencing;
-import io.qonnect.kb.application.reading.manifest.Kind;
 import io.qonnect.kb.application.reading.manifest.Manifest;
+import io.qonnect.kb.application.reading.manifest.ManifestKind;
 import io.qonnect.kb.camel.StoppableIntegrationConfigurer;
 import io.qonnect.kb.reader.ErrorCodes;
 import io.qonnect.kb.reader.LocatedValue;
@@ -63,7 +63,7 @@ final class FailoverReader {
         if (!object.kind().canBeFenced()
                 || (object.kind().isIntegration() && !StoppableIntegrationConfigurer.canBeStopped(object.object()))) {
             refuse(object);
-        } else if (object.kind() == Kind.StatefulSet && object.replicas() > 1 && !isParallel(object)) {
+        } else if (object.kind() == ManifestKind.StatefulSet && object.replicas() > 1 && !isParallel(object)) {
             checks.add(object.at()
                     .problem(
                             ErrorCodes.CANNOT_BE_FENCED,

@@ -5,7 +5,7 @@ import io.qonnect.kb.reader.DocumentParseResult;
 import io.qonnect.kb.reader.ErrorCodes;
 import io.qonnect.kb.reader.LocatedValue;
 import io.qonnect.kb.reader.Problem;
-import io.qonnect.kb.reader.Problems;
+import io.qonnect.kb.reader.ProblemCollector;
 import io.qonnect.kb.reader.ReadResult;
 import io.qonnect.kb.reader.StrictDocumentParser;
 import io.qonnect.kb.reader.ValueChecks;
@@ -19,7 +19,7 @@ import java.util.function.Function;
  * file, line and column for messages.
  */
 public final class ManifestFileInliner {
-    private final ValueChecks checks = new ValueChecks(new Problems());
+    private final ValueChecks checks = new ValueChecks(new ProblemCollector());
     private final Function<String, Optional<byte[]>> files;
 
     private ManifestFileInliner(Function<String, Optional<byte[]>> files) {

@@ -7,7 +7,7 @@ import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.reader.ErrorCodes;
 import io.qonnect.kb.reader.LocatedValue;
 import io.qonnect.kb.reader.Problem;
-import io.qonnect.kb.reader.Problems;
+import io.qonnect.kb.reader.ProblemCollector;
 import io.qonnect.kb.reader.SafeText;
 import io.qonnect.kb.reader.ValueChecks;
 import java.util.ArrayList;
@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
 public final class PaperFormatConverter {
     public static final String API_VERSION = "swarmchestrate.tu-berlin.de/v1";
 
-    private final ValueChecks checks = new ValueChecks(new Problems());
+    private final ValueChecks checks = new ValueChecks(new ProblemCollector());
     private final Map<Tier, PaperFormatTier> tiers = new LinkedHashMap<>();
     private final List<Tier> order = new ArrayList<>();
     private final LocatedValue root;

@@ -3,7 +3,7 @@ package io.qonnect.kb.cluster.reading;
 import io.qonnect.kb.cluster.Metric;
 import io.qonnect.kb.link.AddressRange;
 import io.qonnect.kb.link.Connectivity;
-import io.qonnect.kb.link.Driver;
+import io.qonnect.kb.link.ConnectivityDriverType;
 import io.qonnect.kb.link.LoadBalancerSettings;
 import io.qonnect.kb.link.ServiceExposureMode;
 import io.qonnect.kb.quantity.BuiltInMetricParser;
@@ -39,7 +39,7 @@ final class ClusterConnectivityReader {
         checkSpelling(at, FIELDS);
         return Optional.of(new Connectivity(
                 at.field("driver")
-                        .flatMap(driver -> checks.oneOf(driver, Driver.byId()))
+                        .flatMap(driver -> checks.oneOf(driver, ConnectivityDriverType.byId()))
                         .orElse(null),
                 at.field("network").flatMap(checks::dnsLabel).orElse(null),
                 at.field("expose")

@@ -13,7 +13,7 @@ import io.qonnect.kb.reader.DocumentParseResult;
 import io.qonnect.kb.reader.ErrorCodes;
 import io.qonnect.kb.reader.LocatedValue;
 import io.qonnect.kb.reader.Problem;
-import io.qonnect.kb.reader.Problems;
+import io.qonnect.kb.reader.ProblemCollector;
 import io.qonnect.kb.reader.ReadResult;
 import io.qonnect.kb.reader.StrictDocumentParser;
 import io.qonnect.kb.reader.ValueChecks;
@@ -57,7 +57,7 @@ public final class ClusterReader {
     private static final Pattern ADDRESS =
             Pattern.compile("[A-Za-z0-9.-]{1,253}|[0-9A-Fa-f]{0,4}(:[0-9A-Fa-f]{0,4}){2,8}((\\.[0-9]{1,3}){3})?");
 
-    private final ValueChecks checks = new ValueChecks(new Problems());
+    private final ValueChecks checks = new ValueChecks(new ProblemCollector());
 
     private ClusterReader() {}
 
@@ -77,7 +77,7 @@ public final class ClusterReader {
         problems.addAll(reader.checks.problems().list());
         return problems.isEmpty() && registration.isPresent()
                 ? ReadResult.ok(registration.get())
-                : ReadResult.refused(problems.subList(0, Math.min(problems.size(), Problems.MAX_PROBLEMS)));
+                : ReadResult.refused(problems.subList(0, Math.min(problems.size(), ProblemCollector.MAX_PROBLEMS)));
     }
 
     private Optional<ClusterRegistration> registration(@Nullable String key, LocatedValue at) {

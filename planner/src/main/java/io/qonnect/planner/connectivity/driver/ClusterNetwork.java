@@ -2,7 +2,7 @@ package io.qonnect.planner.connectivity.driver;
 
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.link.Connectivity;
-import io.qonnect.kb.link.Driver;
+import io.qonnect.kb.link.ConnectivityDriverType;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,7 +33,7 @@ public record ClusterNetwork(String cluster, @Nullable String gateway, Connectiv
         return new ClusterNetwork(cluster, address == null ? gateway : address, declared.connectivityOrNone());
     }
 
-    public Driver driver() {
+    public ConnectivityDriverType driver() {
         return connectivity.effectiveDriver();
     }
 }

@@ -1,15 +1,15 @@
 package io.qonnect.planner.connectivity.driver;
 
 import io.qonnect.kb.link.Endpoint;
-import io.qonnect.kb.link.Route;
 import io.qonnect.kb.link.ServiceEndpoints;
 import io.qonnect.kb.link.ServiceExposureMode;
+import io.qonnect.kb.link.ServiceRoute;
 import java.util.List;
 import java.util.Optional;
 
 /** The network paths that calls can take from one cluster to another. */
 public enum NetworkPath {
-    LOCAL(Route.LOCAL),
+    LOCAL(ServiceRoute.LOCAL),
     PODS("pod addresses"),
     NODE_PORTS("node ports"),
     LOAD_BALANCER("load balancer"),

@@ -1,7 +1,7 @@
 package io.qonnect.planner.copies.choice;
 
 import io.qonnect.kb.decision.ClusterChoice;
-import io.qonnect.kb.score.Candidate;
+import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.planner.selection.SelectionResult;
 import io.qonnect.qos.explain.PlacementExplainer;
@@ -82,7 +82,7 @@ final class ClusterChoiceExplainer {
 
     private static Map<String, String> bestFirst(ComponentScores scores, Map<String, String> byCluster) {
         Map<String, String> ordered = new LinkedHashMap<>();
-        for (Candidate candidate : scores.candidates()) {
+        for (CandidateCluster candidate : scores.candidates()) {
             String text = byCluster.get(candidate.cluster());
             if (text != null) {
                 ordered.put(candidate.cluster(), text);

@@ -4,7 +4,7 @@ import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.decision.ClusterChoice;
 import io.qonnect.kb.decision.ComponentSize;
 import io.qonnect.kb.decision.CopyState;
-import io.qonnect.kb.score.Candidate;
+import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.kb.score.ScoreSheet;
 import io.qonnect.planner.copies.data.VolumePinningRule;
@@ -259,7 +259,7 @@ public final class ClusterChoiceRule {
     private ComponentScores previousFirst(String component, ComponentScores scores) {
         ClusterChoice choice = draft.choices.get(component);
         String previous = choice == null ? null : choice.previous();
-        List<Candidate> candidates = new ArrayList<>(scores.candidates());
+        List<CandidateCluster> candidates = new ArrayList<>(scores.candidates());
         candidates.sort(Comparator.comparing(c -> !c.cluster().equals(previous)));
         return new ComponentScores(
                 scores.component(), candidates, scores.feasible(), scores.reasons(), scores.rejections());

@@ -1,7 +1,7 @@
 package io.qonnect.planner.copies.choice;
 
 import io.qonnect.kb.decision.TrialMove;
-import io.qonnect.kb.score.Candidate;
+import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionDraft;
 import io.qonnect.planner.copies.draft.ServiceLevelMoveRequest;
@@ -57,7 +57,7 @@ final class SlowClusterFilter {
         }
         CopyDraft present = open.present();
         List<String> others = open.scores().candidates().stream()
-                .map(Candidate::cluster)
+                .map(CandidateCluster::cluster)
                 .filter(cluster -> present == null || !cluster.equals(present.cluster))
                 .toList();
         if (departure != null && departure.back() != null) {

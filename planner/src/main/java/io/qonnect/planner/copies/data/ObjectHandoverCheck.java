@@ -1,7 +1,7 @@
 package io.qonnect.planner.copies.data;
 
 import io.qonnect.kb.application.ObjectIds;
-import io.qonnect.kb.application.reading.manifest.Kind;
+import io.qonnect.kb.application.reading.manifest.ManifestKind;
 import io.qonnect.kb.decision.CopyObjects;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.report.CopyCondition;
@@ -157,7 +157,8 @@ public final class ObjectHandoverCheck {
         return draft.all().stream()
                 .filter(copy -> !copy.cluster.equals(cluster))
                 .filter(copy -> draft.objects.of(copy).all().stream()
-                        .anyMatch(id -> Kind.names(Kind::hasReplicas).contains(ObjectIds.kind(id))
+                        .anyMatch(id -> ManifestKind.names(ManifestKind::hasReplicas)
+                                        .contains(ObjectIds.kind(id))
                                 && draft.objects.recipients(copy.component, id).contains(component)))
                 .toList();
     }

@@ -13,8 +13,8 @@ import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.planner.connectivity.CallGraph;
 import io.qonnect.planner.copies.data.ObjectHandoverCheck;
-import io.qonnect.planner.copies.failure.CallerFailureHandler;
-import io.qonnect.planner.copies.failure.MissingKindFailureHandler;
+import io.qonnect.planner.copies.failure.CallerFailureClassifier;
+import io.qonnect.planner.copies.failure.MissingKindFailureClassifier;
 import io.qonnect.planner.selection.CurrentPlacement;
 import io.qonnect.planner.selection.RemainingCapacity;
 import java.util.ArrayList;
@@ -123,11 +123,11 @@ public final class DecisionDraft {
 
     /**
      * Clears failures that were blamed on a called component when its caller was the broken one, so that the called
-     * component may be tried again. See {@link CallerFailureHandler}.
+     * component may be tried again. See {@link CallerFailureClassifier}.
      */
     private void clearProviderFailures() {
         failures.forEach((component, places) -> {
-            if (places.values().removeIf(failure -> CallerFailureHandler.isOver(this, failure))) {
+            if (places.values().removeIf(failure -> CallerFailureClassifier.isOver(this, failure))) {
                 leftAlone.remove(component);
             }
         });
@@ -179,7 +179,7 @@ public final class DecisionDraft {
 
     private void addFailures(Map<String, Map<String, String>> known) {
         known.forEach((component, places) -> places.forEach((cluster, reason) -> {
-            if (!MissingKindFailureHandler.isOver(this, cluster, reason)) {
+            if (!MissingKindFailureClassifier.isOver(this, cluster, reason)) {
                 addFailure(component, cluster, reason);
             }
         }));
@@ -356,7 +356,7 @@ public final class DecisionDraft {
      * image or manifest is at fault, or if an earlier decision already stopped the retries.
      */
     public boolean exhausted(String component) {
-        return MissingKindFailureHandler.countOtherFailures(failuresOf(component))
+        return MissingKindFailureClassifier.countOtherFailures(failuresOf(component))
                         >= input.limits().attempts()
                 || leftAlone.containsKey(component)
                 || atFault.contains(component);

@@ -1,7 +1,7 @@
 package io.qonnect.planner.copies.draft;
 
 import io.qonnect.kb.application.ComponentSpec;
-import io.qonnect.kb.application.reading.manifest.Kind;
+import io.qonnect.kb.application.reading.manifest.ManifestKind;
 import io.qonnect.kb.decision.CopyState;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class InitialReplicaCalculator {
     private static final Set<String> AUTOSCALERS = Set.of("HorizontalPodAutoscaler", "ScaledObject");
-    private static final Set<String> WORKLOADS = Kind.names(Kind::hasReplicas);
+    private static final Set<String> WORKLOADS = ManifestKind.names(ManifestKind::hasReplicas);
 
     private InitialReplicaCalculator() {}
 

@@ -1,7 +1,7 @@
 package io.qonnect.planner.copies.draft;
 
 import io.qonnect.kb.cluster.ServedApi;
-import io.qonnect.kb.link.Route;
+import io.qonnect.kb.link.ServiceRoute;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.report.ReportPosition;
@@ -89,7 +89,7 @@ public interface PlanningContext {
     ClusterNetwork network(String cluster);
 
     /** Returns where a cluster reports that it sends the calls to each Service of an application. */
-    default List<Route> routes(String cluster, AppKey application) {
+    default List<ServiceRoute> routes(String cluster, AppKey application) {
         return links().routes(cluster, application);
     }
 

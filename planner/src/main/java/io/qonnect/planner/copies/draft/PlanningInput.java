@@ -8,7 +8,7 @@ import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.kb.score.ScoreSheet;
-import io.qonnect.planner.copies.failure.MissingKindFailureHandler;
+import io.qonnect.planner.copies.failure.MissingKindFailureClassifier;
 import io.qonnect.planner.liveness.ClusterState;
 import io.qonnect.planner.servicelevel.ServiceReadings;
 import java.time.Instant;
@@ -149,8 +149,8 @@ public record PlanningInput(
         ObservedCopy seen = seen(copy);
         CopyCondition condition = seen == null ? CopyCondition.Progressing : seen.condition();
         boolean ended = condition == CopyCondition.Failed || condition == CopyCondition.Blocked;
-        if (seen != null && ended && MissingKindFailureHandler.REASON.equals(seen.reason())) {
-            return MissingKindFailureHandler.text(copy.cluster(), String.valueOf(seen.text()));
+        if (seen != null && ended && MissingKindFailureClassifier.REASON.equals(seen.reason())) {
+            return MissingKindFailureClassifier.text(copy.cluster(), String.valueOf(seen.text()));
         }
         // ignore the Deployment's ProgressDeadlineExceeded: lateAt() decides how long a start may take
         if (seen != null && ended && !NO_PROGRESS.equals(seen.reason())) {

@@ -4,7 +4,7 @@ import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.EntryPointSpec;
 import io.qonnect.kb.decision.PendingComponent;
-import io.qonnect.kb.score.Candidate;
+import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.kb.score.ClusterRejection;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.planner.connectivity.CallGraph;
@@ -56,10 +56,10 @@ public final class EntryPointReachabilityCheck {
 
     private static ComponentScores reachable(DecisionDraft draft, String entry, String from, ComponentScores scores) {
         List<ProvidedService> services = called(draft.input.spec(), entry, scores.component());
-        List<Candidate> candidates = new ArrayList<>();
+        List<CandidateCluster> candidates = new ArrayList<>();
         List<ClusterRejection> rejections = new ArrayList<>(scores.rejections());
         Map<String, Integer> reasons = new TreeMap<>(scores.reasons());
-        for (Candidate candidate : scores.candidates()) {
+        for (CandidateCluster candidate : scores.candidates()) {
             String to = candidate.cluster();
             Optional<String> why = whyNoWay(draft, services, from, to);
             if (why.isPresent()) {

@@ -221,7 +221,7 @@ public final class CopyDeadlineRule {
             // breaks later, its own move can be rolled back instead.
             String why = isReplacement(draft, consumer) ? late(draft, before) : fails(draft, before);
             if (why != null) {
-                giveUp(draft, replacement, CallerFailureHandler.text(consumer, why));
+                giveUp(draft, replacement, CallerFailureClassifier.text(consumer, why));
                 return;
             }
         }

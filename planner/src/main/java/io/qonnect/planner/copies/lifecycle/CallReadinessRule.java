@@ -2,8 +2,8 @@ package io.qonnect.planner.copies.lifecycle;
 
 import io.qonnect.kb.application.CrossAppServiceRef;
 import io.qonnect.kb.decision.CopyState;
-import io.qonnect.kb.link.Driver;
-import io.qonnect.kb.link.Route;
+import io.qonnect.kb.link.ConnectivityDriverType;
+import io.qonnect.kb.link.ServiceRoute;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.planner.connectivity.CallGraph;
 import io.qonnect.planner.connectivity.ReachabilityCheck;
@@ -77,7 +77,7 @@ public final class CallReadinessRule {
      * caller's agent, and an imported Service is confirmed by the cluster set.
      */
     static Optional<String> needs(DecisionDraft draft, String cluster, CopyDraft old, CopyDraft successor) {
-        List<Route> routes = draft.input.facts().routes(cluster, draft.input.application()).stream()
+        List<ServiceRoute> routes = draft.input.facts().routes(cluster, draft.input.application()).stream()
                 .filter(route -> route.component().equals(old.component))
                 .filter(route -> draft.calls()
                         .service(route.service())
@@ -98,7 +98,7 @@ public final class CallReadinessRule {
      * example, the version removes the Service or scales its pods to zero. The route then never switches to a new copy,
      * so a move must not wait for that switch.
      */
-    static boolean canSwitch(DecisionDraft draft, Route route) {
+    static boolean canSwitch(DecisionDraft draft, ServiceRoute route) {
         CallGraph graph = draft.calls();
         return graph.service(route.service())
                 .filter(service -> graph.providers(service).contains(route.component())
@@ -126,7 +126,7 @@ public final class CallReadinessRule {
     static List<String> externalCallerClusters(DecisionDraft draft) {
         PlanningContext context = draft.input.facts();
         return context.links().of(draft.input.application()).entrySet().stream()
-                .filter(report -> report.getValue().routes().stream().anyMatch(Route::foreign))
+                .filter(report -> report.getValue().routes().stream().anyMatch(ServiceRoute::foreign))
                 .map(Map.Entry::getKey)
                 .filter(cluster -> context.state(cluster).receivesHeartbeats()
                         || (context.state(cluster).reachable() && context.leaving(cluster) == null))
@@ -155,7 +155,7 @@ public final class CallReadinessRule {
                 .filter(copy -> !draft.isDone(copy.component));
     }
 
-    private Optional<String> notSwitched(String from, Route route, CopyDraft old) {
+    private Optional<String> notSwitched(String from, ServiceRoute route, CopyDraft old) {
         Optional<ProvidedService> service = graph.service(route.service());
         Optional<String> why = service.flatMap(
                 one -> reachability.whyUnreachable(one, from, successor.cluster, serving(old.component)));
@@ -206,7 +206,7 @@ public final class CallReadinessRule {
                                 .map(copy -> copy.cluster),
                         externalCallerClusters(draft).stream()
                                 .filter(from -> reachability.routes(from, service.name()).stream()
-                                        .anyMatch(Route::foreign)))
+                                        .anyMatch(ServiceRoute::foreign)))
                 .distinct();
     }
 
@@ -222,7 +222,7 @@ public final class CallReadinessRule {
      * connectivity driver is not checked, because the cluster may be connected by means that QONNECT does not know.
      */
     private Stream<String> missingProviders(CopyDraft old) {
-        if (network(successor.cluster).driver() == Driver.VALUES) {
+        if (network(successor.cluster).driver() == ConnectivityDriverType.VALUES) {
             return Stream.empty();
         }
         return Stream.concat(
@@ -240,13 +240,13 @@ public final class CallReadinessRule {
     }
 
     private Optional<String> missingProvider(CopyDraft old, ProvidedService service) {
-        List<Route> previous = reachability.routes(old.cluster, service.name()).stream()
+        List<ServiceRoute> previous = reachability.routes(old.cluster, service.name()).stream()
                 .filter(route -> reachability.isReachable(service, old.cluster, route.cluster()))
                 .toList();
         if (previous.isEmpty()) {
             return Optional.empty();
         }
-        List<Route> has = reachability.routes(successor.cluster, service.name());
+        List<ServiceRoute> has = reachability.routes(successor.cluster, service.name());
         if (has.isEmpty()) {
             Optional<String> noWay = reachability.whyNoPath(
                     service, successor.cluster, previous.get(0).cluster());

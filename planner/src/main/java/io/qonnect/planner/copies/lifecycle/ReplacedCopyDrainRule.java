@@ -2,7 +2,7 @@ package io.qonnect.planner.copies.lifecycle;
 
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.ProviderBinding;
-import io.qonnect.kb.link.Route;
+import io.qonnect.kb.link.ServiceRoute;
 import io.qonnect.planner.connectivity.values.PlaceholderHostResolver;
 import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionCause;
@@ -145,7 +145,7 @@ public final class ReplacedCopyDrainRule {
      */
     private Set<CopyDraft> calledFrom(String cluster) {
         Set<CopyDraft> called = new LinkedHashSet<>();
-        for (Route route : draft.input.facts().routes(cluster, draft.input.application())) {
+        for (ServiceRoute route : draft.input.facts().routes(cluster, draft.input.application())) {
             if (!CallReadinessRule.canSwitch(draft, route)) {
                 continue;
             }

@@ -11,7 +11,7 @@ import io.qonnect.kb.event.Event;
 import io.qonnect.kb.event.Event.Severity;
 import io.qonnect.kb.event.EventReasons;
 import io.qonnect.kb.name.AppKey;
-import io.qonnect.kb.record.Author;
+import io.qonnect.kb.record.AuthorNameSanitizer;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -224,7 +224,7 @@ public final class DecisionEventFactory {
                 key,
                 null,
                 null,
-                what + Author.by(author) + ".",
+                what + AuthorNameSanitizer.by(author) + ".",
                 author));
     }
 }

@@ -5,10 +5,10 @@ import io.qonnect.kb.topic.Topics;
 import io.qonnect.streams.assess.AssessCore;
 import io.qonnect.streams.assess.AssessSettings;
 import io.qonnect.streams.assess.RegisteredClusters;
-import io.qonnect.streams.core.Effect;
 import io.qonnect.streams.core.IncomingRecord;
-import io.qonnect.streams.kafka.EffectRunner;
-import io.qonnect.streams.kafka.StartupTask;
+import io.qonnect.streams.core.StreamEffect;
+import io.qonnect.streams.kafka.StartupPunctuator;
+import io.qonnect.streams.kafka.StreamEffectExecutor;
 import io.qonnect.streams.kafka.TopologyNodeNames;
 import java.time.Duration;
 import java.time.Instant;
@@ -40,9 +40,9 @@ final class AssessProcessor extends ContextualProcessor<byte[], byte[], byte[], 
     private final ReadingsFeed.Opener opener;
     private final SilentSourceGauges gauges = new SilentSourceGauges();
     private ReadingsFeed readings;
-    private EffectRunner serviceLevels;
+    private StreamEffectExecutor serviceLevels;
     private AssessCore core;
-    private EffectRunner runner;
+    private StreamEffectExecutor runner;
 
     /**
      * The background read of the topic {@code clusters} that reveals which clusters were unregistered while this task
@@ -76,15 +76,15 @@ final class AssessProcessor extends ContextualProcessor<byte[], byte[], byte[], 
     public void init(ProcessorContext<byte[], byte[]> context) {
         super.init(context);
         core = new AssessCore(settings);
-        runner = new EffectRunner(context, outputs, source);
+        runner = new StreamEffectExecutor(context, outputs, source);
         runner.restoreAll((key, value) -> core.restore(key, value, nanoClock.getAsLong()));
-        // Each EffectRunner generates its own CloudEvents ids. A distinct source keeps (source, id) unique.
-        serviceLevels = new EffectRunner(context, AssessTopology.SERVICE_LEVELS, source + "-service-levels");
+        // Each StreamEffectExecutor generates its own CloudEvents ids. A distinct source keeps (source, id) unique.
+        serviceLevels = new StreamEffectExecutor(context, AssessTopology.SERVICE_LEVELS, source + "-service-levels");
         runner.runTimed(() -> core.readings(List.of(), wallTime()));
         readings = opener.from(core.nextReading());
         context.schedule(GAUGE_INTERVAL, PunctuationType.WALL_CLOCK_TIME, at -> gauges.update(core.silentSources()));
         members = clusters.get();
-        StartupTask.scheduleOnce(context, this::republishProfiles);
+        StartupPunctuator.scheduleOnce(context, this::republishProfiles);
         context.schedule(tick, PunctuationType.WALL_CLOCK_TIME, at -> tick());
         context.schedule(REPUBLISH_INTERVAL, PunctuationType.WALL_CLOCK_TIME, at -> republishProfiles());
     }
@@ -96,7 +96,7 @@ final class AssessProcessor extends ContextualProcessor<byte[], byte[], byte[], 
         runner.run(incoming, trace, () -> read(incoming));
     }
 
-    private List<Effect> read(IncomingRecord record) {
+    private List<StreamEffect> read(IncomingRecord record) {
         if (record.topic().equals(Topics.CLUSTERS)) {
             return core.registration(record, nanoClock.getAsLong());
         }
@@ -115,7 +115,8 @@ final class AssessProcessor extends ContextualProcessor<byte[], byte[], byte[], 
         }
         runner.runTimed(() -> core.readings(readings.take(), wallTime()));
         serviceLevels.runTimed(() -> core.takeServiceReadings().stream()
-                .<Effect>map(reading -> new Effect.Publish(reading.component().toString(), reading))
+                .<StreamEffect>map(
+                        reading -> new StreamEffect.Publish(reading.component().toString(), reading))
                 .toList());
         runner.runTimed(() -> core.tick(nanoClock.getAsLong()));
     }

@@ -3,9 +3,9 @@ package io.qonnect.streams.intake.kafka;
 import io.qonnect.kb.record.RecordHeaders;
 import io.qonnect.streams.core.IncomingRecord;
 import io.qonnect.streams.intake.IntakeCore;
-import io.qonnect.streams.kafka.EffectRunner;
 import io.qonnect.streams.kafka.PollTimeoutPolicy;
-import io.qonnect.streams.kafka.StartupTask;
+import io.qonnect.streams.kafka.StartupPunctuator;
+import io.qonnect.streams.kafka.StreamEffectExecutor;
 import io.qonnect.streams.kafka.TopologyNodeNames;
 import java.time.Duration;
 import java.time.Instant;
@@ -35,7 +35,7 @@ final class IntakeProcessor extends ContextualProcessor<byte[], byte[], byte[], 
     private final PollTimeoutPolicy pollTimeoutPolicy;
     private IntakeCore core;
     private SpecsTopicTruncationCheck inbox;
-    private EffectRunner runner;
+    private StreamEffectExecutor runner;
 
     /**
      * Progress of the periodic rewrite of all stored specs to the topic {@code applications}: the state store key,
@@ -64,9 +64,9 @@ final class IntakeProcessor extends ContextualProcessor<byte[], byte[], byte[], 
         super.init(context);
         core = new IntakeCore();
         inbox = new SpecsTopicTruncationCheck(core, inboxEnd);
-        runner = new EffectRunner(context, outputs, source);
+        runner = new StreamEffectExecutor(context, outputs, source);
         runner.restoreAll(core::restore);
-        StartupTask.scheduleOnce(context, this::begin);
+        StartupPunctuator.scheduleOnce(context, this::begin);
         context.schedule(REPUBLISH_INTERVAL, PunctuationType.WALL_CLOCK_TIME, at -> beginUnlessRunning());
         context.schedule(pollTimeoutPolicy.tick(), PunctuationType.WALL_CLOCK_TIME, at -> republishNext());
     }

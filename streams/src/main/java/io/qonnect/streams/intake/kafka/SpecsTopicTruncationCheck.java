@@ -1,6 +1,6 @@
 package io.qonnect.streams.intake.kafka;
 
-import io.qonnect.streams.core.Effect;
+import io.qonnect.streams.core.StreamEffect;
 import io.qonnect.streams.intake.IntakeCore;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -37,7 +37,7 @@ final class SpecsTopicTruncationCheck {
      * Returns a warning event if the end offset has arrived and shows that {@code specs} has lost records. Otherwise
      * returns an empty list. A failed query is ignored, because {@link #startQuery} is called periodically.
      */
-    List<Effect> pollResult() {
+    List<StreamEffect> pollResult() {
         CompletableFuture<Long> now = answer;
         if (now == null || !now.isDone()) {
             return List.of();

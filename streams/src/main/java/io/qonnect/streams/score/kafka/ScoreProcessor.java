@@ -10,11 +10,11 @@ import io.qonnect.kb.record.RecordHeaders;
 import io.qonnect.kb.record.UnreadableRecordException;
 import io.qonnect.kb.score.RescoreRequest;
 import io.qonnect.kb.topic.Topics;
-import io.qonnect.streams.core.Effect;
 import io.qonnect.streams.core.IncomingRecord;
-import io.qonnect.streams.kafka.EffectRunner;
+import io.qonnect.streams.core.StreamEffect;
 import io.qonnect.streams.kafka.PollTimeoutPolicy;
-import io.qonnect.streams.kafka.StartupTask;
+import io.qonnect.streams.kafka.StartupPunctuator;
+import io.qonnect.streams.kafka.StreamEffectExecutor;
 import io.qonnect.streams.kafka.TopologyNodeNames;
 import io.qonnect.streams.score.ProfileReader;
 import io.qonnect.streams.score.ScoreCore;
@@ -47,7 +47,7 @@ final class ScoreProcessor extends ContextualProcessor<byte[], byte[], byte[], b
     private final PollTimeoutPolicy pollTimeoutPolicy;
     private final Duration tick;
     private ScoreCore core;
-    private EffectRunner runner;
+    private StreamEffectExecutor runner;
     private UsageEstimatorRunner history;
     private long lastSlice;
 
@@ -63,11 +63,11 @@ final class ScoreProcessor extends ContextualProcessor<byte[], byte[], byte[], b
         super.init(context);
         core = new ScoreCore();
         lastSlice = System.nanoTime() - tick.toNanos();
-        runner = new EffectRunner(context, outputs, source);
+        runner = new StreamEffectExecutor(context, outputs, source);
         runner.restoreAll(core::restore);
         history = new UsageEstimatorRunner(context, source, core);
         core.queueRepublish(true);
-        StartupTask.scheduleOnce(context, this::sliceIfWaiting);
+        StartupPunctuator.scheduleOnce(context, this::sliceIfWaiting);
         context.schedule(tick, PunctuationType.WALL_CLOCK_TIME, at -> sliceIfWaiting());
         context.schedule(REPUBLISH_INTERVAL, PunctuationType.WALL_CLOCK_TIME, at -> core.queueRepublish(false));
     }
@@ -94,17 +94,18 @@ final class ScoreProcessor extends ContextualProcessor<byte[], byte[], byte[], b
         }
     }
 
-    private List<Effect> read(IncomingRecord record) {
+    private List<StreamEffect> read(IncomingRecord record) {
         try {
             byte[] value = record.value();
             return value == null ? handleTombstone(record) : read(record, value);
         } catch (UnreadableRecordException e) {
             String message = "The record in " + record.place() + " is passed over: " + e.getMessage();
-            return List.of(new Effect.EmitEvent(Severity.Warning, EventReasons.RECORD_UNREADABLE, null, null, message));
+            return List.of(
+                    new StreamEffect.EmitEvent(Severity.Warning, EventReasons.RECORD_UNREADABLE, null, null, message));
         }
     }
 
-    private List<Effect> read(IncomingRecord record, byte[] value) throws UnreadableRecordException {
+    private List<StreamEffect> read(IncomingRecord record, byte[] value) throws UnreadableRecordException {
         return switch (record.topic()) {
             case Topics.APPLICATIONS -> wish(Json.read(value, Wish.class));
             case Topics.CLUSTER_PROFILES -> core.profile(ProfileReader.read(value), record.offset());
@@ -114,19 +115,19 @@ final class ScoreProcessor extends ContextualProcessor<byte[], byte[], byte[], b
         };
     }
 
-    private List<Effect> wish(Wish wish) {
-        List<Effect> effects = core.wish(wish);
+    private List<StreamEffect> wish(Wish wish) {
+        List<StreamEffect> effects = core.wish(wish);
         history.changed(wish.application(), null);
         return effects;
     }
 
-    private List<Effect> placement(Placement placement) {
-        List<Effect> effects = core.placement(placement);
+    private List<StreamEffect> placement(Placement placement) {
+        List<StreamEffect> effects = core.placement(placement);
         history.changed(placement.component().application(), placement);
         return effects;
     }
 
-    private List<Effect> handleTombstone(IncomingRecord record) throws UnreadableRecordException {
+    private List<StreamEffect> handleTombstone(IncomingRecord record) throws UnreadableRecordException {
         @Nullable String key = record.keyText();
         if (key != null && record.topic().equals(Topics.CLUSTER_PROFILES)) {
             return core.profileGone(key, record.offset());
@@ -136,7 +137,7 @@ final class ScoreProcessor extends ContextualProcessor<byte[], byte[], byte[], b
         }
         try {
             ComponentKey component = ComponentKey.parse(key);
-            List<Effect> effects = core.placementGone(component);
+            List<StreamEffect> effects = core.placementGone(component);
             history.changed(component.application(), null);
             return effects;
         } catch (IllegalArgumentException e) {

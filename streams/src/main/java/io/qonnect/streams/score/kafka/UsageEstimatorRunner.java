@@ -2,9 +2,9 @@ package io.qonnect.streams.score.kafka;
 
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.placement.Placement;
-import io.qonnect.streams.core.Effect;
+import io.qonnect.streams.core.StreamEffect;
 import io.qonnect.streams.history.UsageEstimator;
-import io.qonnect.streams.kafka.EffectRunner;
+import io.qonnect.streams.kafka.StreamEffectExecutor;
 import io.qonnect.streams.score.ScoreCore;
 import java.time.Instant;
 import java.util.List;
@@ -14,19 +14,19 @@ import org.apache.kafka.streams.processor.api.ProcessorContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a {@link UsageEstimator} in the task of the Score stage. The estimator has its own {@link EffectRunner}, so that
+ * Runs a {@link UsageEstimator} in the task of the Score stage. The estimator has its own {@link StreamEffectExecutor}, so that
  * a failure of the estimator does not stop scoring.
  */
 final class UsageEstimatorRunner {
     private final ProcessorContext<byte[], byte[]> context;
-    private final EffectRunner runner;
+    private final StreamEffectExecutor runner;
     private final UsageEstimator estimator;
 
     /**
      * Effects of starting the estimator. They are deferred, because a processor cannot forward records during
      * {@code init}.
      */
-    private List<Effect> waiting;
+    private List<StreamEffect> waiting;
 
     /**
      * Restores and starts the estimator.
@@ -35,8 +35,8 @@ final class UsageEstimatorRunner {
      */
     UsageEstimatorRunner(ProcessorContext<byte[], byte[]> context, String source, ScoreCore score) {
         this.context = context;
-        // Each EffectRunner generates its own CloudEvents ids. A distinct source keeps (source, id) unique.
-        this.runner = new EffectRunner(context, ScoreTopology.HISTORY, source + "-history");
+        // Each StreamEffectExecutor generates its own CloudEvents ids. A distinct source keeps (source, id) unique.
+        this.runner = new StreamEffectExecutor(context, ScoreTopology.HISTORY, source + "-history");
         Instant now = Instant.ofEpochMilli(context.currentSystemTimeMs());
         this.estimator = new UsageEstimator(score, now);
         runner.restoreAll(estimator::restore);
@@ -52,7 +52,7 @@ final class UsageEstimatorRunner {
         run(now -> estimator.changed(application, placement, now));
     }
 
-    private void run(Function<Instant, List<Effect>> step) {
+    private void run(Function<Instant, List<StreamEffect>> step) {
         runner.run(waiting, null);
         waiting = List.of();
         runner.runTimed(() -> step.apply(Instant.ofEpochMilli(context.currentSystemTimeMs())));

@@ -8,10 +8,10 @@ import io.qonnect.testbed.bench.IdleMachineWaiter;
 import io.qonnect.testbed.bench.MeasurementConditions;
 import io.qonnect.testbed.bench.load.SmallAppWorkload;
 import io.qonnect.testbed.bench.load.SpecSender;
-import io.qonnect.testbed.bench.observe.MeasurementTimeoutException;
+import io.qonnect.testbed.bench.observe.MeasurementFailedException;
 import io.qonnect.testbed.bench.observe.MemberClusterWatcher;
 import io.qonnect.testbed.kubernetes.ApiResource;
-import io.qonnect.testbed.kubernetes.ClusterView;
+import io.qonnect.testbed.kubernetes.ClusterApiClient;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -113,7 +113,8 @@ public final class FailoverBenchmark {
      * Waits until the API server of a restarted cluster shows the same objects as the watches, which may lag behind.
      */
     private void awaitCleanedUp(MemberClusterWatcher members, String cluster) throws InterruptedException {
-        ClusterView view = ClusterView.of(requireNonNull(target.kubeconfigs().get(cluster)));
+        ClusterApiClient view =
+                ClusterApiClient.of(requireNonNull(target.kubeconfigs().get(cluster)));
         long end = System.nanoTime() + TIMEOUT.toNanos();
         boolean same = false;
         while (!same) {
@@ -132,7 +133,7 @@ public final class FailoverBenchmark {
      * Returns whether the applications' namespace is being deleted. No object can be created in such a namespace, and
      * the resulting delay must not count towards the failover time.
      */
-    private boolean isBeingDeleted(ClusterView view) {
+    private boolean isBeingDeleted(ClusterApiClient view) {
         return view.get(ApiResource.NAMESPACES, null, apps.prefix())
                 .filter(namespace -> namespace.path("metadata").has("deletionTimestamp"))
                 .isPresent();
@@ -144,12 +145,12 @@ public final class FailoverBenchmark {
         return counts.entrySet().stream()
                 .max(Map.Entry.comparingByValue())
                 .map(Map.Entry::getKey)
-                .orElseThrow(() -> new MeasurementTimeoutException("nothing is placed"));
+                .orElseThrow(() -> new MeasurementFailedException("nothing is placed"));
     }
 
     private static void require(boolean holds, String otherwise) {
         if (!holds) {
-            throw new MeasurementTimeoutException(otherwise + " within " + TIMEOUT.toMinutes() + " min");
+            throw new MeasurementFailedException(otherwise + " within " + TIMEOUT.toMinutes() + " min");
         }
     }
 }

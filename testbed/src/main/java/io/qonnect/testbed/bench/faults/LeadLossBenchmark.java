@@ -6,10 +6,10 @@ import io.qonnect.testbed.bench.BenchmarkReportFactory;
 import io.qonnect.testbed.bench.BenchmarkTarget;
 import io.qonnect.testbed.bench.EffectiveDecisionReader;
 import io.qonnect.testbed.bench.MeasurementConditions;
-import io.qonnect.testbed.bench.Ticker;
+import io.qonnect.testbed.bench.RepeatingTaskThread;
 import io.qonnect.testbed.bench.load.SmallAppWorkload;
 import io.qonnect.testbed.bench.load.SpecSender;
-import io.qonnect.testbed.bench.observe.MeasurementTimeoutException;
+import io.qonnect.testbed.bench.observe.MeasurementFailedException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,8 +28,8 @@ public final class LeadLossBenchmark {
     private final BenchmarkFaultInjector faults;
     private final Consumer<String> progressLog;
     private final SmallAppWorkload apps = SmallAppWorkload.fresh(1);
-private final AppKey key = apps.key(0);
-private String lead = "";
+    private final AppKey key = apps.key(0);
+    private String lead = "";
     private long decidedAt;
     private long decidedEpoch = -1;
 
@@ -49,14 +49,15 @@ private String lead = "";
         try (MeasurementConditions conditions = MeasurementConditions.of(target, progressLog);
                 EffectiveDecisionReader decisions = new EffectiveDecisionReader(target.bootstrapServers());
                 SpecSender specs = new SpecSender(target.bootstrapServers());
-                Ticker ticker = new Ticker(EVERY_MILLIS, iteration -> specs.put(key, apps.spec(0, iteration)))) {
+                RepeatingTaskThread ticker =
+                        new RepeatingTaskThread(EVERY_MILLIS, iteration -> specs.put(key, apps.spec(0, iteration)))) {
             for (int run = 0; run < runs; run++) {
                 long epoch = awaitDecision(decisions, ticker, -1);
                 nanos.add(measureLoss(decisions, ticker, epoch, clean));
                 progressLog.accept("run " + (run + 1) + ": " + nanos.get(run) / 1_000_000 + " ms, " + lead + " leads");
             }
             ticker.stop();
-specs.put(key, null);
+            specs.put(key, null);
             return BenchmarkReportFactory.ofRuns(
                     clean ? "leadloss-clean" : "leadloss",
                     "from just before the signal to the arrival of the next term's first effective decision that is no"
@@ -66,7 +67,7 @@ specs.put(key, null);
         }
     }
 
-    private long measureLoss(EffectiveDecisionReader decisions, Ticker ticker, long epoch, boolean clean)
+    private long measureLoss(EffectiveDecisionReader decisions, RepeatingTaskThread ticker, long epoch, boolean clean)
             throws InterruptedException {
         String victim = lead;
         long startNanos = System.nanoTime();
@@ -86,13 +87,13 @@ specs.put(key, null);
     }
 
     /** Waits until a decision with a leader epoch above the given one takes effect; returns its epoch. */
-    private long awaitDecision(EffectiveDecisionReader decisions, Ticker ticker, long above) {
+    private long awaitDecision(EffectiveDecisionReader decisions, RepeatingTaskThread ticker, long above) {
         long end = System.nanoTime() + TIMEOUT.toNanos();
         decidedEpoch = -1;
         while (decidedEpoch <= above) {
             ticker.check();
             if (System.nanoTime() - end > 0) {
-                throw new MeasurementTimeoutException("no decision of an epoch above " + above + " within 60 s");
+                throw new MeasurementFailedException("no decision of an epoch above " + above + " within 60 s");
             }
             decisions.poll(Duration.ofMillis(50), (decision, at) -> take(decision, at, above));
         }
@@ -101,10 +102,10 @@ specs.put(key, null);
 
     private void take(Decision decision, long atNanos, long above) {
         // decisions on other applications may be old ones of a former leader
-if (!key.equals(decision.application())) {
-return;
-}
-lead = decision.lead();
+        if (!key.equals(decision.application())) {
+            return;
+        }
+        lead = decision.lead();
         if (decidedEpoch <= above) {
             decidedAt = atNanos;
         }

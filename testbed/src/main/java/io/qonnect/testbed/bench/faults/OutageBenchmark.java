@@ -5,7 +5,7 @@ import io.qonnect.testbed.bench.BenchmarkReportFactory;
 import io.qonnect.testbed.bench.BenchmarkTarget;
 import io.qonnect.testbed.bench.MeasurementConditions;
 import io.qonnect.testbed.bench.load.SmallAppWorkload;
-import io.qonnect.testbed.bench.observe.MeasurementTimeoutException;
+import io.qonnect.testbed.bench.observe.MeasurementFailedException;
 import io.qonnect.testbed.bench.proc.CpuTimeSnapshot;
 import io.qonnect.testbed.bench.proc.ProcessCategory;
 import io.qonnect.testbed.bench.proc.TcpConnectionCounter;
@@ -75,7 +75,7 @@ public final class OutageBenchmark {
         try (ApplicationLoadGenerator load = new ApplicationLoadGenerator(target, apps, progressLog)) {
             load.publish(0, 1, 1);
             if (!load.awaitCreated()) {
-                throw new MeasurementTimeoutException("a new application was not applied in time");
+                throw new MeasurementFailedException("a new application was not applied in time");
             }
             load.remove(0, 1);
         }

@@ -13,11 +13,11 @@ import io.qonnect.testbed.bench.load.OpenLoopPublisher;
 import io.qonnect.testbed.bench.load.SmallAppWorkload;
 import io.qonnect.testbed.bench.observe.AgentWriteFingerprints;
 import io.qonnect.testbed.bench.observe.AvailabilityHistory;
-import io.qonnect.testbed.bench.observe.MeasurementTimeoutException;
+import io.qonnect.testbed.bench.observe.MeasurementFailedException;
 import io.qonnect.testbed.bench.observe.MemberClusterWatcher;
 import io.qonnect.testbed.bench.observe.ObservedObject;
 import io.qonnect.testbed.kubernetes.ApiResource;
-import io.qonnect.testbed.kubernetes.ClusterView;
+import io.qonnect.testbed.kubernetes.ClusterApiClient;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -122,7 +122,7 @@ public final class RecoveryBenchmark {
         long end = System.nanoTime() + TIMEOUT.toNanos();
         while (!(members.queryHistory(this::isSettled) && quietNanos() > QUIET.toNanos())) {
             if (System.nanoTime() - end > 0) {
-                throw new MeasurementTimeoutException(
+                throw new MeasurementFailedException(
                         "the components are not at rest within " + TIMEOUT.toMinutes() + " min");
             }
             TimeUnit.MILLISECONDS.sleep(500); // polling interval
@@ -191,7 +191,7 @@ public final class RecoveryBenchmark {
             try (ApplicationLoadGenerator load = new ApplicationLoadGenerator(target, marker, line -> {})) {
                 load.publish(0, 1, 1);
                 if (!load.awaitCreated()) {
-                    throw new MeasurementTimeoutException(cluster + " does not carry out commands any more");
+                    throw new MeasurementFailedException(cluster + " does not carry out commands any more");
                 }
                 load.remove(0, 1);
             }
@@ -211,8 +211,8 @@ public final class RecoveryBenchmark {
     private Map<String, String> agentWrites() {
         Map<String, String> all = new TreeMap<>();
         target.kubeconfigs().keySet().forEach(cluster -> {
-            ClusterView view =
-                    ClusterView.of(requireNonNull(target.kubeconfigs().get(cluster)));
+            ClusterApiClient view =
+                    ClusterApiClient.of(requireNonNull(target.kubeconfigs().get(cluster)));
             AgentWriteFingerprints.in(view, ApiResource.DEPLOYMENTS, apps.prefix())
                     .forEach((name, how) -> all.put(cluster + "/" + name, how));
         });

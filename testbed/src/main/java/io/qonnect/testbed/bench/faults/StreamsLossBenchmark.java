@@ -9,11 +9,11 @@ import io.qonnect.kb.topic.kafka.TopicAdmin;
 import io.qonnect.testbed.bench.BenchmarkReportFactory;
 import io.qonnect.testbed.bench.BenchmarkTarget;
 import io.qonnect.testbed.bench.MeasurementConditions;
-import io.qonnect.testbed.bench.Ticker;
+import io.qonnect.testbed.bench.RepeatingTaskThread;
 import io.qonnect.testbed.bench.TopicReader;
 import io.qonnect.testbed.bench.load.SmallAppWorkload;
 import io.qonnect.testbed.bench.load.SpecSender;
-import io.qonnect.testbed.bench.observe.MeasurementTimeoutException;
+import io.qonnect.testbed.bench.observe.MeasurementFailedException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -61,7 +61,7 @@ public final class StreamsLossBenchmark {
                 TopicReader tail =
                         new TopicReader(target.bootstrapServers(), Topics.SCORE_SHEETS, partitionCount, false);
                 SpecSender specs = new SpecSender(target.bootstrapServers());
-                Ticker ticker = new Ticker(EVERY_MILLIS, iteration -> {
+                RepeatingTaskThread ticker = new RepeatingTaskThread(EVERY_MILLIS, iteration -> {
                     for (int app : apps) {
                         generation = specs.put(smallApps.key(app), smallApps.spec(app, iteration));
                     }
@@ -78,7 +78,7 @@ public final class StreamsLossBenchmark {
                 awaitScored(tail, ticker, generation);
             }
             ticker.stop();
-for (int app : apps) {
+            for (int app : apps) {
                 specs.put(smallApps.key(app), null);
             }
             return BenchmarkReportFactory.ofRuns(
@@ -106,13 +106,13 @@ for (int app : apps) {
      * Waits until every partition has cluster scores for a spec generation above the given one. Returns the time at
      * which the last of them arrived.
      */
-    private long awaitScored(TopicReader tail, Ticker ticker, long above) {
+    private long awaitScored(TopicReader tail, RepeatingTaskThread ticker, long above) {
         Set<Integer> partitions = new HashSet<>();
         long end = System.nanoTime() + TIMEOUT.toNanos();
         while (partitions.size() < partitionCount) {
             ticker.check();
             if (System.nanoTime() - end > 0) {
-                throw new MeasurementTimeoutException("partitions with a new sheet after 60 s: " + partitions);
+                throw new MeasurementFailedException("partitions with a new sheet after 60 s: " + partitions);
             }
             tail.poll(Duration.ofMillis(50), record -> {
                 if (record.value() != null) {

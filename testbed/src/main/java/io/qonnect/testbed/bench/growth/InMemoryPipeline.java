@@ -13,12 +13,12 @@ import io.qonnect.kb.score.ScoreSheet;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.planner.lead.InputArrival;
 import io.qonnect.planner.lead.LeadInput;
-import io.qonnect.planner.output.OutgoingRecord;
+import io.qonnect.planner.output.ComponentOutputRecord;
 import io.qonnect.streams.assess.AssessCore;
 import io.qonnect.streams.assess.AssessSettings;
 import io.qonnect.streams.assess.ReadingValidator;
-import io.qonnect.streams.core.Effect;
 import io.qonnect.streams.core.IncomingRecord;
+import io.qonnect.streams.core.StreamEffect;
 import io.qonnect.streams.intake.IntakeCore;
 import io.qonnect.streams.score.ScoreCore;
 import io.qonnect.testbed.bench.growth.StageCpuMeter.Core;
@@ -112,7 +112,7 @@ final class InMemoryPipeline {
     }
 
     private void settle() {
-        List<OutgoingRecord> sent;
+        List<ComponentOutputRecord> sent;
         do {
             while (score.isMarked()) {
                 run(Core.score, () -> score.next().orElse(List.of()));
@@ -122,7 +122,7 @@ final class InMemoryPipeline {
         } while (!sent.isEmpty());
     }
 
-    private void deliver(OutgoingRecord record) {
+    private void deliver(ComponentOutputRecord record) {
         String cluster = record.cluster();
         byte[] value = record.value();
         if (cluster != null) {
@@ -138,14 +138,14 @@ final class InMemoryPipeline {
     @SuppressWarnings("ArrayRecordComponent") // instances are never compared
     private record PublishedRecord(Class<?> type, byte[] json) {}
 
-    private void run(Core core, Supplier<List<Effect>> work) {
+    private void run(Core core, Supplier<List<StreamEffect>> work) {
         meter.measure(core, () -> serialize(work.get())).forEach(this::forward);
     }
 
-    private static List<PublishedRecord> serialize(List<Effect> effects) {
+    private static List<PublishedRecord> serialize(List<StreamEffect> effects) {
         List<PublishedRecord> published = new ArrayList<>();
-        for (Effect effect : effects) {
-            if (effect instanceof Effect.Publish publish) {
+        for (StreamEffect effect : effects) {
+            if (effect instanceof StreamEffect.Publish publish) {
                 published.add(new PublishedRecord(publish.value().getClass(), Json.bytes(publish.value())));
             }
         }

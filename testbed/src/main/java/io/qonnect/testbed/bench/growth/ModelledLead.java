@@ -10,7 +10,7 @@ import io.qonnect.planner.lead.LeadCore;
 import io.qonnect.planner.lead.LeadCoreSettings;
 import io.qonnect.planner.lead.LeadEffect;
 import io.qonnect.planner.lead.LeadInput;
-import io.qonnect.planner.output.OutgoingRecord;
+import io.qonnect.planner.output.ComponentOutputRecord;
 import io.qonnect.planner.output.OutputReconciler;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -62,13 +62,13 @@ final class ModelledLead {
     }
 
     /** Lets the lead decide, and returns its records for the command topics and the {@code placements} topic. */
-    List<OutgoingRecord> decide() {
+    List<ComponentOutputRecord> decide() {
         handle(new LeadInput.EndOfBatch());
-        List<OutgoingRecord> sent = new ArrayList<>();
+        List<ComponentOutputRecord> sent = new ArrayList<>();
         while (output.hasPendingWork()) {
             sent.addAll(output.next(500));
         }
-        for (OutgoingRecord record : sent) {
+        for (ComponentOutputRecord record : sent) {
             String cluster = record.cluster();
             if (cluster == null) {
                 output.placementTail(record.key(), record.value());

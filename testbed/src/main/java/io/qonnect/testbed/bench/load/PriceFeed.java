@@ -2,7 +2,7 @@ package io.qonnect.testbed.bench.load;
 
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.topic.Topics;
-import io.qonnect.testbed.bench.observe.MeasurementTimeoutException;
+import io.qonnect.testbed.bench.observe.MeasurementFailedException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -56,7 +56,7 @@ public final class PriceFeed implements AutoCloseable {
             producer.send(new ProducerRecord<>(Topics.READINGS, Json.bytes(reading)))
                     .get();
         } catch (ExecutionException e) {
-            throw new MeasurementTimeoutException("a reading cannot be published", e);
+            throw new MeasurementFailedException("a reading cannot be published", e);
         }
     }
 

@@ -4,7 +4,7 @@ import io.qonnect.kb.application.EntryPointSpec;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.testbed.bench.BenchmarkTarget;
 import io.qonnect.testbed.bench.MachineDescription;
-import io.qonnect.testbed.bench.observe.MeasurementTimeoutException;
+import io.qonnect.testbed.bench.observe.MeasurementFailedException;
 import io.qonnect.testbed.process.Folders;
 import io.qonnect.testbed.traffic.RequestResult;
 import io.qonnect.testbed.traffic.TrafficGenerator;
@@ -62,7 +62,7 @@ public final class MoveBenchmark {
 
     public Map<String, Object> run() throws InterruptedException {
         if (!target.clusterKind().equals("real")) {
-            throw new MeasurementTimeoutException(
+            throw new MeasurementFailedException(
                     "it needs clusters with real nodes, and those that run are " + target.clusterKind());
         }
         AppKey key = AppKey.parse("moves-" + ProcessHandle.current().pid());
@@ -161,7 +161,7 @@ public final class MoveBenchmark {
         long end = System.nanoTime() + MOVE_TIMEOUT.toNanos();
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() - end > 0) {
-                throw new MeasurementTimeoutException(otherwise + " within " + MOVE_TIMEOUT.toMinutes() + " minutes");
+                throw new MeasurementFailedException(otherwise + " within " + MOVE_TIMEOUT.toMinutes() + " minutes");
             }
             TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
         }

@@ -10,9 +10,9 @@ import io.qonnect.kb.reader.StrictDocumentParser;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.testbed.bench.BenchmarkTarget;
-import io.qonnect.testbed.bench.observe.MeasurementTimeoutException;
+import io.qonnect.testbed.bench.observe.MeasurementFailedException;
 import io.qonnect.testbed.kubernetes.ApiResource;
-import io.qonnect.testbed.kubernetes.ClusterView;
+import io.qonnect.testbed.kubernetes.ClusterApiClient;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -38,13 +38,13 @@ final class SampleApplicationDriver implements AutoCloseable {
      */
     private static final String OVERLAP = "20s";
 
-    private final Map<String, ClusterView> clusters = new TreeMap<>();
+    private final Map<String, ClusterApiClient> clusters = new TreeMap<>();
     private final RecordSender sender;
     private final AppKey key;
     private final EntryPointSpec.Policy policy;
 
     SampleApplicationDriver(BenchmarkTarget target, AppKey key, EntryPointSpec.Policy policy) {
-        target.kubeconfigs().forEach((name, file) -> clusters.put(name, ClusterView.of(file)));
+        target.kubeconfigs().forEach((name, file) -> clusters.put(name, ClusterApiClient.of(file)));
         this.sender = new RecordSender(KafkaConnectionSettings.open(target.bootstrapServers()));
         this.key = key;
         this.policy = policy;
@@ -117,7 +117,7 @@ final class SampleApplicationDriver implements AutoCloseable {
     /** Returns the ledger: the lines in which the CronJob's runs have logged their start and end. */
     String readLedger() throws InterruptedException {
         String address = get(clusters().get(0), ApiResource.SERVICES, "ledger")
-                .orElseThrow(() -> new MeasurementTimeoutException("the Service ledger is gone"))
+                .orElseThrow(() -> new MeasurementFailedException("the Service ledger is gone"))
                 .at("/spec/clusterIP")
                 .asText();
         HttpRequest request = HttpRequest.newBuilder(URI.create("http://" + address + "/runs.txt"))
@@ -128,11 +128,11 @@ final class SampleApplicationDriver implements AutoCloseable {
             HttpResponse<String> response =
                     HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.ofString());
             if (response.statusCode() != 200) {
-                throw new MeasurementTimeoutException("the ledger of the runs answered " + response.statusCode());
+                throw new MeasurementFailedException("the ledger of the runs answered " + response.statusCode());
             }
             return response.body();
         } catch (IOException failed) {
-            throw new MeasurementTimeoutException("the ledger of the runs could not be read at " + address, failed);
+            throw new MeasurementFailedException("the ledger of the runs could not be read at " + address, failed);
         }
     }
 
@@ -140,7 +140,7 @@ final class SampleApplicationDriver implements AutoCloseable {
         return view(cluster).get(resource, key.namespace(), name);
     }
 
-    private ClusterView view(String cluster) {
+    private ClusterApiClient view(String cluster) {
         return Objects.requireNonNull(clusters.get(cluster));
     }
 

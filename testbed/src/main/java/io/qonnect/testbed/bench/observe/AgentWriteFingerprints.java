@@ -2,7 +2,7 @@ package io.qonnect.testbed.bench.observe;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.testbed.kubernetes.ApiResource;
-import io.qonnect.testbed.kubernetes.ClusterView;
+import io.qonnect.testbed.kubernetes.ClusterApiClient;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -14,7 +14,7 @@ public final class AgentWriteFingerprints {
     private AgentWriteFingerprints() {}
 
     /** Returns the fingerprints of all objects of a kind in a namespace, by name. */
-    public static Map<String, String> in(ClusterView view, ApiResource kind, String namespace) {
+    public static Map<String, String> in(ClusterApiClient view, ApiResource kind, String namespace) {
         Map<String, String> written = new TreeMap<>();
         view.list(kind, namespace, null)
                 .forEach(object -> written.put(object.at("/metadata/name").asText(), of(object)));

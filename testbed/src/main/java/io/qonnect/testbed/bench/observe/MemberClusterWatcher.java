@@ -1,7 +1,7 @@
 package io.qonnect.testbed.bench.observe;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.qonnect.testbed.kubernetes.ClusterView;
+import io.qonnect.testbed.kubernetes.ClusterApiClient;
 import io.qonnect.testbed.kubernetes.ListWatcher;
 import io.qonnect.testbed.kubernetes.RecordedChange;
 import java.nio.file.Path;
@@ -47,7 +47,7 @@ public final class MemberClusterWatcher implements AutoCloseable {
     public void awaitListed(Duration atMost) throws InterruptedException {
         for (ListWatcher watch : watches) {
             if (!watch.awaitListed(atMost)) {
-                throw new MeasurementTimeoutException(
+                throw new MeasurementFailedException(
                         "an API server does not answer within " + atMost.toSeconds() + " s");
             }
         }
@@ -119,7 +119,7 @@ public final class MemberClusterWatcher implements AutoCloseable {
      */
     private ListWatcher watcher(String cluster, WatchedObjectKind kind, Path kubeconfig) {
         return new ListWatcher(
-                ClusterView.of(kubeconfig),
+                ClusterApiClient.of(kubeconfig),
                 ListWatcher.Selection.all(kind.resource()),
                 ListWatcher.Recovery.RELIST,
                 change -> accept(observed(cluster, kind, change)));

@@ -1,6 +1,6 @@
 package io.qonnect.testbed.bench.whatif;
 
-import io.qonnect.client.dryrun.FederationState;
+import io.qonnect.client.dryrun.DryRunSnapshot;
 import io.qonnect.client.kafka.TopicFollower;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.TopicRecord;
@@ -22,7 +22,7 @@ import io.qonnect.kb.score.ScoreSheet;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.planner.dryrun.DryRunInput;
 import io.qonnect.qos.sheet.Scorer;
-import io.qonnect.testbed.bench.observe.MeasurementTimeoutException;
+import io.qonnect.testbed.bench.observe.MeasurementFailedException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -71,7 +71,7 @@ final class FederationTopicWatcher implements AutoCloseable {
     FederationTopicWatcher(String bootstrapServers) {
         follower = new TopicFollower(
                 KafkaConnectionSettings.open(bootstrapServers),
-                topic -> FederationState.reads(topic) || BUSY.contains(topic) || topic.equals(Topics.EVENTS),
+                topic -> DryRunSnapshot.reads(topic) || BUSY.contains(topic) || topic.equals(Topics.EVENTS),
                 this::take);
         follower.readToEnd();
     }
@@ -167,14 +167,14 @@ final class FederationTopicWatcher implements AutoCloseable {
         long end = System.nanoTime() + TIMEOUT.toNanos();
         for (Optional<String> what = awaited.get(); what.isPresent(); what = awaited.get()) {
             if (System.nanoTime() > end) {
-                throw new MeasurementTimeoutException("waited " + TIMEOUT.toSeconds() + " s in vain for " + what.get());
+                throw new MeasurementFailedException("waited " + TIMEOUT.toSeconds() + " s in vain for " + what.get());
             }
             follower.pollMore(Duration.ofMillis(200));
         }
     }
 
     private Optional<String> unsettled(Collection<String> lost) {
-        DryRunInput dryRunInput = FederationState.of(view).situation();
+        DryRunInput dryRunInput = DryRunSnapshot.of(view).situation();
         return Stream.concat(
                         view.clusters().keySet().stream()
                                 .filter(cluster -> !isCurrent(cluster, lost.contains(cluster)))

@@ -1,6 +1,6 @@
 package io.qonnect.testbed.bench.whatif;
 
-import io.qonnect.client.dryrun.FederationState;
+import io.qonnect.client.dryrun.DryRunSnapshot;
 import io.qonnect.client.publish.ApplicationExporter;
 import io.qonnect.client.publish.ClusterRegistrationEditor;
 import io.qonnect.client.view.ClusterDrainStatus;
@@ -114,7 +114,7 @@ public final class WhatIfAccuracyBenchmark implements AutoCloseable {
     }
 
     private String attempt(WhatIfQuestion question) throws InterruptedException {
-        FederationState state = FederationState.of(federation.view());
+        DryRunSnapshot state = DryRunSnapshot.of(federation.view());
         WhatIfAnswer answer = WhatIfEvaluator.answer(state, question, Instant.now());
         federation.startObservation();
         applyChange(question);

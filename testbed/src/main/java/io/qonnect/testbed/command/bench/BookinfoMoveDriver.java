@@ -15,7 +15,7 @@ import io.qonnect.testbed.bench.observe.MemberClusterWatcher;
 import io.qonnect.testbed.federation.Federation;
 import io.qonnect.testbed.federation.TestbedClusterSpec;
 import io.qonnect.testbed.kubernetes.ApiResource;
-import io.qonnect.testbed.kubernetes.ClusterView;
+import io.qonnect.testbed.kubernetes.ClusterApiClient;
 import io.qonnect.testbed.traffic.TrafficGenerator;
 import io.qonnect.testbed.traffic.TrafficSummary;
 import java.time.Duration;
@@ -196,7 +196,7 @@ final class BookinfoMoveDriver implements AutoCloseable {
     void deletePods(String component) {
         String selector = OwnershipLabeler.COMPONENT + "=" + component;
         for (String cluster : clustersOf(component)) {
-            ClusterView view = federation.member(cluster).view();
+            ClusterApiClient view = federation.member(cluster).view();
             pods(cluster, selector)
                     .forEach(pod -> view.delete(
                             ApiResource.PODS,

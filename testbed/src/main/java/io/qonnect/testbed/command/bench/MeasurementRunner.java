@@ -5,7 +5,7 @@ import io.qonnect.cli.ExitCode;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.testbed.bench.BenchmarkTarget;
-import io.qonnect.testbed.bench.observe.MeasurementTimeoutException;
+import io.qonnect.testbed.bench.observe.MeasurementFailedException;
 import io.qonnect.testbed.command.federation.FederationFaultInjector;
 import io.qonnect.testbed.command.federation.FederationFlags;
 import io.qonnect.testbed.command.federation.ReportFileWriter;
@@ -108,7 +108,7 @@ final class MeasurementRunner {
     private static Map<String, Object> measured(Measurement measurement) throws InterruptedException {
         try {
             return measurement.run();
-        } catch (MeasurementTimeoutException failed) {
+        } catch (MeasurementFailedException failed) {
             throw RequestFailed.notAccepted("The measurement failed: " + failed.getMessage() + ".");
         }
     }

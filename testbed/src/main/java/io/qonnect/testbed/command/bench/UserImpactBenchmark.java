@@ -5,7 +5,7 @@ import io.qonnect.client.RequestFailed;
 import io.qonnect.client.publish.ApplicationFileReader;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.name.AppKey;
-import io.qonnect.testbed.bench.observe.MeasurementTimeoutException;
+import io.qonnect.testbed.bench.observe.MeasurementFailedException;
 import io.qonnect.testbed.bench.observe.MemberClusterWatcher;
 import io.qonnect.testbed.federation.Distribution;
 import io.qonnect.testbed.federation.Federation;
@@ -125,7 +125,7 @@ final class UserImpactBenchmark implements AutoCloseable {
                 one.get();
             }
         } catch (ExecutionException failed) {
-            throw new MeasurementTimeoutException(String.valueOf(failed.getCause()), failed);
+            throw new MeasurementFailedException(String.valueOf(failed.getCause()), failed);
         } finally {
             threads.shutdownNow();
         }

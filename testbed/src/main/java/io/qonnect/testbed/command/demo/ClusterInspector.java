@@ -2,7 +2,7 @@ package io.qonnect.testbed.command.demo;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.testbed.kubernetes.ApiResource;
-import io.qonnect.testbed.kubernetes.ClusterView;
+import io.qonnect.testbed.kubernetes.ClusterApiClient;
 import io.qonnect.testbed.kubernetes.DeploymentAvailability;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -14,12 +14,12 @@ import java.util.TreeMap;
 
 /** Reads the Deployments of a namespace directly from each API server, independently of watches and topics. */
 final class ClusterInspector {
-    private final Map<String, ClusterView> views = new TreeMap<>();
+    private final Map<String, ClusterApiClient> views = new TreeMap<>();
     private final String namespace;
     private final ComponentDeployments workloads;
 
     ClusterInspector(Map<String, Path> kubeconfigs, String namespace, ComponentDeployments workloads) {
-        kubeconfigs.forEach((cluster, file) -> views.put(cluster, ClusterView.of(file)));
+        kubeconfigs.forEach((cluster, file) -> views.put(cluster, ClusterApiClient.of(file)));
         this.namespace = namespace;
         this.workloads = workloads;
     }

@@ -160,7 +160,8 @@ public final class FederationFlags {
 
     /** Formats the flags for a command that repeats this run, such as {@code --members 9 --leads 3 --profile fast}. */
     public String text() {
-        return "--members " + members() + " --leads " + leads() + " --profile " + profile() + (streams == null ? "" : " --streams " + streams) + (servers == null ? "" : " --servers " + servers);
+        return "--members " + members() + " --leads " + leads() + " --profile " + profile()
+                + (streams == null ? "" : " --streams " + streams) + (servers == null ? "" : " --servers " + servers);
     }
 
     /** Selects clusters with real nodes; fails if the user asked for another kind of cluster. */

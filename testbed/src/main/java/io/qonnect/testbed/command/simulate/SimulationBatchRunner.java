@@ -6,10 +6,10 @@ import io.qonnect.cli.render.Table;
 import io.qonnect.client.SuggestedCommandFormatter;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.testbed.simulation.CoverageTargets;
-import io.qonnect.testbed.simulation.Profile;
 import io.qonnect.testbed.simulation.Simulation;
 import io.qonnect.testbed.simulation.SimulationOptions;
 import io.qonnect.testbed.simulation.SimulationOutcome;
+import io.qonnect.testbed.simulation.SimulationSizeLimits;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
@@ -31,7 +31,8 @@ final class SimulationBatchRunner {
      * @return 0 if every invariant holds, 1 if one is violated, 5 if the simulation itself failed
      */
     static int simulate(SimulationRequest request, Console console) throws InterruptedException {
-        Profile profile = Profile.valueOf(request.size().name());
+        SimulationSizeLimits profile =
+                SimulationSizeLimits.valueOf(request.size().name());
         try (SeedReportWriter report = new SeedReportWriter(request.report())) {
             if (request.replay()) {
                 SimulationOutcome outcome =
@@ -86,7 +87,7 @@ final class SimulationBatchRunner {
     /** Observes a series of simulation runs: collects totals, prints progress and failures. */
     private static final class SimulationBatchObserver implements ParallelSeedRunner.Observer {
         private final SimulationRequest request;
-        private final Profile profile;
+        private final SimulationSizeLimits profile;
         private final Console console;
         private final SeedReportWriter report;
         private final SimulationBatchTotals totals = new SimulationBatchTotals();
@@ -94,7 +95,7 @@ final class SimulationBatchRunner {
         private long lastProgressNanos = startNanos;
 
         private SimulationBatchObserver(
-                SimulationRequest request, Profile profile, Console console, SeedReportWriter report) {
+                SimulationRequest request, SimulationSizeLimits profile, Console console, SeedReportWriter report) {
             this.request = request;
             this.profile = profile;
             this.console = console;
@@ -110,7 +111,7 @@ final class SimulationBatchRunner {
                 console.data("seed " + seed + ": " + describeOutcome(outcome));
                 console.data("  " + outcome.options().text());
                 console.data("  replay: " + SuggestedCommandFormatter.PROGRAM + " simulate --replay " + seed
-                        + (profile == Profile.small ? "" : " --size " + profile));
+                        + (profile == SimulationSizeLimits.small ? "" : " --size " + profile));
             }
             long now = System.nanoTime();
             if (now - lastProgressNanos >= PROGRESS_INTERVAL_NANOS) {

@@ -4,7 +4,7 @@ import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.record.Sha256;
 import io.qonnect.kb.topic.Topics;
-import io.qonnect.testbed.history.TopicRecord;
+import io.qonnect.testbed.history.RecordedKafkaRecord;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 public final class TopicRecorder implements AutoCloseable {
     private final KafkaConsumer<byte[], byte[]> consumer;
     private final List<TopicPartition> partitions = new ArrayList<>();
-    private final List<TopicRecord> records = new ArrayList<>();
+    private final List<RecordedKafkaRecord> records = new ArrayList<>();
     private final AtomicBoolean stopped = new AtomicBoolean();
     private String lead = "lead-1";
     private long epoch;
@@ -89,7 +89,7 @@ public final class TopicRecorder implements AutoCloseable {
         }
         Header id = record.headers().lastHeader("ce_id");
         byte @Nullable [] value = record.value();
-        records.add(new TopicRecord(
+        records.add(new RecordedKafkaRecord(
                 record.topic(),
                 record.partition(),
                 record.offset(),
@@ -124,7 +124,7 @@ public final class TopicRecorder implements AutoCloseable {
     }
 
     /** Returns all records read so far, in order within each partition. */
-    public synchronized List<TopicRecord> records() {
+    public synchronized List<RecordedKafkaRecord> records() {
         return List.copyOf(records);
     }
 

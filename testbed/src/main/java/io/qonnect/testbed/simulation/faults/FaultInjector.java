@@ -3,7 +3,7 @@ package io.qonnect.testbed.simulation.faults;
 import io.qonnect.testbed.simulation.DiscreteEventEngine;
 import io.qonnect.testbed.simulation.SimulatedFederation;
 import io.qonnect.testbed.simulation.model.SimLead;
-import io.qonnect.testbed.simulation.model.SimMember;
+import io.qonnect.testbed.simulation.model.SimMemberCluster;
 import io.qonnect.testbed.simulation.model.SimStreamsTask;
 import java.util.Arrays;
 import java.util.List;
@@ -15,7 +15,7 @@ public final class FaultInjector {
     private final SimulatedFederation world;
     private final DiscreteEventEngine engine;
     private final List<Fault> faults;
-    private final List<SimMember> clusters;
+    private final List<SimMemberCluster> clusters;
 
     public FaultInjector(SimulatedFederation world) {
         this.world = world;
@@ -51,7 +51,7 @@ public final class FaultInjector {
     }
 
     private void inject(Fault fault) {
-        SimMember cluster = clusters.get(engine.random(RANDOM).nextInt(clusters.size()));
+        SimMemberCluster cluster = clusters.get(engine.random(RANDOM).nextInt(clusters.size()));
         SimLead lead = world.leads.get(engine.random(RANDOM).nextInt(world.leads.size()));
         world.count("fault " + fault);
         engine.trace(() -> "fault " + fault);
@@ -100,7 +100,7 @@ public final class FaultInjector {
      * sends commands to the cluster before noticing that the cluster is silent. In half of the cases, the cluster can
      * send reports again before it can receive the later commands.
      */
-    private void cutForLong(SimMember cluster, long nanos) {
+    private void cutForLong(SimMemberCluster cluster, long nanos) {
         cluster.cut(nanos);
         engine.after(engine.span("moment", 0, 300), "a wish", world.users::publishRandomApplication);
         if (engine.chance("moment", 0.5)) {
@@ -114,7 +114,7 @@ public final class FaultInjector {
         }
     }
 
-    private void open(SimMember cluster) {
+    private void open(SimMemberCluster cluster) {
         if (world.faults()) {
             world.operators.open(cluster.name);
         }

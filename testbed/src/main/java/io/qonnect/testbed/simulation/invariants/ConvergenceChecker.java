@@ -15,7 +15,7 @@ import io.qonnect.kb.link.Links;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
-import io.qonnect.kb.score.Candidate;
+import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.kb.score.ScoreSheet;
 import io.qonnect.testbed.simulation.SimulatedFederation;
@@ -23,7 +23,7 @@ import io.qonnect.testbed.simulation.model.SimCronJobs;
 import io.qonnect.testbed.simulation.model.SimCrossClusterLinks;
 import io.qonnect.testbed.simulation.model.SimKafkaTopics;
 import io.qonnect.testbed.simulation.model.SimLead;
-import io.qonnect.testbed.simulation.model.SimMember;
+import io.qonnect.testbed.simulation.model.SimMemberCluster;
 import io.qonnect.testbed.simulation.model.SimUsers;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -72,7 +72,7 @@ public final class ConvergenceChecker {
     }
 
     /** Checks that a cluster's {@link ClusterProfile} shows it as ready, with its actual cordon state and metrics. */
-    private void profile(SimMember cluster) {
+    private void profile(SimMemberCluster cluster) {
         ClusterProfile profile = world.assess.profiles.get(cluster.name);
         if (profile == null) {
             missing.add("there is no profile of " + cluster.name);
@@ -135,7 +135,7 @@ public final class ConvergenceChecker {
             decision.copies().forEach(c -> known.add(c.component() + " in " + c.cluster()));
             decision.kept().forEach(k -> known.add(k.component() + " in " + k.cluster()));
         }
-        for (SimMember cluster : world.clusters.values()) {
+        for (SimMemberCluster cluster : world.clusters.values()) {
             for (ComponentKey key : cluster.inventory.withData(app).stream().toList()) {
                 String place = key.component() + " in " + cluster.name;
                 expect(known.contains(place), "nobody knows of the data of %s, %s", app, place);
@@ -187,7 +187,7 @@ public final class ConvergenceChecker {
      * Checks that the cluster has exactly the Kubernetes objects that the component's spec lists. If one of them is a
      * CronJob, it must not be suspended.
      */
-    private void objects(ComponentKey key, Wish wish, SimMember cluster) {
+    private void objects(ComponentKey key, Wish wish, SimMemberCluster cluster) {
         Set<String> listed = wish.wanted()
                 .flatMap(spec -> spec.component(key.component()))
                 .<Set<String>>map(ObjectIds::listedBy)
@@ -246,7 +246,7 @@ public final class ConvergenceChecker {
             missing.add(key + " is pending, and not wanted any more");
             return;
         }
-        for (SimMember cluster : world.clusters.values()) {
+        for (SimMemberCluster cluster : world.clusters.values()) {
             ClusterRegistration registration = world.operators.registration(cluster.name);
             expect(
                     registration.closed()
@@ -293,7 +293,7 @@ public final class ConvergenceChecker {
     private void place(AppKey app, Wish wish, Decision decision, Copy copy) {
         ComponentKey key = app.component(copy.component());
         ScoreSheet sheet = world.score.sheets.get(app);
-        List<Candidate> candidates = sheet == null || sheet.generation() != wish.generation()
+        List<CandidateCluster> candidates = sheet == null || sheet.generation() != wish.generation()
                 ? List.of()
                 : sheet.component(copy.component()).map(ComponentScores::candidates).orElse(List.of()).stream()
                         .filter(c -> c.cluster().equals(copy.cluster()) || canMoveTo(c.cluster(), key, decision, copy))
@@ -335,13 +335,13 @@ public final class ConvergenceChecker {
      * Whether the component should stay in its current cluster, because no candidate is better by at least the minimum
      * improvement. The current cluster therefore need not rank first.
      */
-    static boolean isGood(String cluster, List<Candidate> candidates) {
+    static boolean isGood(String cluster, List<CandidateCluster> candidates) {
         return candidates.stream()
                 .filter(c -> c.cluster().equals(cluster))
                 .anyMatch(current -> candidates.stream().noneMatch(c -> isBetter(c, current)));
     }
 
-    private static boolean isBetter(Candidate alternative, Candidate current) {
+    private static boolean isBetter(CandidateCluster alternative, CandidateCluster current) {
         return alternative.tierRank() == current.tierRank()
                 ? alternative.total() > current.total()
                         && MoveGainCalculator.of(alternative, current) >= SimulatedFederation.MIN_IMPROVEMENT
@@ -366,7 +366,7 @@ public final class ConvergenceChecker {
                 copy.stamp());
     }
 
-    private void member(SimMember cluster, ComponentKey key, Copy copy) {
+    private void member(SimMemberCluster cluster, ComponentKey key, Copy copy) {
         if (!cluster.name.equals(copy.cluster())) {
             expect(!cluster.objects.running.containsKey(key), "%s runs in %s, too", key, cluster.name);
         } else if (cluster.serves(key)) {

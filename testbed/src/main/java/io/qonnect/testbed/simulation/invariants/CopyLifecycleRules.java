@@ -8,12 +8,12 @@ import io.qonnect.kb.decision.ProviderBinding;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.report.ComponentReport;
-import io.qonnect.kb.score.Candidate;
+import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.testbed.history.CopyTransitionChecker;
 import io.qonnect.testbed.simulation.Invariant;
 import io.qonnect.testbed.simulation.InvariantViolation;
 import io.qonnect.testbed.simulation.SimulatedFederation;
-import io.qonnect.testbed.simulation.model.SimMember;
+import io.qonnect.testbed.simulation.model.SimMemberCluster;
 import io.qonnect.testbed.simulation.model.SimReadingSources;
 import io.qonnect.testbed.simulation.model.SimUsers;
 import java.time.Duration;
@@ -153,7 +153,7 @@ public final class CopyLifecycleRules implements CopyTransitionChecker.Applicati
         if (!bound || consumer.state() != CopyState.Serving || !consumer.wasAvailable()) {
             return;
         }
-        SimMember cluster = world.cluster(consumer.cluster());
+        SimMemberCluster cluster = world.cluster(consumer.cluster());
         Optional<Stamp> runs = cluster.runsCleanly(app.component(consumer.component()));
         List<ProviderBinding> used = runs.map(
                         stamp -> bindings.getOrDefault(place(app, consumer) + "/" + stamp, List.of()))
@@ -230,8 +230,8 @@ public final class CopyLifecycleRules implements CopyTransitionChecker.Applicati
                 && serves(before, old)
                 && serves(after, old)) {
             world.count("moved by an offer");
-            Candidate to = world.checker.sheets.cited(after, now.component(), now.cluster());
-            Candidate from = world.checker.sheets.cited(after, now.component(), old.cluster());
+            CandidateCluster to = world.checker.sheets.cited(after, now.component(), now.cluster());
+            CandidateCluster from = world.checker.sheets.cited(after, now.component(), old.cluster());
             if (to != null && from != null) {
                 gains(key, to, from);
             }
@@ -248,7 +248,7 @@ public final class CopyLifecycleRules implements CopyTransitionChecker.Applicati
         since.put(key, after.at());
     }
 
-    private void gains(String component, Candidate to, Candidate from) {
+    private void gains(String component, CandidateCluster to, CandidateCluster from) {
         // skip moves by price: announced prices may promise a future gain that the current values do not show
         if (FaultyReadingRules.isScoredBy(SimReadingSources.PRICE, to)) {
             world.count("moved by a calendar");

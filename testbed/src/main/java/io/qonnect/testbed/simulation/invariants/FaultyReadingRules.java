@@ -2,7 +2,7 @@ package io.qonnect.testbed.simulation.invariants;
 
 import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.cluster.FactState;
-import io.qonnect.kb.score.Candidate;
+import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.kb.score.ScoreSheet;
 import io.qonnect.kb.score.ScoreTerm;
 import io.qonnect.testbed.simulation.Invariant;
@@ -37,7 +37,7 @@ public final class FaultyReadingRules {
      * Checks a move that is meant to save water. The target cluster's water usage must be up to date, and lower than
      * the last known value of the current cluster.
      */
-    static void checkMove(String component, Candidate to, Candidate from) {
+    static void checkMove(String component, CandidateCluster to, CandidateCluster from) {
         if (!isScoredBy(SimReadingSources.WATER, to) || !isScoredBy(SimReadingSources.WATER, from)) {
             return;
         }
@@ -56,7 +56,7 @@ public final class FaultyReadingRules {
     }
 
     /** Whether a metric counts in the score of a cluster, by itself or as a part of another objective. */
-    static boolean isScoredBy(Objective metric, Candidate candidate) {
+    static boolean isScoredBy(Objective metric, CandidateCluster candidate) {
         return candidate.terms().stream()
                 .anyMatch(
                         term -> term.objective().equals(metric) || term.parts().containsKey(metric.name()));

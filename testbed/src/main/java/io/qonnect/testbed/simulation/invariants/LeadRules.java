@@ -5,7 +5,7 @@ import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.DecisionLogReducer;
 import io.qonnect.kb.decision.DecisionLogReducer.Verdict;
 import io.qonnect.kb.name.Stamp;
-import io.qonnect.planner.output.OutgoingRecord;
+import io.qonnect.planner.output.ComponentOutputRecord;
 import io.qonnect.testbed.simulation.Invariant;
 import io.qonnect.testbed.simulation.InvariantViolation;
 import io.qonnect.testbed.simulation.SimulatedFederation;
@@ -118,7 +118,11 @@ public final class LeadRules {
      * @param tail epoch and sequence number of the last command with the same key that the lead has read
      */
     public void checkSend(
-            OutgoingRecord outgoing, String term, @Nullable String lease, DecisionLogReducer reducer, Stamp tail) {
+            ComponentOutputRecord outgoing,
+            String term,
+            @Nullable String lease,
+            DecisionLogReducer reducer,
+            Stamp tail) {
         checkLease(lease, "carries");
         checkOwnTerm(term, reducer, "carries " + outgoing.stamp());
         byte[] value = outgoing.value();

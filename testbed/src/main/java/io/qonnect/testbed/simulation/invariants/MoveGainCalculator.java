@@ -2,7 +2,7 @@ package io.qonnect.testbed.simulation.invariants;
 
 import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.cluster.FactState;
-import io.qonnect.kb.score.Candidate;
+import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.kb.score.ScoreTerm;
 import java.util.List;
 
@@ -19,7 +19,7 @@ final class MoveGainCalculator {
      * returns the mean of their gains. Returns NaN if the clusters cannot be compared, for example because a value is
      * outdated.
      */
-    static double of(Candidate to, Candidate from) {
+    static double of(CandidateCluster to, CandidateCluster from) {
         if (to.terms().size() != 1 || from.terms().size() != 1) {
             return Double.NaN;
         }

@@ -10,8 +10,8 @@ import io.qonnect.kb.name.Stamp;
 import io.qonnect.testbed.simulation.Invariant;
 import io.qonnect.testbed.simulation.InvariantViolation;
 import io.qonnect.testbed.simulation.SimulatedFederation;
+import io.qonnect.testbed.simulation.model.ApplicationVersionHistory;
 import io.qonnect.testbed.simulation.model.SimObjectInventory;
-import io.qonnect.testbed.simulation.model.WishHistory;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -51,7 +51,7 @@ public final class ObjectHandoverRules {
     public void checkDeletion(String cluster, Command command, String id, SimObjectInventory.LiveObject object) {
         AppKey app = command.component().application();
         Decision cause = decisions.get(command.stamp());
-        WishHistory versions = world.users.versions;
+        ApplicationVersionHistory versions = world.users.versions;
         if (cause == null
                 || !object.reliedOn
                 || !versions.listsThroughout(app, id, object.generation, cause.generation())) {

@@ -7,7 +7,7 @@ import io.qonnect.testbed.simulation.Invariant;
 import io.qonnect.testbed.simulation.InvariantViolation;
 import io.qonnect.testbed.simulation.SimulatedFederation;
 import io.qonnect.testbed.simulation.model.SimLead;
-import io.qonnect.testbed.simulation.model.SimMember;
+import io.qonnect.testbed.simulation.model.SimMemberCluster;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -48,7 +48,7 @@ public final class ReplayChecker {
         Map<AppKey, Decision> before = new TreeMap<>(world.checker.reducer.decisions());
         long changes = changes();
         world.leads.forEach(SimLead::kill);
-        world.clusters.values().forEach(SimMember::restartAgent);
+        world.clusters.values().forEach(SimMemberCluster::restartAgent);
         world.assess.replay();
         world.score.replay();
         long end = engine.now() + MAX_ELECTION_NANOS;

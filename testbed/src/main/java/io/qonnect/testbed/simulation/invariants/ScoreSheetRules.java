@@ -5,7 +5,7 @@ import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.DecisionInputs;
 import io.qonnect.kb.name.AppKey;
-import io.qonnect.kb.score.Candidate;
+import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.kb.score.ScoreSheet;
 import io.qonnect.testbed.history.CopyTransitionChecker;
 import io.qonnect.testbed.simulation.Invariant;
@@ -27,7 +27,7 @@ public final class ScoreSheetRules {
      * The rated clusters of each published {@link ScoreSheet}. The outer key identifies the sheet by application,
      * generation and offset in the {@code cluster-profiles} topic. The inner key is {@code component@cluster}.
      */
-    private final Map<String, Map<String, Candidate>> listed = new HashMap<>();
+    private final Map<String, Map<String, CandidateCluster>> listed = new HashMap<>();
 
     /** Identifies the {@link ScoreSheet} on which each application's last decision was based. */
     private final Map<AppKey, SheetReference> last = new HashMap<>();
@@ -84,7 +84,7 @@ public final class ScoreSheetRules {
     }
 
     public void published(ScoreSheet sheet) {
-        Map<String, Candidate> places = listed.computeIfAbsent(
+        Map<String, CandidateCluster> places = listed.computeIfAbsent(
                 key(sheet.application(), sheet.generation(), sheet.profileOffset()), k -> new HashMap<>());
         sheet.components()
                 .forEach(component -> component
@@ -100,7 +100,7 @@ public final class ScoreSheetRules {
      * the sheet does not list the cluster.
      */
     @Nullable
-    Candidate cited(Decision decision, String component, String cluster) {
+    CandidateCluster cited(Decision decision, String component, String cluster) {
         DecisionInputs inputs = Objects.requireNonNull(decision.cited());
         AppKey app = Objects.requireNonNull(decision.application());
         return listed.getOrDefault(key(app, inputs.generation(), inputs.profileOffset()), Map.of())
@@ -113,7 +113,7 @@ public final class ScoreSheetRules {
             return;
         }
         AppKey app = Objects.requireNonNull(after.application());
-        Map<String, Candidate> places = listed.get(key(app, inputs.generation(), inputs.profileOffset()));
+        Map<String, CandidateCluster> places = listed.get(key(app, inputs.generation(), inputs.profileOffset()));
         if (places == null) {
             throw new InvariantViolation(
                     Invariant.S8,

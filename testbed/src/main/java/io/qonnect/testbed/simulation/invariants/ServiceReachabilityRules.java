@@ -4,12 +4,12 @@ import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.link.Links;
-import io.qonnect.kb.link.Route;
 import io.qonnect.kb.link.ServiceEndpoints;
+import io.qonnect.kb.link.ServiceRoute;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.report.LinkReport;
-import io.qonnect.planner.output.LinkRecord;
+import io.qonnect.planner.output.NetworkingOutputRecord;
 import io.qonnect.testbed.history.CopyTransitionChecker;
 import io.qonnect.testbed.simulation.Invariant;
 import io.qonnect.testbed.simulation.InvariantViolation;
@@ -120,7 +120,7 @@ public final class ServiceReachabilityRules {
      * Services are ignored, and so are Services that a newer application version removes.
      */
     private void checkProviders(AppKey app, Copy replaced, Copy successor, Decision after) {
-        for (Route previousRoute : report(app, replaced.cluster()).routes()) {
+        for (ServiceRoute previousRoute : report(app, replaced.cluster()).routes()) {
             String provider =
                     world.users.versions.lister(app, "Service/" + previousRoute.service(), after.generation());
             if (provider != null
@@ -146,7 +146,7 @@ public final class ServiceReachabilityRules {
      * Checks that calls are still routed to a lost cluster while it has the only endpoints of a Service. Its pods may
      * well be running, although its agent is silent. Services that the application no longer lists are exempt.
      */
-    public void checkLinks(LinkRecord record, Function<AppKey, Optional<Decision>> decisions) {
+    public void checkLinks(NetworkingOutputRecord record, Function<AppKey, Optional<Decision>> decisions) {
         byte[] value = record.value();
         if (value == null || !record.recordKey().startsWith(Links.KEY)) {
             return;

@@ -46,7 +46,7 @@ public final class SilentClusterRules {
     private final long lostAfter;
     private final long returningFor;
     private final double massShare;
-    private final Map<String, ClusterView> views = new TreeMap<>();
+    private final Map<String, ObservedCluster> views = new TreeMap<>();
     private long lastTickAt = NEVER;
     private long awakeSince;
     private long leadsSince = NEVER;
@@ -57,7 +57,7 @@ public final class SilentClusterRules {
     private long onlySilentSince;
 
     /** The lead's view of one cluster. */
-    private static final class ClusterView {
+    private static final class ObservedCluster {
         /**
          * Whether the last node report showed a ready node. Heartbeats of a cluster without a ready node are ignored.
          */
@@ -92,7 +92,7 @@ public final class SilentClusterRules {
         lostAfter = times.liveness().lostAfter();
         returningFor = times.liveness().returningFor();
         massShare = times.liveness().massShare();
-        clusters.forEach(c -> views.put(c, new ClusterView()));
+        clusters.forEach(c -> views.put(c, new ObservedCluster()));
     }
 
     /**
@@ -118,7 +118,7 @@ public final class SilentClusterRules {
      *     the cluster is alive now
      */
     public void onReport(String cluster, Report report, boolean old, long now) {
-        ClusterView view = view(cluster);
+        ObservedCluster view = view(cluster);
         if (report.heartbeat() != null && !old) {
             view.awaitsAgent = report.heartbeat().stopping();
         }
@@ -133,7 +133,7 @@ public final class SilentClusterRules {
         }
     }
 
-    private static void returns(ClusterView view, long now) {
+    private static void returns(ObservedCluster view, long now) {
         view.lost = false;
         view.returnedAt = now;
     }
@@ -151,7 +151,7 @@ public final class SilentClusterRules {
     }
 
     private void lost(String cluster, long now) {
-        ClusterView view = view(cluster);
+        ObservedCluster view = view(cluster);
         if (view.lastHeartbeatAt == NEVER) {
             // the cluster never sent a heartbeat, so its first heartbeat will not count as a return from being lost
             return;
@@ -185,7 +185,7 @@ public final class SilentClusterRules {
      * Whether the lead certainly counts the cluster as alive: a heartbeat arrived while this replica was leading, and
      * the cluster is neither lost nor possibly returning.
      */
-    private boolean isCertainlyAlive(ClusterView view) {
+    private boolean isCertainlyAlive(ObservedCluster view) {
         return view.lastHeartbeatAt >= leadsSince && !view.lost && !view.doubtful;
     }
 
@@ -230,7 +230,7 @@ public final class SilentClusterRules {
                             .isPresent()) {
                 continue;
             }
-            ClusterView view = view(copy.cluster());
+            ObservedCluster view = view(copy.cluster());
             InvariantViolation.unless(
                     !view.lost && silent(copy.cluster(), now) < lostAfter,
                     Invariant.Silence,
@@ -262,7 +262,7 @@ public final class SilentClusterRules {
         return now - Math.max(view(cluster).lastHeartbeatAt, awakeSince);
     }
 
-    private ClusterView view(String cluster) {
+    private ObservedCluster view(String cluster) {
         return Objects.requireNonNull(views.get(cluster), cluster);
     }
 }

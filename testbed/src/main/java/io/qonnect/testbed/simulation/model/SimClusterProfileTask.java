@@ -6,8 +6,8 @@ import io.qonnect.kb.record.UnreadableRecordException;
 import io.qonnect.streams.assess.AssessCore;
 import io.qonnect.streams.assess.AssessSettings;
 import io.qonnect.streams.assess.ReadingValidator;
-import io.qonnect.streams.core.Effect;
 import io.qonnect.streams.core.IncomingRecord;
+import io.qonnect.streams.core.StreamEffect;
 import io.qonnect.testbed.simulation.SimulatedFederation;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -52,7 +52,7 @@ public final class SimClusterProfileTask extends SimStreamsTask {
     }
 
     @Override
-    List<Effect> record(String topic, int offset, SimKafkaTopics.Entry entry) {
+    List<StreamEffect> record(String topic, int offset, SimKafkaTopics.Entry entry) {
         byte[] key = entry.key().getBytes(StandardCharsets.UTF_8);
         Object value = entry.value();
         IncomingRecord incoming = new IncomingRecord(topic, 0, offset, key, value == null ? null : Json.bytes(value));
@@ -62,8 +62,8 @@ public final class SimClusterProfileTask extends SimStreamsTask {
     }
 
     @Override
-    List<Effect> tick() {
-        List<Effect> effects = new ArrayList<>(world.hasReadings ? readings() : List.of());
+    List<StreamEffect> tick() {
+        List<StreamEffect> effects = new ArrayList<>(world.hasReadings ? readings() : List.of());
         effects.addAll(core.tick(engine.now()));
         return effects;
     }
@@ -72,7 +72,7 @@ public final class SimClusterProfileTask extends SimStreamsTask {
      * Reads the {@code readings} topic from the offset that this stage has stored, as the separate consumer for that
      * topic does in production.
      */
-    private List<Effect> readings() {
+    private List<StreamEffect> readings() {
         List<SimKafkaTopics.@Nullable Entry> log = world.log.topic(SimKafkaTopics.READINGS);
         List<ReadingValidator.CheckedReading> records = new ArrayList<>();
         for (int offset = (int) core.nextReading(); offset < log.size(); offset++) {
@@ -84,7 +84,7 @@ public final class SimClusterProfileTask extends SimStreamsTask {
     }
 
     @Override
-    List<Effect> republish() {
+    List<StreamEffect> republish() {
         return core.republishAll(engine.now());
     }
 

@@ -56,13 +56,13 @@ public final class SimCronJobs {
 
     private final SimulatedFederation world;
     private final DiscreteEventEngine engine;
-    private final SimMember cluster;
+    private final SimMemberCluster cluster;
     private final Map<AppKey, CronJob> cronJobs = new TreeMap<>();
 
     /** The last state of deleted CronJobs, which exists only in the agent's memory. */
     private final Map<ComponentKey, BatchJobStatus.Schedule> deleted = new TreeMap<>();
 
-    SimCronJobs(SimulatedFederation world, SimMember cluster) {
+    SimCronJobs(SimulatedFederation world, SimMemberCluster cluster) {
         this.world = world;
         this.engine = world.engine;
         this.cluster = cluster;

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SimCrossClusterLinks {
     private final SimulatedFederation world;
-    private final SimMember cluster;
+    private final SimMemberCluster cluster;
 
     /** The cross-cluster Service routes that are applied in the cluster. They survive restarts of the agent. */
     private final Map<AppKey, Links> applied = new TreeMap<>();
@@ -42,7 +42,7 @@ public final class SimCrossClusterLinks {
     /** The time until which newly exported Services get no endpoints. */
     private long exportsLateUntil;
 
-    SimCrossClusterLinks(SimulatedFederation world, SimMember cluster) {
+    SimCrossClusterLinks(SimulatedFederation world, SimMemberCluster cluster) {
         this.world = world;
         this.cluster = cluster;
     }

@@ -36,7 +36,7 @@ public final class SimExclusiveWorkloads {
 
     private final SimulatedFederation world;
     private final DiscreteEventEngine engine;
-    private final SimMember cluster;
+    private final SimMemberCluster cluster;
     private final SimWatchdogFence fence;
     private final Map<ComponentKey, Workload> workloads = new TreeMap<>();
 
@@ -49,7 +49,7 @@ public final class SimExclusiveWorkloads {
     private int versions;
     private long lastLateWrite;
 
-    SimExclusiveWorkloads(SimulatedFederation world, SimMember cluster) {
+    SimExclusiveWorkloads(SimulatedFederation world, SimMemberCluster cluster) {
         this.world = world;
         this.engine = world.engine;
         this.cluster = cluster;

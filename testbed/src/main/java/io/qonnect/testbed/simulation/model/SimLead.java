@@ -15,8 +15,8 @@ import io.qonnect.planner.lead.LeadEffect;
 import io.qonnect.planner.lead.LeadInput;
 import io.qonnect.planner.leadership.LeadershipStateMachine;
 import io.qonnect.planner.liveness.ClusterState;
-import io.qonnect.planner.output.LinkRecord;
-import io.qonnect.planner.output.OutgoingRecord;
+import io.qonnect.planner.output.ComponentOutputRecord;
+import io.qonnect.planner.output.NetworkingOutputRecord;
 import io.qonnect.testbed.simulation.DiscreteEventEngine;
 import io.qonnect.testbed.simulation.Invariant;
 import io.qonnect.testbed.simulation.InvariantViolation;
@@ -384,12 +384,12 @@ public final class SimLead {
      *
      * @param tail epoch and sequence number of the last command with the same key that the replica has read
      */
-    void checkSend(OutgoingRecord outgoing, Stamp tail) {
+    void checkSend(ComponentOutputRecord outgoing, Stamp tail) {
         world.checker.leads.checkSend(outgoing, term, lease.heldLease(), core.decisionLog(), tail);
     }
 
     /** Checks that the routes about to be sent to a cluster do not drop the only endpoints of a Service. */
-    void checkSend(LinkRecord links) {
+    void checkSend(NetworkingOutputRecord links) {
         calls.checkLinks(links, core.decisionLog()::decision);
     }
 }

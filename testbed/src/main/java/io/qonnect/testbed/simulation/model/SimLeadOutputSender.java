@@ -5,12 +5,12 @@ import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.planner.lead.LeadInput;
+import io.qonnect.planner.output.ComponentOutputRecord;
+import io.qonnect.planner.output.LeadOutputRecord;
 import io.qonnect.planner.output.LinkInputForwarder;
 import io.qonnect.planner.output.LinkReconciler;
-import io.qonnect.planner.output.LinkRecord;
-import io.qonnect.planner.output.OutgoingRecord;
+import io.qonnect.planner.output.NetworkingOutputRecord;
 import io.qonnect.planner.output.OutputReconciler;
-import io.qonnect.planner.output.OutputRecord;
 import io.qonnect.testbed.simulation.DiscreteEventEngine;
 import io.qonnect.testbed.simulation.SimulatedFederation;
 import io.qonnect.testbed.simulation.faults.Fault;
@@ -113,7 +113,7 @@ final class SimLeadOutputSender {
             return;
         }
         sending = true;
-        for (LinkRecord link : links.next(BATCH)) {
+        for (NetworkingOutputRecord link : links.next(BATCH)) {
             if (world.injects("links", Fault.CarryFailed)) {
                 links.failed(link);
             } else {
@@ -124,7 +124,7 @@ final class SimLeadOutputSender {
                 send(link);
             }
         }
-        for (OutgoingRecord outgoing : reconciler.next(BATCH)) {
+        for (ComponentOutputRecord outgoing : reconciler.next(BATCH)) {
             if (world.injects("carry", Fault.CarryFailed)) {
                 reconciler.failed(outgoing);
             } else {
@@ -137,7 +137,7 @@ final class SimLeadOutputSender {
         }
     }
 
-    private void send(OutputRecord outgoing) {
+    private void send(LeadOutputRecord outgoing) {
         long delay = engine.span("carry", 1, 10);
         if (world.injects("carry", Fault.CarryLate)) {
             delay += engine.span("carry", 500, 5_000);

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.agent.inventory.AppInventory;
 import io.qonnect.agent.inventory.InventoryEntry;
 import io.qonnect.agent.inventory.ObjectRef;
+import io.qonnect.agent.reconcile.ComponentReconciler;
 import io.qonnect.agent.reconcile.ObsoleteObjectFinder;
-import io.qonnect.agent.reconcile.Reconciler;
 import io.qonnect.agent.reconcile.handover.ObjectOwnershipTransfer;
 import io.qonnect.kb.application.ObjectIds;
 import io.qonnect.kb.command.Command;
@@ -42,11 +42,11 @@ public final class SimObjectInventory {
     }
 
     private final SimulatedFederation world;
-    private final SimMember cluster;
+    private final SimMemberCluster cluster;
     private final Map<AppKey, AppInventory> inventories = new TreeMap<>();
     private final Map<AppKey, Map<String, LiveObject>> objects = new TreeMap<>();
 
-    SimObjectInventory(SimulatedFederation world, SimMember cluster) {
+    SimObjectInventory(SimulatedFederation world, SimMemberCluster cluster) {
         this.world = world;
         this.cluster = cluster;
     }
@@ -59,7 +59,7 @@ public final class SimObjectInventory {
         ComponentKey key = wanted.component();
         AppKey app = key.application();
         Command command = ObjectOwnershipTransfer.effective(wanted, of(app));
-        List<ObjectRef> listed = Reconciler.refs(command);
+        List<ObjectRef> listed = ComponentReconciler.refs(command);
         boolean inherits = listed.stream()
                 .map(ObjectRef::id)
                 .anyMatch(id -> !ObjectIds.isShareable(id) && !has(key, id) && serves(app, id));

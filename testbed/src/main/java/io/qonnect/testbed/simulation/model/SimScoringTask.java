@@ -9,7 +9,7 @@ import io.qonnect.kb.record.Json;
 import io.qonnect.kb.record.UnreadableRecordException;
 import io.qonnect.kb.score.RescoreRequest;
 import io.qonnect.kb.score.ScoreSheet;
-import io.qonnect.streams.core.Effect;
+import io.qonnect.streams.core.StreamEffect;
 import io.qonnect.streams.score.ScoreCore;
 import io.qonnect.testbed.simulation.SimulatedFederation;
 import io.qonnect.testbed.simulation.invariants.FaultyReadingRules;
@@ -53,7 +53,7 @@ public final class SimScoringTask extends SimStreamsTask {
     }
 
     @Override
-    List<Effect> record(String topic, int offset, SimKafkaTopics.Entry entry) {
+    List<StreamEffect> record(String topic, int offset, SimKafkaTopics.Entry entry) {
         advance();
         Object value = entry.value();
         if (value instanceof Wish wish) {
@@ -70,9 +70,9 @@ public final class SimScoringTask extends SimStreamsTask {
     }
 
     @Override
-    List<Effect> tick() {
+    List<StreamEffect> tick() {
         advance();
-        List<Effect> effects = new ArrayList<>();
+        List<StreamEffect> effects = new ArrayList<>();
         while (core.hasPendingWork()) {
             effects.addAll(core.next().orElse(List.of()));
         }
@@ -86,7 +86,7 @@ public final class SimScoringTask extends SimStreamsTask {
     }
 
     @Override
-    List<Effect> republish() {
+    List<StreamEffect> republish() {
         core.queueRepublish(begins);
         begins = false;
         return List.of();

@@ -2,7 +2,7 @@ package io.qonnect.testbed.simulation.model;
 
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.record.UnreadableRecordException;
-import io.qonnect.streams.core.Effect;
+import io.qonnect.streams.core.StreamEffect;
 import io.qonnect.testbed.simulation.DiscreteEventEngine;
 import io.qonnect.testbed.simulation.SimulatedFederation;
 import io.qonnect.testbed.simulation.faults.Fault;
@@ -54,13 +54,13 @@ public abstract class SimStreamsTask {
 
     abstract void restore(String key, byte[] value) throws UnreadableRecordException;
 
-    abstract List<Effect> record(String topic, int offset, SimKafkaTopics.Entry entry);
+    abstract List<StreamEffect> record(String topic, int offset, SimKafkaTopics.Entry entry);
 
     /** Runs the stage's periodic work; called at a fixed interval. */
-    abstract List<Effect> tick();
+    abstract List<StreamEffect> tick();
 
     /** Asks the stage to publish everything again. */
-    abstract List<Effect> republish();
+    abstract List<StreamEffect> republish();
 
     /** Called after a published record was appended. */
     abstract void published(int offset, Object value);
@@ -130,20 +130,20 @@ public abstract class SimStreamsTask {
         return topics().contains(topic) ? committed.getOrDefault(topic, 0) : Integer.MAX_VALUE;
     }
 
-    private void applyEffect(Effect effect) {
-        if (effect instanceof Effect.StoreValue keep) {
+    private void applyEffect(StreamEffect effect) {
+        if (effect instanceof StreamEffect.StoreValue keep) {
             Object value = keep.value();
             if (value == null) {
                 store.remove(keep.key());
             } else {
                 store.put(keep.key(), value);
             }
-        } else if (effect instanceof Effect.Publish publish) {
+        } else if (effect instanceof StreamEffect.Publish publish) {
             publish(publish.key(), publish.value());
-        } else if (effect instanceof Effect.Unpublish unpublish) {
+        } else if (effect instanceof StreamEffect.Unpublish unpublish) {
             throw new IllegalStateException(
                     name + " forgets " + unpublish.key() + ", for which no simulation is long enough");
-        } else if (effect instanceof Effect.WriteDeadLetter refuse) {
+        } else if (effect instanceof StreamEffect.WriteDeadLetter refuse) {
             throw new IllegalStateException(name + " refuses what the simulation wrote: " + refuse.letter());
         }
     }

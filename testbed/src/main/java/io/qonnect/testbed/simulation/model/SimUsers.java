@@ -47,7 +47,7 @@ public final class SimUsers {
     /** Name of the component that has the CronJob, before {@link ComponentRegrouper} renames or merges components. */
     private static final String WITH_CRON_JOB = "ratings";
 
-    public final WishHistory versions = new WishHistory();
+    public final ApplicationVersionHistory versions = new ApplicationVersionHistory();
 
     private final SimulatedFederation world;
     private final DiscreteEventEngine engine;

@@ -49,14 +49,14 @@ final class SimWatchdogFence {
         this.engine = engine;
         this.name = name;
         this.stop = stop;
-        fenceController = new FenceLeaseController(name, SimMember.HEARTBEAT, engine.now());
+        fenceController = new FenceLeaseController(name, SimMemberCluster.HEARTBEAT, engine.now());
         silenceTimer = new AgentSilenceTimer(FENCE_TIMEOUT, engine.now());
     }
 
     /** Starts a new agent in place of the old one. */
     void agent(String incarnation) {
         int ownIncarnation = ++agent;
-        fenceController = new FenceLeaseController(incarnation, SimMember.HEARTBEAT, engine.now());
+        fenceController = new FenceLeaseController(incarnation, SimMemberCluster.HEARTBEAT, engine.now());
         runIteration(ownIncarnation);
     }
 

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 public final class SimWorkloads {
     private final SimulatedFederation world;
     private final DiscreteEventEngine engine;
-    private final SimMember cluster;
+    private final SimMemberCluster cluster;
     private final String name;
 
     /** Running workloads by component. */
@@ -68,7 +68,7 @@ public final class SimWorkloads {
         }
     }
 
-    SimWorkloads(SimulatedFederation world, SimMember cluster) {
+    SimWorkloads(SimulatedFederation world, SimMemberCluster cluster) {
         this.world = world;
         this.engine = world.engine;
         this.cluster = cluster;

@@ -1,8 +1,9 @@
 package io.qonnect.testbed.command.federation;
 
-import picocli.CommandLine;
 import static org.assertj.core.api.Assertions.assertThat;
+
 import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
 
 class FederationFlagsTest {
     @Test

@@ -8,9 +8,9 @@ import io.qonnect.cli.Main;
 import io.qonnect.kb.record.Json;
 import io.qonnect.testbed.simulation.Invariant;
 import io.qonnect.testbed.simulation.InvariantViolation;
-import io.qonnect.testbed.simulation.Profile;
 import io.qonnect.testbed.simulation.SimulationOptions;
 import io.qonnect.testbed.simulation.SimulationOutcome;
+import io.qonnect.testbed.simulation.SimulationSizeLimits;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -46,7 +46,7 @@ class SimulationBatchRunnerTest {
         Set<Long> seeds = new TreeSet<>();
         for (String line : Files.readAllLines(report)) {
             JsonNode seed = Json.mapper().readTree(line);
-            SimulationOptions options = SimulationOptions.draw(seed.path("seed").asLong(), Profile.small);
+            SimulationOptions options = SimulationOptions.draw(seed.path("seed").asLong(), SimulationSizeLimits.small);
             seeds.add(options.seed());
             assertThat(seed.path("holds").asBoolean()).isTrue();
             assertThat(seed.path("options").path("clusters").asInt()).isEqualTo(options.clusters());
@@ -83,7 +83,7 @@ class SimulationBatchRunnerTest {
     private static SimulationOutcome failsAtTen(long seed) {
         InvariantViolation violation = seed == 10 ? new InvariantViolation(Invariant.S1, "ten") : null;
         return new SimulationOutcome(
-                SimulationOptions.draw(seed, Profile.small),
+                SimulationOptions.draw(seed, SimulationSizeLimits.small),
                 0,
                 0,
                 Duration.ZERO,

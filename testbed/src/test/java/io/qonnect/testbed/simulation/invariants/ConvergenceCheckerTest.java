@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.cluster.FactState;
-import io.qonnect.kb.score.Candidate;
+import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.kb.score.ScoreTerm;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class ConvergenceCheckerTest {
     @Test
     void isGoodWithoutSufficientlyBetterPlace() {
-        Candidate best = candidate("best", 0.9, 0, 2.4);
+        CandidateCluster best = candidate("best", 0.9, 0, 2.4);
         assertThat(ConvergenceChecker.isGood("best", List.of(best, candidate("here", 0.5, 0, 2.6))))
                 .isTrue();
         assertThat(ConvergenceChecker.isGood("here", List.of(best, candidate("here", 0.5, 0, 2.5))))
@@ -31,14 +31,14 @@ class ConvergenceCheckerTest {
      */
     @Test
     void isNotGoodWhenSecondBestGainsEnough() {
-        List<Candidate> places =
+        List<CandidateCluster> places =
                 List.of(candidate("best", 0.9, 0, 2.5), candidate("second", 0.8, 0, 2), candidate("here", 0.5, 0, 2.5));
         assertThat(ConvergenceChecker.isGood("here", places)).isFalse();
     }
 
-    private static Candidate candidate(String cluster, double total, int tierRank, double watts) {
+    private static CandidateCluster candidate(String cluster, double total, int tierRank, double watts) {
         ScoreTerm power = new ScoreTerm(
                 Objective.energy, watts, "W", total, 1, total, FactState.Fresh, "measured", null, Map.of());
-        return new Candidate(cluster, total, tierRank, List.of(power));
+        return new CandidateCluster(cluster, total, tierRank, List.of(power));
     }
 }

@@ -13,8 +13,8 @@ import java.util.Locale;
 public record AllowedKind(String apiVersion, String kind) {
     /** Returns the built-in kinds in the order in which they are applied. Custom kinds are not listed. */
     public static List<AllowedKind> all() {
-        return Arrays.stream(Kind.values())
-                .filter(k -> k != Kind.Custom)
+        return Arrays.stream(ManifestKind.values())
+                .filter(k -> k != ManifestKind.Custom)
                 .map(k -> new AllowedKind(k.apiVersion(), k.name()))
                 .toList();
     }

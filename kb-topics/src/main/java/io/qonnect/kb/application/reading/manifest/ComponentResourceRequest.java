@@ -66,7 +66,7 @@ public record ComponentResourceRequest(
         if (object.kind().isIntegration()) {
             return Math.min(Math.max(number(spec, "replicas", 1), 0), MAX_PODS);
         }
-        Optional<LocatedValue> job = object.kind() == Kind.Job
+        Optional<LocatedValue> job = object.kind() == ManifestKind.Job
                 ? spec
                 : spec.flatMap(s -> s.field("jobTemplate")).flatMap(t -> t.field("spec"));
         int parallel = number(job, "parallelism", 1);

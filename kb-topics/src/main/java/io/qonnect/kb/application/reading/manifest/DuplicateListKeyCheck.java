@@ -42,7 +42,7 @@ public final class DuplicateListKeyCheck {
     }
 
     public void check(Manifest object, Optional<LocatedValue> pod) {
-        if (object.kind() == Kind.Service) {
+        if (object.kind() == ManifestKind.Service) {
             object.at().field("spec").ifPresent(spec -> check(spec, SERVICE_LIST_KEYS));
         }
         if (object.kind().hasTemplate() && pod.isPresent()) {

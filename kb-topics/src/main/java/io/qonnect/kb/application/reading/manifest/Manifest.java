@@ -12,7 +12,7 @@ import io.qonnect.kb.reader.LocatedValue;
  * @param at the object as written in the document
  * @param object the object, ready to apply
  */
-public record Manifest(Kind kind, String kindName, String name, LocatedValue at, ObjectNode object) {
+public record Manifest(ManifestKind kind, String kindName, String name, LocatedValue at, ObjectNode object) {
     /** Returns kind and name, which together identify the object. */
     public String id() {
         return kindName + "/" + name;

@@ -90,12 +90,12 @@ public final class ManifestReader {
         if (hooks.shouldSkip(at)) {
             return;
         }
-        Optional<Kind> kind = allowed(kindAt.orElse(at), kindName.get(), apiVersion.get());
+        Optional<ManifestKind> kind = allowed(kindAt.orElse(at), kindName.get(), apiVersion.get());
         Optional<String> name = metadata(at, kind);
         if (kind.isPresent()) {
             schema.check(at, apiVersion.get(), kindName.get());
         }
-        boolean isWellFormed = kind.filter(Kind::hasTemplate).isEmpty()
+        boolean isWellFormed = kind.filter(ManifestKind::hasTemplate).isEmpty()
                 || checks.required(at, "spec", "Write the object's spec")
                         .filter(checks::isObject)
                         .isPresent();
@@ -107,7 +107,7 @@ public final class ManifestReader {
                     .filter(metadata -> kind.get().isThirdParty() || checks.isObject(metadata))
                     .ifPresent(this::labels);
             at.field("spec").ifPresent(this::checkTemplateLabels);
-            String group = kind.get().isThirdParty() ? "." + Kind.group(apiVersion.get()) : "";
+            String group = kind.get().isThirdParty() ? "." + ManifestKind.group(apiVersion.get()) : "";
             all.add(new Manifest(kind.get(), kindName.get() + group, name.get(), at, applyForm(at.value())));
         }
     }
@@ -151,12 +151,12 @@ public final class ManifestReader {
                 .forEach(this::labels);
     }
 
-    private Optional<Kind> allowed(LocatedValue at, String name, String apiVersion) {
-        Optional<Kind> kind = Kind.of(apiVersion, name);
+    private Optional<ManifestKind> allowed(LocatedValue at, String name, String apiVersion) {
+        Optional<ManifestKind> kind = ManifestKind.of(apiVersion, name);
         if (kind.isEmpty()) {
             checks.add(at.wrong(
                     ErrorCodes.KIND_NOT_ALLOWED,
-                    "an application may have " + Kind.allowed(),
+                    "an application may have " + ManifestKind.allowed(),
                     RefusedKindHints.suggestAlternative(name)));
         } else if (!kind.get().isWrittenIn(apiVersion)) {
             checks.add(at.problem(
@@ -168,7 +168,7 @@ public final class ManifestReader {
         return kind;
     }
 
-    private Optional<String> metadata(LocatedValue at, Optional<Kind> kind) {
+    private Optional<String> metadata(LocatedValue at, Optional<ManifestKind> kind) {
         Optional<LocatedValue> metadata = checks.required(at, "metadata", "Write metadata with the object's name");
         if (metadata.isEmpty() || !checks.isObject(metadata.get())) {
             return Optional.empty();
@@ -204,11 +204,11 @@ public final class ManifestReader {
         }
     }
 
-    private Optional<String> name(LocatedValue at, Optional<Kind> kind) {
+    private Optional<String> name(LocatedValue at, Optional<ManifestKind> kind) {
         Optional<String> text = checks.text(at);
-        boolean label = kind.filter(k -> k == Kind.Service).isPresent();
-        boolean ofRights =
-                kind.filter(k -> k == Kind.Role || k == Kind.RoleBinding).isPresent();
+        boolean label = kind.filter(k -> k == ManifestKind.Service).isPresent();
+        boolean ofRights = kind.filter(k -> k == ManifestKind.Role || k == ManifestKind.RoleBinding)
+                .isPresent();
         boolean fits = text.isEmpty()
                 || (label ? DnsLabel.is(text.get()) : isSubdomain(text.get()))
                 || (ofRights && RBAC_NAME.matcher(text.get()).matches());

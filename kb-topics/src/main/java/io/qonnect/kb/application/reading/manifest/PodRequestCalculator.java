@@ -7,7 +7,7 @@ import io.qonnect.kb.quantity.ParsedQuantity;
 import io.qonnect.kb.reader.DidYouMean;
 import io.qonnect.kb.reader.ErrorCodes;
 import io.qonnect.kb.reader.LocatedValue;
-import io.qonnect.kb.reader.Problems;
+import io.qonnect.kb.reader.ProblemCollector;
 import io.qonnect.kb.reader.ValueChecks;
 import java.util.List;
 import java.util.Optional;
@@ -37,8 +37,8 @@ public final class PodRequestCalculator {
     }
 
     /** Returns the request of one pod of an object that has already been checked; zero if it describes no pod. */
-    public static Resources ofAccepted(Kind kind, JsonNode manifest) {
-        PodRequestCalculator calculator = new PodRequestCalculator(new ValueChecks(new Problems()));
+    public static Resources ofAccepted(ManifestKind kind, JsonNode manifest) {
+        PodRequestCalculator calculator = new PodRequestCalculator(new ValueChecks(new ProblemCollector()));
         LocatedValue object = LocatedValue.withoutPosition(manifest);
         if (kind.isIntegration()) {
             return calculator.ofTrait(CamelTraitReader.container(object));

@@ -19,7 +19,7 @@ public final class PodSelectorCheck {
     }
 
     public void check(Manifest object) {
-        boolean selects = object.kind().hasReplicas() || object.kind() == Kind.DaemonSet;
+        boolean selects = object.kind().hasReplicas() || object.kind() == ManifestKind.DaemonSet;
         Optional<LocatedValue> selector = object.at().field("spec").flatMap(spec -> spec.field("selector"));
         if (!selects || selector.isEmpty()) {
             return;

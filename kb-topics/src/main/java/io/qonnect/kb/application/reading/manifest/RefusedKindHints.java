@@ -33,9 +33,9 @@ final class RefusedKindHints {
     static String suggestAlternative(String kind) {
         String suggestion = DidYouMean.hint(
                 kind,
-                Stream.of(Kind.values())
-                        .filter(k -> k != Kind.Custom)
-                        .map(Kind::name)
+                Stream.of(ManifestKind.values())
+                        .filter(k -> k != ManifestKind.Custom)
+                        .map(ManifestKind::name)
                         .toList());
         return ALTERNATIVES.getOrDefault(
                 kind,

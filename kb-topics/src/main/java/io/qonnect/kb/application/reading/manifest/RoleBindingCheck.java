@@ -23,7 +23,7 @@ public final class RoleBindingCheck {
     }
 
     public void check(Manifest object) {
-        if (object.kind() != Kind.RoleBinding) {
+        if (object.kind() != ManifestKind.RoleBinding) {
             return;
         }
         object.at()

@@ -3,7 +3,7 @@ package io.qonnect.testbed.command.demo.sensors;
 import io.qonnect.kb.record.Json;
 import io.qonnect.testbed.TestbedException;
 import io.qonnect.testbed.kubernetes.ApiResource;
-import io.qonnect.testbed.kubernetes.ClusterView;
+import io.qonnect.testbed.kubernetes.ClusterApiClient;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -20,14 +20,14 @@ final class PipeWebhookClient {
 
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-    private final ClusterView cluster;
+    private final ClusterApiClient cluster;
 
     /**
      * Creates a client for the Pipes of one cluster.
      *
      * @param cluster the cluster in which the Pipes run
      */
-    PipeWebhookClient(ClusterView cluster) {
+    PipeWebhookClient(ClusterApiClient cluster) {
         this.cluster = cluster;
     }
 

@@ -1,0 +1,90 @@
+package io.qonnect.client.doctor;
+
+import com.fasterxml.jackson.annotation.JsonValue;
+import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.event.EventReasons;
+import java.util.EnumSet;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** The entries of docs/runbook.md that findings refer to. */
+public enum RunbookEntry {
+    AGENT_FAULT("AgentFault"),
+    ALREADY_EXISTS("AlreadyExists"),
+    CLUSTER_LOST(EventReasons.CLUSTER_LOST),
+    CLUSTER_SUSPECTED(EventReasons.CLUSTER_SUSPECTED),
+    COPY_FAILED(EventReasons.COPY_FAILED),
+    COPY_NOT_AVAILABLE(EventReasons.COPY_NOT_AVAILABLE),
+    COPY_STRANDED(EventReasons.COPY_STRANDED),
+    COPY_STUCK("A copy does not go on"),
+    EPOCH_FLOOR(EventReasons.EPOCH_FLOOR),
+    FENCE_AWAITED(PendingComponent.FENCE_AWAITED),
+    INBOX_BEHIND(EventReasons.INBOX_BEHIND),
+    INVENTORY_UNREADABLE("InventoryUnreadable"),
+    KAFKA_SET_UP("Kafka is not set up as it must be"),
+    KIND_NOT_SERVED("KindNotServed"),
+    LOG_BEHIND("LogBehind"),
+    LOG_CUT(EventReasons.LOG_CUT),
+    LOG_TRIM_FAILED(EventReasons.LOG_TRIM_FAILED),
+    MASS_FAILURE(EventReasons.MASS_FAILURE),
+    NAMESPACE_NOT_ALLOWED("NamespaceNotAllowed"),
+    NOSPACE("NOSPACE"),
+    NOTHING_SCORED("Nothing is scored"),
+    NOT_CONNECTED("Clusters do not reach each other"),
+    NOT_LET_IN("Kafka does not let a client in"),
+    NOT_READY("NotReady"),
+    NOT_REGISTERED("NotRegistered"),
+    NO_BROKER("No broker answers"),
+    OPEN_LOAD_BALANCERS("Load balancers are open to anybody"),
+    READING_REFUSED(EventReasons.READING_REFUSED),
+    SOURCE_SILENT("A source is silent"),
+    RECORD_UNREADABLE(EventReasons.RECORD_UNREADABLE),
+    REPEATEDLY_FAILED(PendingComponent.REPEATEDLY_FAILED),
+    DATA_KEPT(PendingComponent.DATA_KEPT),
+    SPEC_REFUSED(EventReasons.SPEC_REFUSED),
+    TERMINATING("Terminating"),
+    TERM_ENDED(EventReasons.TERM_ENDED),
+    UNSCHEDULABLE(EventReasons.UNSCHEDULABLE),
+    VERSIONS_DIFFER("Versions differ");
+
+    /**
+     * The entries that {@link #ofComponent} can return. Their headings equal the reason codes that agents report for a
+     * component.
+     */
+    private static final Set<RunbookEntry> COMPONENT_RUNBOOKS = EnumSet.of(
+            AGENT_FAULT, ALREADY_EXISTS, INVENTORY_UNREADABLE, KIND_NOT_SERVED, NAMESPACE_NOT_ALLOWED, TERMINATING);
+
+    private final String heading;
+
+    RunbookEntry(String heading) {
+        this.heading = heading;
+    }
+
+    /** Returns the entry for a reason in an agent's report; empty = it has no entry. */
+    static Optional<RunbookEntry> ofComponent(@Nullable String reason) {
+        return COMPONENT_RUNBOOKS.stream().filter(e -> e.heading.equals(reason)).findFirst();
+    }
+
+    /** The heading in the runbook. */
+    @JsonValue
+    public String heading() {
+        return heading;
+    }
+
+    /** The anchor of the heading, as Markdown renderers create it. */
+    public String anchor() {
+        return anchor(heading);
+    }
+
+    /** Returns the anchor of a heading. */
+    static String anchor(String heading) {
+        return heading.toLowerCase(Locale.ROOT).replace(' ', '-').replaceAll("[^a-z0-9_-]", "");
+    }
+
+    @Override
+    public String toString() {
+        return heading;
+    }
+}

@@ -1,0 +1,29 @@
+package io.qonnect.kb.link;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+
+/**
+ * Where the calls to one Service go from one cluster. A Service with pods in several components has a route for each.
+ *
+ * @param service name of the Service
+ * @param component the component that has the pods
+ * @param cluster the cluster that answers
+ * @param way how the calls get there, such as {@code node ports}
+ * @param empty whether the route is known to have no endpoint
+ * @param foreign whether another application calls by this route
+ */
+public record ServiceRoute(
+        String service,
+        String component,
+        String cluster,
+        String way,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean empty,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean foreign) {
+    /** The network path ({@code way}) of calls that stay in the caller's own cluster. */
+    public static final String LOCAL = "same cluster";
+
+    /** Creates a route with endpoints for callers of the same application. */
+    public ServiceRoute(String service, String component, String cluster, String way) {
+        this(service, component, cluster, way, false, false);
+    }
+}
