@@ -90,7 +90,7 @@ public final class ReachabilityProber {
         }
     }
 
-    /** Returns an application's exported endpoints with the probe results and the cluster set's state added. */
+    /** Adds to an application's exported endpoints what is known of their reachability from other clusters. */
     public Map<String, ServiceEndpoints> addTo(Map<String, ServiceEndpoints> exports, AppKey application) {
         LoadBalancerReadinessGate gate = gates.get(application);
         if (gate == null) {

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Backtest {
     private final MetricSeries series;
-    private final PlanCostCalculator costs;
+    private final ZoneScheduleCostCalculator costs;
     private final int[] plan;
     private final int[] bestFixed;
     private final Result result;
@@ -74,7 +74,7 @@ public final class Backtest {
     Backtest(String metric, String unit, Duration moveTime, MetricSeries series, int[] plan) {
         this.series = series;
         this.plan = plan;
-        this.costs = new PlanCostCalculator(series, moveTime);
+        this.costs = new ZoneScheduleCostCalculator(series, moveTime);
         this.bestFixed = costs.fixed(costs.bestFixedZone());
         int[] optimum = costs.optimum();
         double possible = costs.mean(bestFixed) - costs.mean(optimum);
@@ -86,12 +86,12 @@ public final class Backtest {
                 series.step().toSeconds(),
                 moveTime.toSeconds(),
                 costs.mean(plan),
-                PlanCostCalculator.moves(plan),
+                ZoneScheduleCostCalculator.moves(plan),
                 costs.mean(bestFixed),
                 series.zones().get(bestFixed[0]),
                 costs.mean(optimum),
-                PlanCostCalculator.moves(optimum),
-                possible > PlanCostCalculator.ROUNDING ? (costs.mean(bestFixed) - costs.mean(plan)) / possible : null,
+                ZoneScheduleCostCalculator.moves(optimum),
+                possible > ZoneScheduleCostCalculator.ROUNDING ? (costs.mean(bestFixed) - costs.mean(plan)) / possible : null,
                 IntStream.range(0, series.zones().size()).mapToObj(this::zone).toList());
     }
 

@@ -15,9 +15,9 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Decides which applications of a backup are published, and why the others are not.
+ * Decides which applications of a backup are restored, and why the others are not.
  *
- * @param published documents by application
+ * @param published the documents to publish again, by application
  * @param existing applications that Kafka already has, possibly in a newer version than the backup
  * @param deleted applications that were deleted after the backup, and were not requested by name
  * @param refused applications that this version of QONNECT no longer accepts, with their problems

@@ -40,8 +40,7 @@ public final class TenantLimitPredictor {
     }
 
     /**
-     * Returns the problems that the limits of an application's namespace cause; empty = the limits allow the
-     * application.
+     * Returns the application's violations of its namespace's limits; empty = there are none.
      */
     public static List<Problem> problems(FederationView view, Application application) {
         AppKey key = application.key();

@@ -140,7 +140,7 @@ final class ApplicationChangeHandlers {
      * Returns the precondition for a read-modify-write change, so that it cannot overwrite a concurrent change. The
      * request's own precondition is used if it has one other than {@code If-Match: *}.
      *
-     * @param generation the generation that was read, which is expected otherwise
+     * @param generation the generation that was read; it becomes the precondition of a request that has none
      */
     private static Optional<ExpectedGeneration> basedOn(ApiRequest request, long generation) {
         return request.expected()

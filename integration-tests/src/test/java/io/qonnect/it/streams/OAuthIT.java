@@ -8,7 +8,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.qonnect.streams.kafka.StreamsProcess;
 import io.qonnect.streams.kafka.StreamsSettings;
 import io.qonnect.testbed.kafka.Broker;
-import io.qonnect.testbed.kafka.TokenValidator;
+import io.qonnect.testbed.kafka.AcceptAllTokenValidator;
 import io.qonnect.testbed.process.PortAllocator;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -86,7 +86,7 @@ class OAuthIT {
             listener.name.%1$s.sasl.enabled.mechanisms=OAUTHBEARER
             listener.name.%1$s.oauthbearer.sasl.jaas.config=org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule required;
             listener.name.%1$s.oauthbearer.sasl.server.callback.handler.class=%2$s
-            """.formatted("detour" + port, TokenValidator.class.getName()));
+            """.formatted("detour" + port, AcceptAllTokenValidator.class.getName()));
     }
 
     private static String token() {

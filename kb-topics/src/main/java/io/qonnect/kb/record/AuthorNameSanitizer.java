@@ -4,7 +4,7 @@ import io.qonnect.kb.reader.SafeText;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The name of whoever made a change. The name is supplied by the writer of the record and is not authenticated here.
+ * Makes the name of whoever made a change safe to store and show. The name is supplied by the writer of the record and is not authenticated here.
  */
 public final class AuthorNameSanitizer {
     /** Upper limit for an author, in characters. */

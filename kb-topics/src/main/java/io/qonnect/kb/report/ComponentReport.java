@@ -93,7 +93,7 @@ public record ComponentReport(
                 List.of());
     }
 
-    /** Returns a copy that says that the component consists only of Jobs, all of which have completed. */
+    /** Returns this report, marked to say that the component consists only of Jobs, all of which have completed. */
     public ComponentReport complete() {
         return new ComponentReport(
                 component,

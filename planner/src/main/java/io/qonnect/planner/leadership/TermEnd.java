@@ -7,7 +7,7 @@ package io.qonnect.planner.leadership;
  * @param detail one sentence
  */
 public record TermEnd(Reason reason, String detail) {
-    /** Reasons for the end of a term. */
+    /** Reasons why a replica stops being the leader. */
     public enum Reason {
         /** The epoch is not above the highest one in the log, or the log belongs to another installation. */
         EpochFloor,

@@ -71,7 +71,7 @@ final class ClusterRefusalCollector {
         }
     }
 
-    /** Returns the number of clusters by reason code. */
+    /** Returns how many clusters cannot take the component, by the code of the reason. */
     Map<String, Integer> reasons() {
         return reasons;
     }

@@ -22,9 +22,9 @@ public record CurrentPlacement(
         boolean newWish,
         @Nullable String leave) {
     /**
-     * Returns the request of one replica plus the request of the component's Jobs.
+     * Returns the resources that one replica and the component's Jobs request together.
      *
-     * @param once the part of the total request that belongs to Jobs, capped at the total; null = none
+     * @param once the resources of the Jobs, which are not divided among the replicas; null = none
      */
     Resources ofOneReplica(@Nullable Resources once) {
         int count = Math.max(1, replicas);

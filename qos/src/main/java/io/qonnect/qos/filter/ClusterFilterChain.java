@@ -16,7 +16,7 @@ public final class ClusterFilterChain {
             new CordonFilter(),
             new ReadinessFilter(),
             new ConstraintFilter(),
-            new KnownValuesFilter(),
+            new MissingMetricFilter(),
             new CapacityFilter());
 
     private ClusterFilterChain() {}

@@ -137,8 +137,8 @@ public final class ScoreCore {
         ClusterProfile before = profiles.put(profile.cluster(), profile);
         ProfileChange change = before == null ? null : new ProfileChange(before, profile);
         if (change != null && change.isUnchanged()) {
-            // the cluster profile is unchanged, as after a periodic republish: store only the offset, because storing
-            // the profile again would lengthen the changelog
+            // An unchanged cluster profile is not stored again, which keeps the changelog topic small. Only the offset
+            // of its record is stored.
             return List.of(new StreamEffect.StoreValue(PROFILE_OFFSET, profileOffset));
         }
         List<StreamEffect> effects = new ArrayList<>();

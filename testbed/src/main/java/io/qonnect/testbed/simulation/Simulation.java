@@ -7,7 +7,7 @@ package io.qonnect.testbed.simulation;
 public final class Simulation {
     private Simulation() {}
 
-    /** Runs a seed in a federation of size {@link SimulationSizeLimits#small}. */
+    /** Runs a simulation with the given random seed, in a federation of size {@link SimulationSizeLimits#small}. */
     public static SimulationOutcome run(long seed) {
         return run(SimulationOptions.draw(seed, SimulationSizeLimits.small));
     }

@@ -232,7 +232,7 @@ public final class ApplicationReader {
         List<ComponentSpec> components =
                 components(drafts, placement.orElse(ClusterAffinity.ANY), startDeadline, adopt);
         QosSpec qos = at.field("qos").map(q -> new QosReader(checks).read(q)).orElse(QosReader.DEFAULT);
-        FailoverReader failover = new FailoverReader(checks, at.field("failover"));
+        FailoverSettingsReader failover = new FailoverSettingsReader(checks, at.field("failover"));
         Optional<LocatedValue> rescheduling = at.field("rescheduling").filter(checks::isObject);
         rescheduling.ifPresent(
                 r -> checks.fields(r, List.of("minImprovementPercent", "cooldown"), UnimplementedFields.RESCHEDULING));

@@ -51,8 +51,7 @@ public final class ObjectOwnershipTracker {
     }
 
     /**
-     * Whether it is recorded which Kubernetes objects a component has in a cluster. Decisions written by older QONNECT
-     * releases lack this record. An empty list counts as recorded.
+     * Whether the decision has a list, even an empty one, of a component's Kubernetes objects in a cluster. Decisions of older QONNECT releases have no such lists.
      */
     public boolean knows(String component, String cluster) {
         return entries.containsKey(component + "/" + cluster);

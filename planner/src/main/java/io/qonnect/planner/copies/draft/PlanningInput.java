@@ -166,7 +166,7 @@ public record PlanningInput(
                         + (seen.text() == null ? "" : ": " + seen.text());
     }
 
-    /** Returns the monotonic time from which a copy that is not Available counts as late; Long.MAX_VALUE = never. */
+    /** Returns the monotonic time by which the pods of a {@link Copy} must be available; Long.MAX_VALUE = never. */
     public long lateAt(Copy copy) {
         ObservedCopy seen = seen(copy);
         if (seen == null) {

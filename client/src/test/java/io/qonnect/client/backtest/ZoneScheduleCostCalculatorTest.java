@@ -11,19 +11,19 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-class PlanCostCalculatorTest {
+class ZoneScheduleCostCalculatorTest {
     private static final Duration HOUR = Duration.ofHours(1);
     private static final Duration HALF = Duration.ofMinutes(30);
 
     @Test
     void oldCopyRunsOnAtTheValueOfTheStepInWhichTheMoveBegins() {
-        PlanCostCalculator costs = new PlanCostCalculator(series(HOUR, new double[][] {{10, 50}, {80, 20}}), HALF);
+        ZoneScheduleCostCalculator costs = new ZoneScheduleCostCalculator(series(HOUR, new double[][] {{10, 50}, {80, 20}}), HALF);
         assertThat(costs.mean(new int[] {0, 1})).isEqualTo((10 + 20 + 80 / 2.0) / 2);
     }
 
     @Test
     void moveEarnsNothingAtANegativePrice() {
-        PlanCostCalculator costs = new PlanCostCalculator(series(HOUR, new double[][] {{10, 50}, {-8, -20}}), HALF);
+        ZoneScheduleCostCalculator costs = new ZoneScheduleCostCalculator(series(HOUR, new double[][] {{10, 50}, {-8, -20}}), HALF);
         assertThat(costs.mean(new int[] {0, 1})).isEqualTo((10 - 20) / 2.0);
     }
 
@@ -32,7 +32,7 @@ class PlanCostCalculatorTest {
         double[] first = {10, 50};
         double[] second = {80, 20};
         double[][] quarters = {first, first, first, first, second, second, second, second};
-        PlanCostCalculator costs = new PlanCostCalculator(series(Duration.ofMinutes(15), quarters), HALF);
+        ZoneScheduleCostCalculator costs = new ZoneScheduleCostCalculator(series(Duration.ofMinutes(15), quarters), HALF);
         assertThat(costs.mean(new int[] {0, 0, 0, 0, 1, 1, 1, 1})).isEqualTo((10 + 20 + 80 / 2.0) / 2);
     }
 
@@ -42,8 +42,8 @@ class PlanCostCalculatorTest {
         for (int run = 0; run < 100; run++) {
             double[][] values = new double[6][];
             Arrays.setAll(values, step -> random.doubles(2, -20, 100).toArray());
-            PlanCostCalculator costs =
-                    new PlanCostCalculator(series(HOUR, values), Duration.ofMinutes(random.nextInt(120)));
+            ZoneScheduleCostCalculator costs =
+                    new ZoneScheduleCostCalculator(series(HOUR, values), Duration.ofMinutes(random.nextInt(120)));
             double cheapest = IntStream.range(0, 1 << values.length)
                     .mapToObj(bits -> IntStream.range(0, values.length)
                             .map(step -> (bits >> step) & 1)
@@ -57,7 +57,7 @@ class PlanCostCalculatorTest {
 
     @Test
     void optimumStaysWhereAMoveGainsNothing() {
-        PlanCostCalculator costs = new PlanCostCalculator(series(HOUR, new double[][] {{5, 1}, {0, 0}, {5, 1}}), HALF);
+        ZoneScheduleCostCalculator costs = new ZoneScheduleCostCalculator(series(HOUR, new double[][] {{5, 1}, {0, 0}, {5, 1}}), HALF);
         assertThat(costs.optimum()).containsExactly(1, 1, 1);
     }
 

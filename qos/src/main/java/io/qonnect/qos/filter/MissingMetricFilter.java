@@ -9,7 +9,7 @@ import io.qonnect.qos.objective.ObjectiveCalculators;
 import java.util.Locale;
 
 /** With {@code whenUnknown: Exclude}, rejects clusters without a fresh value for a weighted objective. */
-final class KnownValuesFilter implements ClusterFilter {
+final class MissingMetricFilter implements ClusterFilter {
     @Override
     public Feasibility check(FilterInput c) {
         if (c.qos().whenUnknown() != UnknownValuePolicy.Exclude) {

@@ -11,14 +11,14 @@ import java.util.stream.IntStream;
  * <p>A move costs extra, because the component keeps running in the old zone until the move ends. A negative value in
  * the old zone counts as 0, so that moving cannot earn money. The first placement has no extra cost.
  */
-final class PlanCostCalculator {
+final class ZoneScheduleCostCalculator {
     /** Costs that differ by less than this count as equal, to allow for rounding errors. */
     static final double ROUNDING = 1e-9;
 
     private final MetricSeries series;
     private final double stepsPerMove;
 
-    PlanCostCalculator(MetricSeries series, Duration moveTime) {
+    ZoneScheduleCostCalculator(MetricSeries series, Duration moveTime) {
         this.series = series;
         this.stepsPerMove = (double) moveTime.toMillis() / series.step().toMillis();
     }

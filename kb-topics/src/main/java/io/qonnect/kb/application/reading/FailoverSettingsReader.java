@@ -16,7 +16,7 @@ import java.util.TreeMap;
  * Reads {@code spec.failover}: how long to wait for a lost cluster, and whether a component must have stopped there
  * before it starts elsewhere.
  */
-final class FailoverReader {
+final class FailoverSettingsReader {
     private static final int MAX_SECONDS = 10 * 365 * 24 * 3600;
     private static final Map<String, Fencing> FENCING =
             new TreeMap<>(Map.of("None", Fencing.None, "Strict", Fencing.Strict));
@@ -26,7 +26,7 @@ final class FailoverReader {
     private final ValueChecks checks;
     private final Optional<LocatedValue> failover;
 
-    FailoverReader(ValueChecks checks, Optional<LocatedValue> failover) {
+    FailoverSettingsReader(ValueChecks checks, Optional<LocatedValue> failover) {
         this.checks = checks;
         this.failover = failover.filter(checks::isObject);
         this.failover.ifPresent(f -> checks.fields(f, List.of("cluster", "fencing"), UnimplementedFields.FAILOVER));

@@ -16,7 +16,7 @@ import org.apache.kafka.common.security.oauthbearer.OAuthBearerToken;
 import org.apache.kafka.common.security.oauthbearer.OAuthBearerValidatorCallback;
 
 /** Accepts every token for the user {@code qonnect} without checking its signature. Instantiated by the broker. */
-public final class TokenValidator implements AuthenticateCallbackHandler {
+public final class AcceptAllTokenValidator implements AuthenticateCallbackHandler {
     @Override
     public void configure(Map<String, ?> settings, String mechanism, List<AppConfigurationEntry> login) {}
 
