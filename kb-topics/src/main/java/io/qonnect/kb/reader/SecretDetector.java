@@ -16,6 +16,9 @@ public final class SecretDetector {
     private static final Pattern CONFIG_MAP = Pattern.compile("kind\\W{1,8}ConfigMap\\b");
     private static final Pattern KEY = Pattern.compile("[-._a-zA-Z0-9]*|[-.a-z0-9]+/[-._a-zA-Z0-9]+");
 
+    /** Limit for searched input. A search takes several times as much memory, and a compressed record can be huge. */
+    private static final int MAX_SEARCHED_BYTES = 2 * StrictDocumentParser.LIMIT;
+
     private SecretDetector() {}
 
     /**
@@ -30,10 +33,10 @@ public final class SecretDetector {
 
     /**
      * Whether encoded text may contain a Secret, by the rules of {@link #mayBeIn(String)}. The bytes may be UTF-8,
-     * UTF-16 or UTF-32, and need not be valid.
+     * UTF-16 or UTF-32, and need not be valid. Input that is too large to search is assumed to contain a Secret.
      */
     public static boolean mayBeIn(byte[] bytes) {
-        return mayBeIn(new String(bytes, StandardCharsets.ISO_8859_1).replace("\0", ""));
+        return bytes.length > MAX_SEARCHED_BYTES || mayBeIn(new String(bytes, StandardCharsets.ISO_8859_1).replace("\0", ""));
     }
 
     /** Whether a key is {@code data} or {@code stringData}, which hold the values of a Secret. */

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param key the record's key as text, cut to 256 characters; null = none
  * @param length length of the value in bytes
  * @param sha256 of the whole value, hex
- * @param value the first 64 KiB of the value, base64; empty when the value may contain a Secret
+ * @param value the first 64 KiB of the value, base64; empty when the value may contain a Secret, or is larger than 2 MiB
  */
 public record DeadLetter(
         String topic,

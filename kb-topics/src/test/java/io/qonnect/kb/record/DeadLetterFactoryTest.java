@@ -46,4 +46,14 @@ class DeadLetterFactoryTest {
         assertThat(letter.value()).isEmpty();
         assertThat(letter.problems()).containsExactly("no");
     }
+
+    @Test
+    void leavesOutAValueThatIsTooLargeToSearchForSecrets() {
+        byte[] value = new byte[20 * 1024 * 1024];
+
+        DeadLetter letter = DeadLetterFactory.of("t", 0, 1, null, value, "TOO_LARGE", List.of("too large"));
+
+        assertThat(letter.value()).isEmpty();
+        assertThat(letter.length()).isEqualTo(value.length);
+    }
 }
