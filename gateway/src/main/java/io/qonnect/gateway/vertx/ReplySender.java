@@ -17,11 +17,7 @@ import org.slf4j.LoggerFactory;
 final class ReplySender {
     private static final Logger LOG = LoggerFactory.getLogger(ReplySender.class);
 
-    /**
-     * How long the rest of a refused request body is read and discarded, so that the client can finish sending and then
-     * read the error reply.
-     */
-    private static final Duration LINGER = Duration.ofSeconds(2);
+    
 
     private ReplySender() {}
 
@@ -39,11 +35,12 @@ final class ReplySender {
         dropUnreadBody(context);
     }
 
+    /** Discards the rest of a refused request body, so that the client can finish sending and then read the error. */
     private static void dropUnreadBody(RoutingContext context) {
         HttpServerRequest request = context.request();
         if (!request.isEnded()) {
             long timer = context.vertx()
-                    .setTimer(LINGER.toMillis(), id -> request.connection().close());
+                    .setTimer(GatewayLimits.BODY_TIMEOUT.toMillis(), id -> request.connection().close());
             request.handler(dropped -> {})
                     .endHandler(end -> context.vertx().cancelTimer(timer))
                     .resume();

@@ -93,6 +93,25 @@ class GatewayLimitsTest {
         api.send("PATCH", "/clusters", "{}").is(405);
     }
 
+    /** Many clients read the reply only after sending the whole body, so an early close would hide the error. */
+    @Test
+    void letsASlowClientFinishARefusedBody() throws IOException, InterruptedException {
+        int chunks = 40;
+        byte[] chunk = new byte[GatewayLimits.BODY_BYTES / 20];
+        String head = "POST /api/v1/applications HTTP/1.1\r\nHost: localhost\r\nAuthorization: Bearer admin\r\n"
+                + "Content-Length: " + chunks * chunk.length + "\r\n\r\n";
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), gateway.port())) {
+            socket.setSoTimeout(60_000);
+            socket.getOutputStream().write(head.getBytes(StandardCharsets.UTF_8));
+            for (int i = 0; i < chunks; i++) {
+                socket.getOutputStream().write(chunk);
+                Thread.sleep(100); // the pace of a slow link
+            }
+
+            assertThat(socket.getInputStream().readNBytes(12)).asString(StandardCharsets.UTF_8).isEqualTo("HTTP/1.1 413");
+        }
+    }
+
     private String firstLine(String request, String rest) throws IOException {
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), gateway.port())) {
             socket.setSoTimeout(60_000);
