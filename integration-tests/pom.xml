@@ -80,6 +80,8 @@
 
   <profiles>
     <profile><id>slow</id>
+      <!-- Several slow tests send at a fixed rate or run real nodes. Two of them at once overload a small machine. -->
+      <properties><jvms>1</jvms></properties>
       <!-- the OpenID provider of LoginIT -->
       <build><plugins><plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId>
         <executions>
