@@ -82,8 +82,11 @@ final class StreamsProperties {
         // a record that Kafka refuses must not fail the task again and again
         p.put(StreamsConfig.PRODUCTION_EXCEPTION_HANDLER_CLASS_CONFIG, WriteFailureHandler.class);
         p.put(WriteFailureHandler.SOURCE, settings.name());
-        // there are no global stores, but without this setting Kafka Streams warns about them at every start
-        p.put("processing.exception.handler.global.enabled", true);
+        // There are no global stores, but without this setting Kafka Streams warns about them at every start. Its
+        // partition assignor repeats the check on the consumer's settings.
+        String handlerForGlobalStores = "processing.exception.handler.global.enabled";
+        p.put(handlerForGlobalStores, true);
+        p.put(StreamsConfig.mainConsumerPrefix(handlerForGlobalStores), true);
         // also read what was published before the first start
         p.put(StreamsConfig.consumerPrefix(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG), "earliest");
         // use static group membership, so that a restarted instance rejoins within a second, without a rebalance
