@@ -91,7 +91,9 @@ public final class Backtest {
                 series.zones().get(bestFixed[0]),
                 costs.mean(optimum),
                 ZoneScheduleCostCalculator.moves(optimum),
-                possible > ZoneScheduleCostCalculator.ROUNDING ? (costs.mean(bestFixed) - costs.mean(plan)) / possible : null,
+                possible > ZoneScheduleCostCalculator.ROUNDING
+                        ? (costs.mean(bestFixed) - costs.mean(plan)) / possible
+                        : null,
                 IntStream.range(0, series.zones().size()).mapToObj(this::zone).toList());
     }
 

@@ -17,13 +17,15 @@ class ZoneScheduleCostCalculatorTest {
 
     @Test
     void oldCopyRunsOnAtTheValueOfTheStepInWhichTheMoveBegins() {
-        ZoneScheduleCostCalculator costs = new ZoneScheduleCostCalculator(series(HOUR, new double[][] {{10, 50}, {80, 20}}), HALF);
+        ZoneScheduleCostCalculator costs =
+                new ZoneScheduleCostCalculator(series(HOUR, new double[][] {{10, 50}, {80, 20}}), HALF);
         assertThat(costs.mean(new int[] {0, 1})).isEqualTo((10 + 20 + 80 / 2.0) / 2);
     }
 
     @Test
     void moveEarnsNothingAtANegativePrice() {
-        ZoneScheduleCostCalculator costs = new ZoneScheduleCostCalculator(series(HOUR, new double[][] {{10, 50}, {-8, -20}}), HALF);
+        ZoneScheduleCostCalculator costs =
+                new ZoneScheduleCostCalculator(series(HOUR, new double[][] {{10, 50}, {-8, -20}}), HALF);
         assertThat(costs.mean(new int[] {0, 1})).isEqualTo((10 - 20) / 2.0);
     }
 
@@ -32,7 +34,8 @@ class ZoneScheduleCostCalculatorTest {
         double[] first = {10, 50};
         double[] second = {80, 20};
         double[][] quarters = {first, first, first, first, second, second, second, second};
-        ZoneScheduleCostCalculator costs = new ZoneScheduleCostCalculator(series(Duration.ofMinutes(15), quarters), HALF);
+        ZoneScheduleCostCalculator costs =
+                new ZoneScheduleCostCalculator(series(Duration.ofMinutes(15), quarters), HALF);
         assertThat(costs.mean(new int[] {0, 0, 0, 0, 1, 1, 1, 1})).isEqualTo((10 + 20 + 80 / 2.0) / 2);
     }
 
@@ -57,7 +60,8 @@ class ZoneScheduleCostCalculatorTest {
 
     @Test
     void optimumStaysWhereAMoveGainsNothing() {
-        ZoneScheduleCostCalculator costs = new ZoneScheduleCostCalculator(series(HOUR, new double[][] {{5, 1}, {0, 0}, {5, 1}}), HALF);
+        ZoneScheduleCostCalculator costs =
+                new ZoneScheduleCostCalculator(series(HOUR, new double[][] {{5, 1}, {0, 0}, {5, 1}}), HALF);
         assertThat(costs.optimum()).containsExactly(1, 1, 1);
     }
 

@@ -9,15 +9,12 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.ext.web.RoutingContext;
 import io.vertx.ext.web.handler.HttpException;
-import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Sends HTTP responses, and turns every failure into an RFC 9457 problem details response. */
 final class ReplySender {
     private static final Logger LOG = LoggerFactory.getLogger(ReplySender.class);
-
-    
 
     private ReplySender() {}
 
@@ -40,7 +37,9 @@ final class ReplySender {
         HttpServerRequest request = context.request();
         if (!request.isEnded()) {
             long timer = context.vertx()
-                    .setTimer(GatewayLimits.BODY_TIMEOUT.toMillis(), id -> request.connection().close());
+                    .setTimer(
+                            GatewayLimits.BODY_TIMEOUT.toMillis(),
+                            id -> request.connection().close());
             request.handler(dropped -> {})
                     .endHandler(end -> context.vertx().cancelTimer(timer))
                     .resume();

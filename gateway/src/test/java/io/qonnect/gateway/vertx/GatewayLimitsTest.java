@@ -108,7 +108,9 @@ class GatewayLimitsTest {
                 Thread.sleep(100); // the pace of a slow link
             }
 
-            assertThat(socket.getInputStream().readNBytes(12)).asString(StandardCharsets.UTF_8).isEqualTo("HTTP/1.1 413");
+            assertThat(socket.getInputStream().readNBytes(12))
+                    .asString(StandardCharsets.UTF_8)
+                    .isEqualTo("HTTP/1.1 413");
         }
     }
 

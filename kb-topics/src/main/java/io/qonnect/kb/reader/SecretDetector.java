@@ -36,7 +36,8 @@ public final class SecretDetector {
      * UTF-16 or UTF-32, and need not be valid. Input that is too large to search is assumed to contain a Secret.
      */
     public static boolean mayBeIn(byte[] bytes) {
-        return bytes.length > MAX_SEARCHED_BYTES || mayBeIn(new String(bytes, StandardCharsets.ISO_8859_1).replace("\0", ""));
+        return bytes.length > MAX_SEARCHED_BYTES
+                || mayBeIn(new String(bytes, StandardCharsets.ISO_8859_1).replace("\0", ""));
     }
 
     /** Whether a key is {@code data} or {@code stringData}, which hold the values of a Secret. */
