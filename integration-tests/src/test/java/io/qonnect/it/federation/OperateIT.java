@@ -41,7 +41,7 @@ class OperateIT {
                 .consuming("db")
                 .component("web", "cloud")
                 .consuming("api");
-        fleet.publish(app);
+        fleet.publishServing(app, 3);
         fleet.awaitPlaced(app.name(), Map.of("web", "cloud-energy", "api", "cloud-energy", "db", "cloud-energy"));
         try (AvailabilityWatch watching = fleet.watch(app.name())) {
             assertThat(run("drain", "cloud-energy"))
@@ -65,7 +65,7 @@ class OperateIT {
     @Test
     void drainReportsAndKeepsWhatCannotMove() {
         App app = App.named("bound").component("web", "cloud").on("cloud-cost");
-        fleet.publish(app);
+        fleet.publishServing(app, 1);
         fleet.awaitPlaced(app.name(), Map.of("web", "cloud-cost"));
         try (AvailabilityWatch watching = fleet.watch(app.name())) {
             assertThat(run("drain", "cloud-cost", "--wait")).isEqualTo(ExitCode.UNKNOWN);
@@ -83,7 +83,7 @@ class OperateIT {
     @Test
     void dryRunPredictsMoves() {
         App app = App.named("asked").component("web", "cloud").wish("energy", 1);
-        fleet.publish(app);
+        fleet.publishServing(app, 1);
         fleet.awaitPlaced(app.name(), Map.of("web", "cloud-energy"));
 
         assertThat(run("set", "qos", app.name(), "carbon=1", "--dry-run=server"))
@@ -105,7 +105,7 @@ class OperateIT {
     @Test
     void cordonKeepsCopiesAndAcceptsNoNewOnes() {
         App old = App.named("before").component("web", "cloud");
-        fleet.publish(old);
+        fleet.publishServing(old, 1);
         fleet.awaitPlaced(old.name(), Map.of("web", "cloud-energy"));
 
         assertThat(run("cordon", "cloud-energy")).isEqualTo(ExitCode.OK);
@@ -171,7 +171,7 @@ class OperateIT {
     @Test
     void forgetsLostClusterAfterConfirmation() {
         App app = App.named("gone").component("web", "cloud").wish("performance", 1);
-        fleet.publish(app);
+        fleet.publishServing(app, 1);
         fleet.awaitPlaced(app.name(), Map.of("web", "cloud-performance"));
         fleet.kill("cloud-performance");
         await("it runs elsewhere")
