@@ -67,8 +67,8 @@ public final class RelativeGainCalculator {
         double lead = ownTerm.unit().isEmpty() && !ownTerm.objective().isMetric()
                 ? meanRelativeDifference(ownTerm.parts(), current.parts())
                 : share(a, b, Math.min(ownTerm.negligible(), current.negligible()));
-        // It is not known here whether higher or lower is better for a custom metric. Its advantage therefore takes its
-        // sign from the normalised scores, where higher is always better.
+        // A custom metric has no known direction here, so its advantage takes the sign of the difference between the
+        // normalised scores, where higher is always better.
         return ObjectiveCalculators.higherIsBetter(ownTerm.objective())
                 .map(higher -> higher ? lead : -lead)
                 .orElseGet(() -> Math.abs(lead) * Math.signum(ownTerm.normalized() - current.normalized()));

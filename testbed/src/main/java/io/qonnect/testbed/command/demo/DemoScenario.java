@@ -177,7 +177,7 @@ final class DemoScenario implements AutoCloseable {
         long before = client.now().decisionState().epoch();
         // Choose an objective that forces a move, to show that the newly elected lead works. Runs with simulated users
         // have few clusters, so the earlier failover has already moved the components to the best cluster for energy.
-        // These runs switch to cost instead.
+        // The objective of such a run is therefore cost.
         Objective wish = users == SimulatedUsers.NONE ? Objective.energy : Objective.cost;
         step("lead " + lead + " is killed, and the wish changes to " + wish, Requirements.moved(wish), () -> {
             faults.kill(lead);
