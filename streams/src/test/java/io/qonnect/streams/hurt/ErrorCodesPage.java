@@ -21,6 +21,10 @@ final class ErrorCodesPage {
         | a record | 1 MiB as written and as JSON, UTF-8, 100,000 lines, 32 levels, 25,000 values, 100 documents |
         | an application | 1 MiB in its normal form, 3 MiB for the largest component, 256 components, 2,000 entries of `connectivity` |
 
+        Kafka limits the compressed size of records, and Streams unpacks all that it fetches before checking them. One record that unpacks to 20 MiB
+        is refused, but twelve that wait together exhaust the default heap of Streams. Let only trusted clients write to Kafka, and give
+        other users [the gateway](api.md), which limits the size of a request.
+
         <!-- Generated from ErrorCodes.java; edit the text there. -->
 
         | code | means | what to do |
