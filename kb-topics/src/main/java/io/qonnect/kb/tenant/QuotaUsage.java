@@ -7,6 +7,7 @@ import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.application.reading.manifest.ManifestKind;
 import io.qonnect.kb.application.reading.manifest.PodRequestCalculator;
 import io.qonnect.kb.cluster.Resources;
+import java.util.List;
 import java.util.stream.Stream;
 
 /**
@@ -23,7 +24,14 @@ public record QuotaUsage(int components, long cpuMillis, long memoryBytes) {
     private static final long MIB = 1024 * 1024;
 
     public static QuotaUsage of(ApplicationSpec spec) {
-        return spec.components().stream().map(QuotaUsage::of).reduce(NONE, QuotaUsage::plus);
+        // an autoscaler also scales the workload of another component, whenever both run in the same cluster
+        List<JsonNode> autoscalers = spec.components().stream()
+                .<JsonNode>flatMap(component -> component.manifests().stream())
+                .filter(manifest -> maxReplicasOf(manifest) > 0)
+                .toList();
+        return spec.components().stream()
+                .map(component -> of(component, autoscalers))
+                .reduce(NONE, QuotaUsage::plus);
     }
 
     /** Returns the total usage of these applications. Deleted ones count as nothing. */
@@ -33,10 +41,10 @@ public record QuotaUsage(int components, long cpuMillis, long memoryBytes) {
                 .reduce(NONE, QuotaUsage::plus);
     }
 
-    private static QuotaUsage of(ComponentSpec component) {
+    private static QuotaUsage of(ComponentSpec component, List<JsonNode> autoscalers) {
         Resources request = component.totalRequest().plus(daemonSetRequest(component));
         return component.manifests().stream()
-                .map(manifest -> addedByAutoscalers(component, manifest))
+                .map(manifest -> addedByAutoscalers(autoscalers, manifest))
                 .reduce(new QuotaUsage(1, request.cpuMillis(), request.memoryBytes()), QuotaUsage::plus);
     }
 
@@ -48,13 +56,13 @@ public record QuotaUsage(int components, long cpuMillis, long memoryBytes) {
                 .reduce(Resources.ZERO, Resources::plus);
     }
 
-    /** Returns the usage of the pods that the component's autoscalers may add to the replicas of one object. */
-    private static QuotaUsage addedByAutoscalers(ComponentSpec component, JsonNode object) {
+    /** Returns the usage of the pods that the autoscalers may add to the replicas of one object. */
+    private static QuotaUsage addedByAutoscalers(List<JsonNode> autoscalers, JsonNode object) {
         ManifestKind kind = kindOf(object);
         if (!kind.hasReplicas() && !kind.isIntegration()) {
             return NONE;
         }
-        long maxReplicas = component.manifests().stream()
+        long maxReplicas = autoscalers.stream()
                 .filter(manifest -> scales(manifest, kind, object))
                 .mapToLong(QuotaUsage::maxReplicasOf)
                 .max()

@@ -153,6 +153,14 @@ class TenantCheckTest {
     }
 
     @Test
+    void countsAnAutoscalerOfAnotherComponent() {
+        String nextComponent = "]}, {name: scaler, manifests: [";
+        String manifests = WEB.formatted("cpu: 100m") + nextComponent + scaledObject("a", "web", 10);
+
+        assertThat(usage(manifests)).isEqualTo(new QuotaUsage(2, 1000, 0));
+    }
+
+    @Test
     void countsAnAutoscaledIntegrationByItsPods() {
         String integration = """
                 {apiVersion: camel.apache.org/v1, kind: Integration, metadata: {name: web},
