@@ -1,5 +1,6 @@
 package io.qonnect.client.view;
 
+import io.qonnect.client.RequestFailed;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.ApplicationSpecHasher;
 import io.qonnect.kb.application.Wish;
@@ -54,6 +55,14 @@ public final class TenantLimitPredictor {
                                 .filter(wish -> !wish.application().equals(key))),
                         QuotaUsage.of(before.stream())))
                 .orElse(List.of());
+    }
+
+    /** Fails if the application violates its namespace's limits. */
+    public static void requireWithinLimits(FederationView view, Application application) {
+        List<Problem> problems = problems(view, application);
+        if (!problems.isEmpty()) {
+            throw RequestFailed.refused(problems.stream().map(Problem::sentence).toList());
+        }
     }
 
     /** Returns the newest version of each application in a namespace, including deletions. */

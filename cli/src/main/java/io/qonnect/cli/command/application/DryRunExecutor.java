@@ -22,10 +22,13 @@ public final class DryRunExecutor {
     private DryRunExecutor() {}
 
     static ServerDryRun.Result runDryRun(ConnectionOptions connection, AppKey application, ApplicationSpec wanted) {
-        FederationView view = view(connection);
-        ApplicationSpec confined = TenantLimitPredictor.accepted(view, new Application(application, wanted))
-                .spec();
-        return new ServerDryRun(DryRunSnapshot.of(view)).run(application, confined);
+        return runDryRun(view(connection), new Application(application, wanted));
+    }
+
+    static ServerDryRun.Result runDryRun(FederationView view, Application wanted) {
+        TenantLimitPredictor.requireWithinLimits(view, wanted);
+        ApplicationSpec confined = TenantLimitPredictor.accepted(view, wanted).spec();
+        return new ServerDryRun(DryRunSnapshot.of(view)).run(wanted.key(), confined);
     }
 
     public static DryRunSnapshot state(ConnectionOptions connection) {

@@ -11,6 +11,7 @@ import io.qonnect.client.versions.SpecDiffGenerator;
 import io.qonnect.client.versions.VersionHistory;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.TenantLimitPredictor;
+import io.qonnect.kb.application.Application;
 import io.qonnect.kb.name.AppKey;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -77,15 +78,15 @@ public final class RollbackCommand extends BaseCommand {
                 rollback.expected(), key, connection.newest(view, key).wish());
         if (dryRun != null) {
             if (output == PublishCommand.Output.text) {
-                VersionHistory versions = VersionHistory.of(collector, key);
-                String diff = SpecDiffGenerator.of(key, versions.side(rollback.from()), versions.side(rollback.to()));
+                SpecDiffGenerator.Side from = VersionHistory.of(collector, key).side(rollback.from());
+                String diff = diff(view, from, rollback.to().generation(), rollback.application());
                 console().raw(diff.isEmpty() ? "" : diff + "\n");
             }
             ChangePreviewPrinter.show(connection, console(), output, rollback.application());
             console().message("Nothing was published. To go back, leave out --dry-run.");
             return ExitCode.OK;
         }
-        takeOver.check(view, key);
+        takeOver.check(view, rollback.application());
         console()
                 .message(
                         TenantLimitPredictor.hash(view, rollback.application())
@@ -98,5 +99,11 @@ public final class RollbackCommand extends BaseCommand {
         ChangePreviewPrinter.warn(console(), rollback.application(), view);
         return new SpecPublisher(connection, console(), waiting, takeOver, output == PublishCommand.Output.name)
                 .publish(rollback.application(), rollback.bytes(), rollback.expected());
+    }
+
+    /** Compares the current version with an earlier one, restricted to the clusters that its tenant has now. */
+    static String diff(FederationView view, SpecDiffGenerator.Side from, long generation, Application earlier) {
+        Application accepted = TenantLimitPredictor.accepted(view, earlier);
+        return SpecDiffGenerator.of(earlier.key(), from, SpecDiffGenerator.Side.of(generation, accepted.spec()));
     }
 }

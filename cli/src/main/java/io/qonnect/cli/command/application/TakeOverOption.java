@@ -7,9 +7,7 @@ import io.qonnect.client.view.TenantLimitPredictor;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.change.ApplicationOwnershipCheck;
 import io.qonnect.kb.name.AppKey;
-import io.qonnect.kb.reader.Problem;
 import io.qonnect.kb.record.ChangeHeaders;
-import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
@@ -50,9 +48,6 @@ final class TakeOverOption {
      */
     void check(FederationView view, Application application) {
         check(view, application.key());
-        List<Problem> problems = TenantLimitPredictor.problems(view, application);
-        if (!problems.isEmpty()) {
-            throw RequestFailed.refused(problems.stream().map(Problem::sentence).toList());
-        }
+        TenantLimitPredictor.requireWithinLimits(view, application);
     }
 }

@@ -1,7 +1,9 @@
 package io.qonnect.cli.command.application;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.qonnect.client.versions.SpecDiffGenerator;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.TopicRecord;
 import io.qonnect.kb.application.Application;
@@ -24,6 +26,24 @@ class DiffCommandTest {
 
         allow(3, "fog-energy");
         assertThat(new DiffCommand().ofFile(view, file)).contains("fog-cost", "fog-energy");
+    }
+
+    @Test
+    void previewOfARollbackKeepsTheClustersOfTheTenant() {
+        Application earlier = new Application(Bookinfo.KEY, Bookinfo.spec().build());
+        Application stored = allow(1, "fog-cost").restrictToClusters(earlier);
+
+        assertThat(RollbackCommand.diff(view, SpecDiffGenerator.Side.of(2, stored.spec()), 0, earlier))
+                .isEmpty();
+    }
+
+    @Test
+    void dryRunRefusesClustersThatTheTenantHasLost() {
+        Application file = new Application(Bookinfo.KEY, Bookinfo.spec().build());
+        Application earlier = allow(1, "fog-cost").restrictToClusters(file);
+        allow(3, "fog-energy");
+
+        assertThatThrownBy(() -> DryRunExecutor.runDryRun(view, earlier)).hasMessageContaining("only fog-energy");
     }
 
     private Tenant allow(long offset, String cluster) {
