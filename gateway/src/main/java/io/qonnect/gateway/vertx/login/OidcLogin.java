@@ -174,9 +174,16 @@ final class OidcLogin implements Login {
                         .toCompletableFuture());
         return Future.fromCompletionStage(renewal, vertx.getOrCreateContext())
                 .map(renewed -> storeSession(request, renewed))
-                .recover(failed -> session.isValid(clock.instant())
-                        ? Future.succeededFuture(session)
-                        : Future.failedFuture(failed));
+                .recover(failed -> {
+                    if (session.isValid(clock.instant())) {
+                        return Future.succeededFuture(session);
+                    }
+                    // An expired session cannot work without a renewal, so let its next request ask the provider again.
+                    if (!(failed instanceof LoginRefused)) {
+                        renewals.asMap().remove(session, renewal);
+                    }
+                    return Future.failedFuture(failed);
+                });
     }
 
     private Future<Void> revoke(RoutingContext request) {

@@ -218,7 +218,6 @@ class OidcLoginTest extends OidcFixture {
         pass(FakeProvider.LIFETIME);
         assertThat(browser.get(port, "/user").status()).isEqualTo(503);
         provider.down = false;
-        pass(Duration.ofMinutes(1));
         assertThat(browser.get(port, "/user").body()).isEqualTo(DEVELOPER);
     }
 
