@@ -4,7 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.agent.kubernetes.client.KubeHttpClient;
 import io.qonnect.agent.kubernetes.views.ExportedServiceMapper;
 import io.qonnect.agent.reconcile.api.ApiFailure;
+import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -17,10 +19,16 @@ import org.slf4j.LoggerFactory;
 final class ExportedPodCache {
     private static final Logger LOG = LoggerFactory.getLogger(ExportedPodCache.class);
     private static final int MAX_PODS = 2_000;
-    private static final int ATTEMPTS = 3;
+
+    /** Pauses before the retries. They are short, as they hold up the endpoints of all exported Services. */
+    private static final List<Long> PAUSES_MILLIS = List.of(250L, 1_000L);
+
+    /** Time without retries after all retries for a pod failed, so that the pauses do not add up during an outage. */
+    private static final Duration WITHOUT_RETRIES = Duration.ofSeconds(10);
 
     private final KubeHttpClient http;
     private final Map<String, ExportedServiceMapper.Pod> byUid = new HashMap<>();
+    private long retriesFromNanos = System.nanoTime();
 
     ExportedPodCache(KubeHttpClient http) {
         this.http = http;
@@ -34,16 +42,35 @@ final class ExportedPodCache {
         if (byUid.size() > MAX_PODS) {
             byUid.clear();
         }
-        for (int attempt = 0; attempt < ATTEMPTS && !byUid.containsKey(uid); attempt++) {
+        if (!byUid.containsKey(uid)) {
             try {
-                byUid.put(uid, ExportedServiceMapper.pod(http.get(path)));
+                byUid.put(uid, ExportedServiceMapper.pod(read(path)));
             } catch (ApiFailure failure) {
                 LOG.warn(
                         "a pod cannot be read, so its callers lack its mesh identity, labels and host name pod={} why={}",
                         path,
                         failure.getMessage());
+            } catch (InterruptedException interrupted) {
+                Thread.currentThread().interrupt();
             }
         }
         return Optional.ofNullable(byUid.get(uid));
+    }
+
+    private JsonNode read(String path) throws ApiFailure, InterruptedException {
+        for (int retries = 0; ; retries++) {
+            try {
+                return http.get(path);
+            } catch (ApiFailure failure) {
+                if (!failure.isRetriable() || System.nanoTime() - retriesFromNanos < 0) {
+                    throw failure;
+                }
+                if (retries == PAUSES_MILLIS.size()) {
+                    retriesFromNanos = System.nanoTime() + WITHOUT_RETRIES.toNanos();
+                    throw failure;
+                }
+                Thread.sleep(PAUSES_MILLIS.get(retries));
+            }
+        }
     }
 }
