@@ -234,8 +234,18 @@ public final class ObservedCluster {
         }
     }
 
-    public void replicaSet(ReplicaSetView seen) {
-        replicaSets.put(seen.id(), seen);
+    /**
+     * Stores a ReplicaSet. Returns the owner to evaluate again if the ReplicaSet is new or changed and one of its pods
+     * is already known, as a pod's failure counts only once its revision is known to be the newest.
+     */
+    public Optional<ObjectOwner> replicaSet(ReplicaSetView seen) {
+        if (seen.equals(replicaSets.put(seen.id(), seen))) {
+            return Optional.empty();
+        }
+        ObjectRef deployment = new ObjectRef("apps/v1", "Deployment", seen.namespace(), seen.deployment());
+        return Optional.ofNullable(workloads.get(deployment))
+                .map(WorkloadView::owner)
+                .filter(owner -> podsOf(owner).stream().map(PodView::controller).anyMatch(seen.name()::equals));
     }
 
     public void replicaSetGone(String id) {

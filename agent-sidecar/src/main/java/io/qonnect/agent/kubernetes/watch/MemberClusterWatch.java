@@ -181,7 +181,7 @@ public final class MemberClusterWatch implements AutoCloseable {
     }
 
     private void replicaSet(ReplicaSetView set) {
-        loop.watched().replicaSet(set);
+        loop.watched().replicaSet(set).ifPresent(loop::changed);
     }
 
     private void replicaSetGone(String id) {
