@@ -27,6 +27,7 @@ import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.LongFunction;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
@@ -34,7 +35,6 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.RecordTooLargeException;
-import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.jspecify.annotations.Nullable;
@@ -50,11 +50,6 @@ import org.slf4j.LoggerFactory;
 public final class ReportProducer implements ReportSink, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ReportProducer.class);
 
-    /** Key of the empty record that tests whether the topic is writable. All readers ignore this record. */
-    private static final String TEST_KEY = "trial";
-
-    private static final long TEST_TIMEOUT_SECONDS = 5;
-
     /**
      * Pause between attempts to send the last heartbeat. The pause is needed because a send fails at once while the
      * client knows no broker.
@@ -66,6 +61,7 @@ public final class ReportProducer implements ReportSink, AutoCloseable {
 
     private final Producer<String, byte[]> producer;
     private final String topic;
+    private final ReportTopicProbe topicProbe;
     private final String incarnation;
     private final HeartbeatAckListener heartbeats;
     private final CommandTracer traces;
@@ -127,6 +123,7 @@ public final class ReportProducer implements ReportSink, AutoCloseable {
         this.traces = traces;
         this.cluster = cluster;
         this.topic = Topics.reports(cluster);
+        this.topicProbe = new ReportTopicProbe(producer, topic, throttle);
         this.incarnation = incarnation;
         this.heartbeats = heartbeats;
     }
@@ -137,37 +134,7 @@ public final class ReportProducer implements ReportSink, AutoCloseable {
      * might otherwise auto-create the topic with the wrong settings.
      */
     public boolean isTopicWritable() throws InterruptedException {
-        try {
-            if (!knowsTopic()) {
-                return false;
-            }
-            producer.send(new ProducerRecord<>(topic, TEST_KEY, null)).get(TEST_TIMEOUT_SECONDS, TimeUnit.SECONDS);
-            return true;
-        } catch (java.util.concurrent.TimeoutException silent) {
-            logNotWritable("the broker that leads it does not answer within " + TEST_TIMEOUT_SECONDS + " s");
-        } catch (ExecutionException | KafkaException failed) {
-            logNotWritable(AuthFailureExplainer.explain(failed));
-        }
-        return false;
-    }
-
-    private void logNotWritable(String why) {
-        if (throttle.isDue(why, System.nanoTime())) {
-            LOG.warn("Kafka does not accept reports yet, so this agent stays inactive topic={} why={}", topic, why);
-        }
-    }
-
-    /** Returns whether the partitions of the topic are known. Requests them if not, without waiting for the answer. */
-    private boolean knowsTopic() {
-        try {
-            return !producer.partitionsFor(topic).isEmpty();
-        } catch (TimeoutException asked) {
-            if (AuthFailureExplainer.of(asked).isPresent()) {
-                throw asked;
-            }
-            LOG.debug("the partitions of the topic are not known yet topic={}", topic);
-            return false;
-        }
+        return topicProbe.isWritable();
     }
 
     /**
@@ -262,7 +229,7 @@ public final class ReportProducer implements ReportSink, AutoCloseable {
             try {
                 sendLast(heartbeat).get(Math.max(0, end - System.nanoTime()), TimeUnit.NANOSECONDS);
                 return true;
-            } catch (java.util.concurrent.TimeoutException silent) {
+            } catch (TimeoutException silent) {
                 break;
             } catch (ExecutionException | KafkaException failed) {
                 why = AuthFailureExplainer.explain(failed);
