@@ -1,6 +1,7 @@
 package io.qonnect.agent.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.agent.kubernetes.client.ApiFailureMapper;
 import io.qonnect.agent.kubernetes.client.KubeHttpClient;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.kb.cluster.ServedApi;
@@ -73,14 +74,14 @@ public final class ApiDiscovery {
             ResponseBody body = response.body();
             byte[] bytes = body == null ? new byte[0] : body.bytes();
             if (!response.isSuccessful()) {
-                throw KubeHttpClient.refused(response, bytes);
+                throw ApiFailureMapper.refused(response, bytes);
             }
             String now = Objects.requireNonNullElseGet(response.header("ETag"), () -> '"' + Sha256.hex(bytes) + '"');
             return now.equals(tag)
                     ? Optional.empty()
                     : Optional.of(new Groups(Json.mapper().readTree(bytes), now));
         } catch (IOException unanswered) {
-            throw KubeHttpClient.unanswered(unanswered);
+            throw ApiFailureMapper.unanswered(unanswered);
         }
     }
 

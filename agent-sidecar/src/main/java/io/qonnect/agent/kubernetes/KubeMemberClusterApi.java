@@ -4,11 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.agent.drift.AgentOwnedFields;
 import io.qonnect.agent.inventory.AppInventory;
-import io.qonnect.agent.inventory.InventoryCodec;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.kubernetes.client.ApiPathResolver;
 import io.qonnect.agent.kubernetes.client.KubeHttpClient;
 import io.qonnect.agent.kubernetes.client.QueryParameter;
+import io.qonnect.agent.kubernetes.stores.InventoryStore;
 import io.qonnect.agent.loop.WorkerPools;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.agent.reconcile.api.MemberClusterApi;
@@ -53,14 +53,12 @@ public final class KubeMemberClusterApi implements MemberClusterApi {
     private static final String APPLY = "application/apply-patch+yaml";
     private static final String NAMESPACES = "/api/v1/namespaces/";
 
-    private static final String INVENTORIES = NAMESPACES + NAMESPACE + "/configmaps?labelSelector="
-            + InventoryCodec.LABEL.replace("/", "%2F") + "%3Dtrue";
-
     private final KubeHttpClient http;
     private final KubeHttpClient writes;
     private final ApiPathResolver kinds;
     private final EmptyNamespaceCheck emptyNamespaceCheck;
     private final KubeUpdateApi updateApi;
+    private final InventoryStore inventoryStore;
     private final ExecutorService readers = WorkerPools.of(READERS, "reader");
     private final ExecutorService writers = WorkerPools.withoutQueue(WRITERS, "writer");
 
@@ -70,6 +68,7 @@ public final class KubeMemberClusterApi implements MemberClusterApi {
         this.kinds = new ApiPathResolver(http);
         this.emptyNamespaceCheck = new EmptyNamespaceCheck(http, kinds);
         this.updateApi = new KubeUpdateApi(writes, kinds);
+        this.inventoryStore = new InventoryStore(http, writes);
     }
 
     @Override
@@ -110,7 +109,7 @@ public final class KubeMemberClusterApi implements MemberClusterApi {
                 throw failure;
             }
             Optional<String> elsewhere = kinds.servedPath(ref);
-            return elsewhere.isEmpty() ? Optional.empty() : ifPresent(elsewhere.get());
+            return elsewhere.isEmpty() ? Optional.empty() : http.find(elsewhere.get());
         }
     }
 
@@ -121,17 +120,6 @@ public final class KubeMemberClusterApi implements MemberClusterApi {
                         .<ConcurrentRequestSender.Request<Optional<JsonNode>>>map(ref -> () -> find(ref))
                         .toList(),
                 readers);
-    }
-
-    private Optional<JsonNode> ifPresent(String path) throws ApiFailure {
-        try {
-            return Optional.of(http.get(path));
-        } catch (ApiFailure failure) {
-            if (failure.isNotFound()) {
-                return Optional.empty();
-            }
-            throw failure;
-        }
     }
 
     @Override
@@ -164,20 +152,7 @@ public final class KubeMemberClusterApi implements MemberClusterApi {
         ObjectNode preconditions = Json.mapper().createObjectNode();
         preconditions.set("uid", read.path("metadata").path("uid"));
         preconditions.set("resourceVersion", read.path("metadata").path("resourceVersion"));
-        deleteIf(path, preconditions, propagation);
-    }
-
-    private void deleteIf(String path, ObjectNode preconditions, String propagation) throws ApiFailure {
-        ObjectNode options = Json.mapper().createObjectNode();
-        options.put("apiVersion", "v1").put("kind", "DeleteOptions").put("propagationPolicy", propagation);
-        options.set("preconditions", preconditions);
-        try {
-            writes.send("DELETE", path, options, JSON);
-        } catch (ApiFailure failure) {
-            if (!failure.isNotFound()) {
-                throw failure;
-            }
-        }
+        writes.deleteIf(path, preconditions, propagation);
     }
 
     @Override
@@ -270,7 +245,7 @@ public final class KubeMemberClusterApi implements MemberClusterApi {
 
     @Override
     public Optional<JsonNode> namespace(String name) throws ApiFailure {
-        return ifPresent(NAMESPACES + name);
+        return http.find(NAMESPACES + name);
     }
 
     @Override
@@ -307,26 +282,14 @@ public final class KubeMemberClusterApi implements MemberClusterApi {
     @Override
     public AppInventory write(AppInventory inventory) throws ApiFailure {
         try {
-            return send(inventory);
+            return inventoryStore.write(inventory);
         } catch (ApiFailure failure) {
             if (!failure.isNotFound()) {
                 throw failure;
             }
             createNamespace(NAMESPACE);
-            return send(inventory.withVersion(null));
+            return inventoryStore.write(inventory.withVersion(null));
         }
-    }
-
-    private AppInventory send(AppInventory inventory) throws ApiFailure {
-        ObjectNode object = InventoryCodec.encode(
-                inventory, NAMESPACE, Map.of(OwnershipLabeler.MANAGED_BY, OwnershipLabeler.QONNECT));
-        boolean first = inventory.resourceVersion() == null;
-        String path = NAMESPACES + NAMESPACE + "/configmaps"
-                + (first ? "" : "/" + InventoryCodec.name(inventory.application()));
-        JsonNode written =
-                http.send(first ? "POST" : "PUT", path, object, JSON, new QueryParameter("fieldManager", MANAGER));
-        return inventory.withVersion(
-                written.path("metadata").path("resourceVersion").asText());
     }
 
     @Override
@@ -350,17 +313,12 @@ public final class KubeMemberClusterApi implements MemberClusterApi {
 
     @Override
     public void remove(AppInventory inventory) throws ApiFailure {
-        deleteIf(
-                NAMESPACES + NAMESPACE + "/configmaps/" + InventoryCodec.name(inventory.application()),
-                Json.mapper().createObjectNode().put("resourceVersion", inventory.resourceVersion()),
-                "Background");
+        inventoryStore.remove(inventory);
     }
 
     @Override
     public AppInventory inventory(AppKey application) throws ApiFailure {
-        return ifPresent(NAMESPACES + NAMESPACE + "/configmaps/" + InventoryCodec.name(application))
-                .flatMap(InventoryCodec::decode)
-                .orElseGet(() -> AppInventory.none(application));
+        return inventoryStore.read(application);
     }
 
     @Override
@@ -368,16 +326,6 @@ public final class KubeMemberClusterApi implements MemberClusterApi {
         if (namespace(NAMESPACE).isEmpty()) {
             createNamespace(NAMESPACE);
         }
-        List<AppInventory> all = new ArrayList<>();
-        String next = "";
-        do {
-            next = http.page(
-                            INVENTORIES,
-                            next,
-                            item -> InventoryCodec.decode(item).ifPresent(all::add))
-                    .path("continue")
-                    .asText();
-        } while (!next.isEmpty());
-        return all;
+        return inventoryStore.list();
     }
 }

@@ -20,9 +20,8 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import okhttp3.Call;
 import okhttp3.OkHttpClient;
@@ -36,19 +35,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class KubeHttpClient {
     private static final String PAGE_SIZE = "100";
-    private static final int MAX_MESSAGE_LENGTH = 300;
-    private static final int GONE = 410;
-
-    /** Reasons with which the server reports that a resource version is not available. */
-    private static final String EXPIRED = "Expired";
-
-    private static final String TOO_LARGE = "ResourceVersionTooLarge";
-
-    /** Codes in the causes of an error response that are more specific than the response's own reason. */
-    private static final Set<String> CAUSES = Set.of(ApiFailure.OTHERS_FIELDS, TOO_LARGE);
-
-    /** Upper limit for {@code Retry-After}. */
-    private static final long MAX_RETRY_AFTER_SECONDS = 60;
 
     /**
      * JSON parser for the API server's responses. The length of a response is unlimited, as a watch is a single
@@ -70,13 +56,6 @@ public final class KubeHttpClient {
     /** Reader for a JSON value that may be followed by further values in the same stream. */
     private static final ObjectReader PARTS =
             RESPONSE_MAPPER.reader().without(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
-
-    /**
-     * Matches the end of the server's message about a field that is immutable, or that can be changed only together
-     * with other fields.
-     */
-    private static final Pattern IMMUTABLE_FIELD =
-            Pattern.compile("(field is immutable|can only be modified in tandem with \\S+)$");
 
     private final ApiClient api;
 
@@ -103,17 +82,43 @@ public final class KubeHttpClient {
         return send("GET", path, null, "application/json", query);
     }
 
+    /** Reads an object; empty = the server answers 404. */
+    public Optional<JsonNode> find(String path) throws ApiFailure {
+        try {
+            return Optional.of(get(path));
+        } catch (ApiFailure failure) {
+            if (failure.isNotFound()) {
+                return Optional.empty();
+            }
+            throw failure;
+        }
+    }
+
+    /** Deletes an object if it meets the preconditions. An object that is already gone is no failure. */
+    public void deleteIf(String path, ObjectNode preconditions, String propagation) throws ApiFailure {
+        ObjectNode options = Json.mapper().createObjectNode();
+        options.put("apiVersion", "v1").put("kind", "DeleteOptions").put("propagationPolicy", propagation);
+        options.set("preconditions", preconditions);
+        try {
+            send("DELETE", path, options, "application/json");
+        } catch (ApiFailure failure) {
+            if (!failure.isNotFound()) {
+                throw failure;
+            }
+        }
+    }
+
     /** Sends a GET request and returns the response body as plain text. */
     public String text(String path) throws ApiFailure {
         try (Response response = call("GET", path, null, "application/json").execute()) {
             ResponseBody answer = response.body();
             byte[] bytes = answer == null ? new byte[0] : answer.bytes();
             if (!response.isSuccessful()) {
-                throw refused(response, bytes);
+                throw ApiFailureMapper.refused(response, bytes);
             }
             return new String(bytes, StandardCharsets.UTF_8);
         } catch (IOException unanswered) {
-            throw unanswered(unanswered);
+            throw ApiFailureMapper.unanswered(unanswered);
         }
     }
 
@@ -131,13 +136,13 @@ public final class KubeHttpClient {
                 call("GET", path, null, "application/json", query).execute()) {
             ResponseBody answer = response.body();
             if (!response.isSuccessful() || answer == null) {
-                throw refused(response, answer == null ? new byte[0] : answer.bytes());
+                throw ApiFailureMapper.refused(response, answer == null ? new byte[0] : answer.bytes());
             }
             try (JsonParser parser = parser(answer.byteStream())) {
                 return page(parser, items);
             }
         } catch (IOException unanswered) {
-            throw unanswered(unanswered);
+            throw ApiFailureMapper.unanswered(unanswered);
         }
     }
 
@@ -171,10 +176,6 @@ public final class KubeHttpClient {
         return PARTS.readTree(parser);
     }
 
-    public static ApiFailure unanswered(IOException why) {
-        return new ApiFailure(ApiFailure.NO_ANSWER, "NoAnswer", "the API server did not answer: " + why.getMessage());
-    }
-
     /**
      * Returns whether the server is alive, according to {@code /livez}. Requests to this path are not queued, so even
      * an overloaded server answers them. A server that forbids the path, or does not know it, is alive as well.
@@ -196,11 +197,12 @@ public final class KubeHttpClient {
             ResponseBody answer = response.body();
             byte[] bytes = answer == null ? new byte[0] : answer.bytes();
             if (!response.isSuccessful()) {
-                throw refused(response, bytes, SecretValueRedactor.of(body == null ? List.of() : List.of(body)));
+                throw ApiFailureMapper.refused(
+                        response, bytes, SecretValueRedactor.of(body == null ? List.of() : List.of(body)));
             }
             return bytes.length == 0 ? Json.mapper().createObjectNode() : RESPONSE_MAPPER.readTree(bytes);
         } catch (IOException unanswered) {
-            throw unanswered(unanswered);
+            throw ApiFailureMapper.unanswered(unanswered);
         }
     }
 
@@ -227,85 +229,6 @@ public final class KubeHttpClient {
                     null);
         } catch (ApiException unbuildable) {
             throw new IllegalArgumentException("the request " + method + " " + path + " cannot be built", unbuildable);
-        }
-    }
-
-    public static ApiFailure refused(Response response, byte[] body) {
-        return refused(response, body, SecretValueRedactor.of(List.of()));
-    }
-
-    /**
-     * Converts an error response to a failure, and hides secret values in its message.
-     *
-     * @param sent values of the request, which a webhook or an admission policy may have quoted in the answer
-     */
-    private static ApiFailure refused(Response response, byte[] body, SecretValueRedactor sent) {
-        int code = response.code();
-        long waitMillis = waitMillis(response.header("Retry-After"));
-        try {
-            JsonNode status = Json.mapper().readTree(body);
-            if (status instanceof ObjectNode fields && fields.has("message")) {
-                fields.put("message", sent.redact(fields.get("message").asText()));
-            }
-            return failure(code, status, waitMillis);
-        } catch (IOException notJson) {
-            return code == 404
-                    ? failure(
-                            code,
-                            ApiFailure.NOT_SERVED,
-                            "the cluster does not serve "
-                                    + response.request().url().encodedPath(),
-                            waitMillis)
-                    : failure(code, "Refused", "status " + code + " with an answer that is not JSON", waitMillis);
-        }
-    }
-
-    /** Converts an error that the server sent within a watch instead of as a response status. */
-    public static ApiFailure fromWatchError(JsonNode status) {
-        long seconds = status.at("/details/retryAfterSeconds").asLong();
-        return failure(status.path("code").asInt(GONE), status, waitMillis(Long.toString(seconds)));
-    }
-
-    private static ApiFailure failure(int code, JsonNode status, long waitMillis) {
-        String message = RbacRefusalExplainer.explained(status.path("message").asText("status " + code));
-        String reason = status.path("reason").asText("Refused");
-        String cause = status.at("/details/causes/0/reason").asText();
-        reason = CAUSES.contains(cause) ? cause : reason;
-        reason = isImmutable(status.at("/details/causes")) ? ApiFailure.IMMUTABLE : reason;
-        // servers before 1.18 send no cause
-        reason = message.startsWith("Too large resource version") ? TOO_LARGE : reason;
-        return failure(code, reason, message, waitMillis);
-    }
-
-    private static ApiFailure failure(int code, String reason, String message, long waitMillis) {
-        String cut = message.length() > MAX_MESSAGE_LENGTH ? message.substring(0, MAX_MESSAGE_LENGTH) + "..." : message;
-        return new ApiFailure(code, code == GONE ? EXPIRED : reason, cut, waitMillis);
-    }
-
-    /**
-     * Returns whether the server cannot continue from a resource version, because it has discarded the version or never
-     * reached it.
-     */
-    public static boolean lacksVersion(ApiFailure failure) {
-        return failure.reason().equals(EXPIRED) || failure.reason().equals(TOO_LARGE);
-    }
-
-    private static boolean isImmutable(JsonNode causes) {
-        boolean all = !causes.isEmpty();
-        for (JsonNode cause : causes) {
-            all &= IMMUTABLE_FIELD.matcher(cause.path("message").asText()).find();
-        }
-        return all;
-    }
-
-    /** Parses {@code Retry-After}. API servers send a number of seconds; anything else is ignored. */
-    private static long waitMillis(@Nullable String seconds) {
-        try {
-            return seconds == null
-                    ? 0
-                    : Math.max(0, Math.min(MAX_RETRY_AFTER_SECONDS, Long.parseLong(seconds)) * 1_000);
-        } catch (NumberFormatException date) {
-            return 0;
         }
     }
 }

@@ -1,4 +1,4 @@
-/** The agent's own state in its cluster: the active agent and the Leases. */
+/** The agent's own state in its cluster: the inventories, the active agent and the Leases. */
 @NullMarked
 package io.qonnect.agent.kubernetes.stores;
 

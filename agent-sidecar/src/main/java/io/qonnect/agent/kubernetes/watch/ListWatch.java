@@ -3,6 +3,7 @@ package io.qonnect.agent.kubernetes.watch;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.agent.drift.ObjectFingerprint;
+import io.qonnect.agent.kubernetes.client.ApiFailureMapper;
 import io.qonnect.agent.kubernetes.client.KubeHttpClient;
 import io.qonnect.agent.kubernetes.client.QueryParameter;
 import io.qonnect.agent.reconcile.api.ApiFailure;
@@ -149,7 +150,7 @@ public final class ListWatch<T> implements Runnable, AutoCloseable {
      * other error causes a new list.
      */
     private void refused(ApiFailure failure) {
-        if (KubeHttpClient.lacksVersion(failure)) {
+        if (ApiFailureMapper.lacksVersion(failure)) {
             version = "";
             expired();
         } else {
@@ -225,7 +226,7 @@ public final class ListWatch<T> implements Runnable, AutoCloseable {
         try (Response response = call.execute()) {
             ResponseBody body = response.body();
             if (!response.isSuccessful() || body == null) {
-                throw KubeHttpClient.refused(response, body == null ? new byte[0] : body.bytes());
+                throw ApiFailureMapper.refused(response, body == null ? new byte[0] : body.bytes());
             }
             if (health.succeeded()) {
                 LOG.info("the watch works again path={}", path);
@@ -260,7 +261,7 @@ public final class ListWatch<T> implements Runnable, AutoCloseable {
             case "DELETED" -> sink.deleted(view.apply(object), ObjectFingerprint.version(object));
             case "BOOKMARK" -> {}
             case "ERROR" -> {
-                return handleError(KubeHttpClient.fromWatchError(object));
+                return handleError(ApiFailureMapper.fromWatchError(object));
             }
             default -> {
                 return "";
