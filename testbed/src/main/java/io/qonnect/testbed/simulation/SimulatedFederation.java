@@ -279,15 +279,15 @@ public final class SimulatedFederation {
     }
 
     /**
-     * Runs the simulation until the federation has stayed converged for {@link #CONVERGED_FOR}, or until the time
-     * limit. Throws if the federation is not converged at that point.
+     * Runs the simulation until the federation has stayed converged for {@link #CONVERGED_FOR}. Throws if that period
+     * has not begun by the time limit; it may end after the limit.
      */
     private void converge() {
         long faultsEndedAt = engine.now();
         long end = faultsEndedAt + Duration.ofSeconds(options.calmSeconds()).toNanos();
         long since = -1;
         List<String> missing = ConvergenceChecker.missing(this);
-        while (engine.now() < end && (since < 0 || engine.now() - since < CONVERGED_FOR)) {
+        while (since < 0 ? engine.now() < end : engine.now() - since < CONVERGED_FOR) {
             engine.runUntil(engine.now() + CHECK_EVERY);
             missing = ConvergenceChecker.missing(this);
             since = !missing.isEmpty() ? -1 : since < 0 ? engine.now() : since;

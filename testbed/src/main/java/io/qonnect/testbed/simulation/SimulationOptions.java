@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
  * @param clusters number of member clusters, at least 3: one of each tier
  * @param applications number of applications, at least 1
  * @param faultySeconds length of the first phase, in which faults are injected, in simulated seconds
- * @param calmSeconds time limit for the second phase, which has no faults
+ * @param calmSeconds time limit for converging in the second phase, which has no faults
  * @param strikeMillis longest pause between two timed faults
  * @param faults rate of each {@link Fault}; a fault without an entry does not occur
  */

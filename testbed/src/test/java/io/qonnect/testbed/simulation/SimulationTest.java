@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.kb.fixture.Seeds;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
@@ -55,6 +56,23 @@ class SimulationTest {
         SimulationOutcome defective = world.run();
         assertThat(defective.violation()).isNull();
         assertThat(defective.defect()).hasMessage("nobody's invariant");
+    }
+
+    @Test
+    void keepsWatchingWhenConvergenceBeginsAtTheTimeLimit() {
+        SimulationOutcome relaxed = run(1);
+        SimulationOptions options = relaxed.options();
+        SimulationOutcome tight = Simulation.run(new SimulationOptions(
+                options.seed(),
+                options.leads(),
+                options.clusters(),
+                options.applications(),
+                options.faultySeconds(),
+                (int) Objects.requireNonNull(relaxed.converged()).toSeconds(),
+                options.strikeMillis(),
+                options.faults()));
+        rethrowFailure(tight);
+        assertThat(tight.simulated()).isEqualTo(relaxed.simulated());
     }
 
     @Test
