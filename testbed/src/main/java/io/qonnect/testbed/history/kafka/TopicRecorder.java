@@ -3,6 +3,7 @@ package io.qonnect.testbed.history.kafka;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.record.Sha256;
+import io.qonnect.kb.report.Report;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.testbed.history.RecordedKafkaRecord;
 import java.nio.charset.StandardCharsets;
@@ -22,7 +23,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Records the topics of a running federation from their first offset, so that every record is read before it can be
- * compacted away. Heartbeats and node reports are left out. All methods except {@link #close()} are synchronized.
+ * compacted away. Of the reports, only heartbeats and component reports are kept. All instance methods except
+ * {@link #close()} are synchronized.
  */
 public final class TopicRecorder implements AutoCloseable {
     private final KafkaConsumer<byte[], byte[]> consumer;
@@ -81,10 +83,16 @@ public final class TopicRecorder implements AutoCloseable {
         }
     }
 
+    /** Returns whether the checks of a history need the records with this topic and key. */
+    static boolean isRecorded(String topic, @Nullable String key) {
+        return Topics.clusterOfReports(topic).isEmpty()
+                || Report.HEARTBEAT_KEY.equals(key)
+                || (key != null && key.startsWith("component/"));
+    }
+
     private void trackNewestLead(ConsumerRecord<byte[], byte[]> record) {
         String key = text(record.key());
-        boolean report = Topics.clusterOfReports(record.topic()).isPresent();
-        if (report && (key == null || !key.startsWith("component/"))) {
+        if (!isRecorded(record.topic(), key)) {
             return;
         }
         Header id = record.headers().lastHeader("ce_id");
