@@ -31,6 +31,8 @@ import org.jspecify.annotations.Nullable;
  * the gateway, whether to start a hub, Streams instances, servers.
  */
 public final class FederationProcess {
+    static final String LOCK_FILE = "keeper.lock";
+
     private final String name;
     private final Path file;
     private final FederationOptions options;
@@ -154,7 +156,7 @@ public final class FederationProcess {
     private boolean tryAcquireLock() {
         try {
             lock = FileChannel.open(
-                    options.folder().resolve("keeper.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+                    options.folder().resolve(LOCK_FILE), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
             return lock.tryLock() != null;
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -1,5 +1,8 @@
 package io.qonnect.testbed.command.federation;
 
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.WRITE;
+
 import io.qonnect.cli.Console;
 import io.qonnect.cli.ExampleApplication;
 import io.qonnect.cli.ExitCode;
@@ -25,6 +28,7 @@ import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -106,19 +110,26 @@ public final class UpCommand extends TestbedCommand.Up {
                 console.suggestNext("get clusters");
                 return ExitCode.OK;
             }
-            Files.delete(file);
         }
         FederationOptions options = flags.options(folder, console::message);
         long startNanos = System.nanoTime();
         Path log = folder.resolve("keeper.log");
         DiskSpaceCheck.prepare(folder);
-        build(options, camelK.isSet(flags), console);
-        Files.deleteIfExists(log);
-        Process supervisor = start(name, options, log);
-        Thread interrupted = new Thread(supervisor::destroy, "interrupted");
-        Runtime.getRuntime().addShutdownHook(interrupted);
-        follow(supervisor, log, file, console);
-        Runtime.getRuntime().removeShutdownHook(interrupted);
+        // This command's lock covers the time before the background process has taken its own.
+        try (FileChannel starting = FileChannel.open(folder.resolve("up.lock"), CREATE, WRITE)) {
+            if (starting.tryLock() == null || isLocked(folder.resolve(FederationProcess.LOCK_FILE))) {
+                throw RequestFailed.notAccepted("Another process is starting or ending the federation \"" + name
+                        + "\". Try again when it has finished.");
+            }
+            Files.deleteIfExists(file);
+            build(options, camelK.isSet(flags), console);
+            Files.deleteIfExists(log);
+            Process supervisor = start(name, options, log);
+            Thread interrupted = new Thread(supervisor::destroy, "interrupted");
+            Runtime.getRuntime().addShutdownHook(interrupted);
+            follow(supervisor, log, file, console);
+            Runtime.getRuntime().removeShutdownHook(interrupted);
+        }
         FederationContext running = FederationContext.read(name, System.getenv());
         awaitClusters(running, options.members(), console);
         console.data("The federation \"" + name + "\" runs ("
@@ -132,6 +143,12 @@ public final class UpCommand extends TestbedCommand.Up {
         }
         console.suggestNext("publish -f " + ExampleApplication.bookinfo() + " --wait");
         return ExitCode.OK;
+    }
+
+    private static boolean isLocked(Path file) throws IOException {
+        try (FileChannel channel = FileChannel.open(file, CREATE, WRITE)) {
+            return channel.tryLock() == null;
+        }
     }
 
     private static void printConsoleLink(FederationContext federation, Console console) {
