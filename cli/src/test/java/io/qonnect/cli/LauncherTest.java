@@ -38,6 +38,7 @@ class LauncherTest {
             "flock",
             "grep",
             "head",
+            "ls",
             "mkdir",
             "mv",
             "perl",
@@ -46,7 +47,8 @@ class LauncherTest {
             "sed",
             "sh",
             "sleep",
-            "tail");
+            "tail",
+            "tr");
     private static final Map<String, String> PROGRAMS = Map.of(
             "java 11", "echo 'openjdk version \"11.0.2\"' >&2",
             "java 17", "[ \"$1\" != -version ] || echo 'openjdk version \"17.0.1\"' >&2; printf '%s\\n' \"$@\"",
@@ -258,6 +260,20 @@ class LauncherTest {
         Files.createFile(root.resolve("cli/target/begun"));
         install("javac, mvn fails");
         assertThat(run(root.resolve("qonnect"), 3, "get", "apps")).contains("The build failed. Read");
+    }
+
+    @Test
+    void listsClassesAgainAfterAnUpgradeInPlace() throws Exception {
+        install("java 17");
+        Path launcher = Files.move(root.resolve("qonnect"), bin.resolve("qonnect"));
+        Path jar = Files.createDirectories(folder.resolve("libexec/lib")).resolveSibling("cli-1.jar");
+        environment = Map.of("XDG_CACHE_HOME", folder.resolve("cache").toString());
+        Files.writeString(jar, "a release");
+        String before = run(launcher, 0, "get", "apps");
+        assertThat(run(launcher, 0, "get", "apps")).isEqualTo(before);
+
+        Files.writeString(jar, "the next release");
+        assertThat(run(launcher, 0, "get", "apps")).contains("classes.lst").isNotEqualTo(before);
     }
 
     private void built() throws IOException {
