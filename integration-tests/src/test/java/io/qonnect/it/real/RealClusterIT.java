@@ -109,7 +109,8 @@ class RealClusterIT {
     @Test
     @Order(2)
     void servesHostAndOtherClustersByName() {
-        assertThat(Web.ask(web.address())).startsWith("web@");
+        // kube-proxy routes to the pods a moment after their Deployment is available
+        patiently().until(() -> Web.ask(web.address()).startsWith("web@"));
         Web asking = Web.create(fog.view(), "asking", 1, Map.of("WEB_HOSTNAME", "web.default.svc.clusterset.local"));
         patiently().until(asking::isAvailable);
         patiently().until(() -> Web.ask(asking.address()).contains("[web@"));
