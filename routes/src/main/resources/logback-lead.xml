@@ -4,6 +4,8 @@
     <encoder><pattern>%d{HH:mm:ss.SSS} %-5level %-12.12thread %logger{20} %msg%n%ex{short}</pattern></encoder>
   </appender>
   <logger name="org.apache.kafka" level="WARN"/>
+  <!-- Kafka logs an error whenever SizeLimitedConsumer ends a full poll -->
+  <logger name="org.apache.kafka.clients.consumer.internals.CompletedFetch" level="OFF"/>
   <!-- logs every attempt while Kafka is unreachable; QONNECT logs the start and the end of an outage itself -->
   <logger name="org.apache.kafka.clients.NetworkClient" level="OFF"/>
   <!-- logs every request for a topic that this user may not read -->

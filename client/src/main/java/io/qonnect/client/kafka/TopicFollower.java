@@ -5,6 +5,7 @@ import io.qonnect.client.view.TopicRecord;
 import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
 import io.qonnect.kb.record.RecordHeaders;
 import io.qonnect.kb.topic.kafka.PartitionRewinder;
+import io.qonnect.kb.topic.kafka.SizeLimitedConsumer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,7 +30,6 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.TimeoutException;
-import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
 /**
  * Reads topics from their beginning to their present end, and then further records as they come. Partitions are
@@ -105,7 +105,7 @@ public final class TopicFollower implements AutoCloseable {
         config.put(ConsumerConfig.ENABLE_METRICS_PUSH_CONFIG, false);
         config.put(ConsumerConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, (int) TIMEOUT.toMillis());
         try {
-            return new KafkaConsumer<>(kafka.client(config), new ByteArrayDeserializer(), new ByteArrayDeserializer());
+            return new SizeLimitedConsumer(kafka.client(config));
         } catch (KafkaException e) {
             throw ConnectionErrors.invalidBootstrap(kafka.bootstrapServers(), e);
         }

@@ -16,8 +16,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -110,6 +112,27 @@ class StreamsIT {
             reports.await(DeadLetter.class, l -> "gar/bage".equals(l.key()));
             events.await(Event.class, e -> e.reason().equals("SpecRefused"));
         }
+    }
+
+    @Test
+    void survivesBacklogThatUnpacksToMoreThanTheHeap() {
+        streams.joinAll();
+        byte[] huge = new byte[20 * 1024 * 1024];
+        int records = 12;
+        for (String topic : List.of(Topics.SPECS, Topics.CLUSTERS, Topics.READINGS, Topics.reports("fog-cost"))) {
+            for (int i = 0; i < records; i++) {
+                streams.send(topic, "huge-" + i, huge);
+            }
+        }
+        long generation = streams.publish("shop", 1);
+        ChildProcess process = streams.start("streams-1");
+        try (var sheets = streams.tail(Topics.SCORE_SHEETS);
+                var letters = streams.tail(Topics.deadLetters(Topics.SPECS))) {
+            sheets.await(ScoreSheet.class, s -> s.generation() == generation && full(s));
+            Set<Long> refused = new HashSet<>();
+            letters.await(DeadLetter.class, letter -> refused.add(letter.offset()) && refused.size() == records);
+        }
+        assertThat(process.alive()).isTrue();
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.qonnect.routes.kafka;
 import io.qonnect.kb.access.kafka.AuthFailureExplainer;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.kb.topic.kafka.PartitionRewinder;
+import io.qonnect.kb.topic.kafka.SizeLimitedConsumer;
 import io.qonnect.planner.lead.LeadInput;
 import io.qonnect.routes.process.LeadLoopAdapters;
 import io.qonnect.routes.process.LeadLoopMessage;
@@ -122,7 +123,7 @@ public final class InputReader implements LeadLoopAdapters.Inputs, AutoCloseable
 
         assigned = new InputTopicTracker(lister::partitionCount);
         thread = new Thread(this::run, "inputs-" + share.name().toLowerCase(Locale.ROOT));
-        consumer = new KafkaConsumer<>(settings.reader(share.name().toLowerCase(Locale.ROOT) + "-reader"));
+        consumer = new SizeLimitedConsumer(settings.reader(share.name().toLowerCase(Locale.ROOT) + "-reader"));
     }
 
     public void start() {

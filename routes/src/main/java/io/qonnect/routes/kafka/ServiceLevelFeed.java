@@ -3,6 +3,7 @@ package io.qonnect.routes.kafka;
 import io.qonnect.kb.access.LogThrottle;
 import io.qonnect.kb.access.kafka.AuthFailureExplainer;
 import io.qonnect.kb.topic.Topics;
+import io.qonnect.kb.topic.kafka.SizeLimitedConsumer;
 import io.qonnect.routes.process.LeadLoopMessage;
 import io.qonnect.routes.process.Mailbox;
 import java.time.Duration;
@@ -12,7 +13,6 @@ import java.util.List;
 import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.InterruptException;
@@ -51,7 +51,7 @@ public final class ServiceLevelFeed implements AutoCloseable {
      * @param fatal called when the reading thread cannot continue
      */
     public ServiceLevelFeed(KafkaSettings settings, Mailbox mailbox, Thread.UncaughtExceptionHandler fatal) {
-        this(new KafkaConsumer<>(settings.tail("service-level-reader")), mailbox::putRecords);
+        this(new SizeLimitedConsumer(settings.tail("service-level-reader")), mailbox::putRecords);
         thread.setDaemon(true);
         thread.setUncaughtExceptionHandler(fatal);
     }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
 import io.qonnect.kb.topic.Topics;
+import io.qonnect.kb.topic.kafka.SizeLimitedConsumer;
 import io.qonnect.streams.assess.RegisteredClusters;
 import java.time.Duration;
 import java.util.List;
@@ -16,7 +17,6 @@ import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
 /** Reads {@code clusters} to its end. {@link #get} reads in a thread of its own, so that no stream task blocks. */
 final class ClustersTopicReader implements Supplier<CompletableFuture<RegisteredClusters>> {
@@ -53,8 +53,7 @@ final class ClustersTopicReader implements Supplier<CompletableFuture<Registered
     RegisteredClusters read() {
         Map<String, Object> own =
                 Map.of(ConsumerConfig.CLIENT_ID_CONFIG, client, ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "earliest");
-        try (KafkaConsumer<byte[], byte[]> consumer =
-                new KafkaConsumer<>(kafka.client(own), new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
+        try (KafkaConsumer<byte[], byte[]> consumer = new SizeLimitedConsumer(kafka.client(own))) {
             consumer.assign(List.of(PARTITION));
             consumer.seekToBeginning(List.of(PARTITION));
             long end = consumer.endOffsets(List.of(PARTITION)).getOrDefault(PARTITION, 0L);

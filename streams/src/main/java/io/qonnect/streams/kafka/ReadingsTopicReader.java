@@ -3,6 +3,7 @@ package io.qonnect.streams.kafka;
 import io.qonnect.kb.access.LogThrottle;
 import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
 import io.qonnect.kb.topic.Topics;
+import io.qonnect.kb.topic.kafka.SizeLimitedConsumer;
 import io.qonnect.streams.assess.ReadingValidator;
 import io.qonnect.streams.assess.kafka.ReadingsFeed;
 import java.time.Duration;
@@ -18,7 +19,6 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.InterruptException;
-import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -70,8 +70,7 @@ final class ReadingsTopicReader implements ReadingsFeed {
     }
 
     private void readUntilFailure() throws InterruptedException {
-        try (KafkaConsumer<byte[], byte[]> consumer =
-                new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
+        try (KafkaConsumer<byte[], byte[]> consumer = new SizeLimitedConsumer(settings)) {
             consumer.assign(List.of(PARTITION));
             consumer.seek(PARTITION, next);
             while (true) {

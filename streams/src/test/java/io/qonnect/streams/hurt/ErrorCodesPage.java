@@ -21,9 +21,10 @@ final class ErrorCodesPage {
         | a record | 1 MiB as written and as JSON, UTF-8, 100,000 lines, 32 levels, 25,000 values, 100 documents |
         | an application | 1 MiB in its normal form, 3 MiB for the largest component, 256 components, 2,000 entries of `connectivity` |
 
-        Kafka limits the compressed size of records, and Streams unpacks all that it fetches before checking them. One record that unpacks to 20 MiB
-        is refused, but twelve that wait together exhaust the default heap of Streams. Let only trusted clients write to Kafka, and give
-        other users [the gateway](api.md), which limits the size of a request.
+        Kafka limits only the compressed size of a record, so Streams, leads and the gateway unpack about 8 MiB at a time. A backlog of records that unpack
+        to 20 MiB each is refused like any other. Kafka's client unpacks each record whole, however, and a much larger one can exhaust the heap.
+        Give untrusted users [the gateway](api.md), or set `compression.type=uncompressed` on the topics that they write: the broker then refuses every
+        batch that unpacks to more than the topic's `max.message.bytes`.
 
         <!-- Generated from ErrorCodes.java; edit the text there. -->
 
