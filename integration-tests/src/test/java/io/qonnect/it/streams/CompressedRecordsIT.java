@@ -64,7 +64,8 @@ class CompressedRecordsIT {
     /** The setting that docs/bad-input.md recommends for untrusted producers. */
     @Test
     void brokerLimitsUncompressedSizeOfUncompressedTopic() throws Exception {
-        NewTopic topic = new NewTopic("plain", 1, (short) 1).configs(Map.of("compression.type", "uncompressed"));
+        NewTopic topic = new NewTopic("plain", 1, (short) 1)
+                .configs(Map.of("compression.type", "uncompressed", "max.message.bytes", Integer.toString(MIB)));
         try (var admin = streams.broker.admin()) {
             admin.createTopics(List.of(topic)).all().get();
         }
