@@ -240,6 +240,11 @@ class IntegrationsIT {
 
             String address = camel.address(CLUSTERS.get(1), "hello");
             try (TrafficGenerator calls = TrafficGenerator.at(address, "hello", 80, "/hello", 10)) {
+                // the changed trait replaced the pod, and calls may fail until the caller's cluster has dropped it
+                real.await(
+                        "the replaced pod is gone",
+                        () -> Operator.pods(real.federation(), "hello").size() == 1);
+                calls.awaitNoFailures(RealFederation.PATIENCE);
                 calls.awaitAnswer(RealFederation.PATIENCE);
                 camel.serve("hello", hello.formatted("cloud", HEALTHY));
                 camel.serve("hello", hello.formatted("fog", HEALTHY));
