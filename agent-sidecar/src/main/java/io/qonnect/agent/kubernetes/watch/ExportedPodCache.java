@@ -27,11 +27,21 @@ final class ExportedPodCache {
     private static final Duration WITHOUT_RETRIES = Duration.ofSeconds(10);
 
     private final KubeHttpClient http;
+    private final Sleeper sleeper;
     private final Map<String, ExportedServiceMapper.Pod> byUid = new HashMap<>();
     private long retriesFromNanos = System.nanoTime();
 
+    interface Sleeper {
+        void sleep(long millis) throws InterruptedException;
+    }
+
     ExportedPodCache(KubeHttpClient http) {
+        this(http, Thread::sleep);
+    }
+
+    ExportedPodCache(KubeHttpClient http, Sleeper sleeper) {
         this.http = http;
+        this.sleeper = sleeper;
     }
 
     /** Returns the pod that a reference names; empty = it cannot be read. */
@@ -69,7 +79,7 @@ final class ExportedPodCache {
                     retriesFromNanos = System.nanoTime() + WITHOUT_RETRIES.toNanos();
                     throw failure;
                 }
-                Thread.sleep(PAUSES_MILLIS.get(retries));
+                sleeper.sleep(PAUSES_MILLIS.get(retries));
             }
         }
     }

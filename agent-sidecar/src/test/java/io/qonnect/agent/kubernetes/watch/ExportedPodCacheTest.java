@@ -9,15 +9,16 @@ import io.qonnect.kb.record.Json;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class ExportedPodCacheTest {
-    private final List<Long> requestNanos = new CopyOnWriteArrayList<>();
+    private final AtomicInteger requests = new AtomicInteger();
+    private final List<Long> pausesMillis = new ArrayList<>();
     private HttpServer server;
 
     @BeforeEach
@@ -35,15 +36,14 @@ class ExportedPodCacheTest {
     void pausesBeforeEachRetry() {
         assertThat(cache(500, 429, 200).of(pod("a"))).isPresent();
 
-        assertThat(millisBefore(1)).isGreaterThanOrEqualTo(200);
-        assertThat(millisBefore(2)).isGreaterThanOrEqualTo(900);
+        assertThat(pausesMillis).containsExactly(250L, 1_000L);
     }
 
     @Test
     void asksOnceForADeletedPod() {
         assertThat(cache(404).of(pod("a"))).isEmpty();
 
-        assertThat(requestNanos).hasSize(1);
+        assertThat(requests).hasValue(1);
     }
 
     @Test
@@ -53,23 +53,17 @@ class ExportedPodCacheTest {
         assertThat(cache.of(pod("a"))).isEmpty();
         assertThat(cache.of(pod("b"))).isEmpty();
 
-        assertThat(requestNanos).hasSize(4);
+        assertThat(requests).hasValue(4);
     }
 
     /** Returns a cache whose server answers with these statuses, and then repeats the last one. */
     private ExportedPodCache cache(int... statuses) {
         server.createContext("/", exchange -> {
-            int status = statuses[Math.min(requestNanos.size(), statuses.length - 1)];
-            requestNanos.add(System.nanoTime());
+            int status = statuses[Math.min(requests.getAndIncrement(), statuses.length - 1)];
             exchange.sendResponseHeaders(status, -1);
             exchange.close();
         });
-        return new ExportedPodCache(FakeApiServer.http(server, 10_000));
-    }
-
-    private long millisBefore(int request) {
-        long nanos = requestNanos.get(request) - requestNanos.get(request - 1);
-        return Duration.ofNanos(nanos).toMillis();
+        return new ExportedPodCache(FakeApiServer.http(server, 10_000), pausesMillis::add);
     }
 
     private static JsonNode pod(String name) {

@@ -87,7 +87,7 @@ public final class TopicRecorder implements AutoCloseable {
     static boolean isRecorded(String topic, @Nullable String key) {
         return Topics.clusterOfReports(topic).isEmpty()
                 || Report.HEARTBEAT_KEY.equals(key)
-                || (key != null && key.startsWith("component/"));
+                || (key != null && key.startsWith(Report.COMPONENT_KEY));
     }
 
     private void trackNewestLead(ConsumerRecord<byte[], byte[]> record) {
