@@ -3,6 +3,7 @@ package io.qonnect.signals.camel;
 import static io.qonnect.signals.camel.RunningSources.values;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.qonnect.kb.fixture.SelfSignedKey;
 import io.qonnect.kb.reading.Reading;
 import io.qonnect.signals.camel.Service.Reply;
 import io.qonnect.signals.camel.Service.Request;
@@ -10,21 +11,17 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.security.KeyStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
-import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import org.assertj.core.data.Offset;
 import org.junit.jupiter.api.AfterAll;
@@ -191,28 +188,12 @@ class WebSourcesTest {
     }
 
     private static void prometheusWithTls() throws Exception {
-        char[] password = "of-the-test".toCharArray();
-        List<String> keytool = new ArrayList<>(
-                List.of(Path.of(System.getProperty("java.home"), "bin/keytool").toString()));
-        keytool.addAll(List.of(
-                "-genkeypair -keyalg EC -dname CN=test -ext san=ip:127.0.0.1 -keystore store -storepass of-the-test"
-                        .split(" ")));
-        assertThat(new ProcessBuilder(keytool)
-                        .directory(folder.toFile())
-                        .start()
-                        .waitFor())
-                .isZero();
-        KeyStore store = KeyStore.getInstance(folder.resolve("store").toFile(), password);
+        SelfSignedKey key = SelfSignedKey.create(folder.resolve("server"), "EC");
         Files.writeString(
                 folder.resolve("ca.pem"),
-                "-----BEGIN CERTIFICATE-----\n"
-                        + Base64.getMimeEncoder()
-                                .encodeToString(store.getCertificate("mykey").getEncoded())
-                        + "\n-----END CERTIFICATE-----\n");
-        KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-        keys.init(store, password);
+                SelfSignedKey.pem("CERTIFICATE", key.certificate().getEncoded()));
         SSLContext tls = SSLContext.getInstance("TLS");
-        tls.init(keys.getKeyManagers(), null, null);
+        tls.init(key.keyManagers(), null, null);
         secure = new Service(tls);
         String settings = "type: prometheus, preset: kepler, cluster: a, url: '"
                 + secure.answering("tls", vector("1000", "a")) + "'}\n";

@@ -6,6 +6,7 @@ import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsExchange;
 import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
+import io.qonnect.kb.fixture.SelfSignedKey;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -17,7 +18,6 @@ import java.security.interfaces.ECKey;
 import java.util.Base64;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
-import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.TrustManagerFactory;
@@ -30,7 +30,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Kubeconfigs of kubeadm, kind and K3s contain a client certificate instead of a token. */
 class ClientCertificateTest {
-    private static final char[] PASSWORD = "changeit".toCharArray();
 
     @TempDir
     private Path folder;
@@ -38,11 +37,11 @@ class ClientCertificateTest {
     @ParameterizedTest
     @CsvSource({"RSA, PRIVATE KEY", "EC, PRIVATE KEY", "RSA, RSA PRIVATE KEY", "EC, EC PRIVATE KEY"})
     void isSentToTheServer(String algorithm, String form) throws Exception {
-        KeyStore ours = keys("agent", algorithm);
-        KeyStore theirs = keys("server", "EC");
+        SelfSignedKey ours = SelfSignedKey.create(folder.resolve("agent"), algorithm);
+        SelfSignedKey theirs = SelfSignedKey.create(folder.resolve("server"), "EC");
         BlockingQueue<String> seen = new LinkedBlockingQueue<>();
         HttpsServer server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        server.setHttpsConfigurator(new Asking(context(theirs, ours)));
+        server.setHttpsConfigurator(new ClientCertificateConfigurator(context(theirs, ours)));
         server.createContext("/", exchange -> {
             seen.add(((HttpsExchange) exchange)
                     .getSSLSession()
@@ -62,8 +61,8 @@ class ClientCertificateTest {
                     users: [{name: one, user: {client-certificate-data: %s, client-key-data: %s}}]
                     """.formatted(
                             server.getAddress().getPort(),
-                            pem("CERTIFICATE", theirs.getCertificate("one").getEncoded()),
-                            pem("CERTIFICATE", ours.getCertificate("one").getEncoded()),
+                            pem("CERTIFICATE", theirs.certificate().getEncoded()),
+                            pem("CERTIFICATE", ours.certificate().getEncoded()),
                             pem(form, key(ours, form))));
 
             KubeClients.of(kubeconfig).calls().get("/version");
@@ -74,8 +73,8 @@ class ClientCertificateTest {
         }
     }
 
-    private static byte[] key(KeyStore store, String form) throws Exception {
-        PrivateKey key = (PrivateKey) store.getKey("one", PASSWORD);
+    private static byte[] key(SelfSignedKey owner, String form) throws Exception {
+        PrivateKey key = owner.privateKey();
         PrivateKeyInfo info = PrivateKeyInfo.getInstance(key.getEncoded());
         return switch (form) {
             case "RSA PRIVATE KEY" -> info.parsePrivateKey().toASN1Primitive().getEncoded();
@@ -84,7 +83,7 @@ class ClientCertificateTest {
                 new ECPrivateKey(
                                 ((ECKey) key).getParams().getOrder().bitLength(),
                                 ECPrivateKey.getInstance(info.parsePrivateKey()).getKey(),
-                                SubjectPublicKeyInfo.getInstance(store.getCertificate("one")
+                                SubjectPublicKeyInfo.getInstance(owner.certificate()
                                                 .getPublicKey()
                                                 .getEncoded())
                                         .getPublicKeyData(),
@@ -95,54 +94,24 @@ class ClientCertificateTest {
     }
 
     private static String pem(String what, byte[] bytes) {
-        String text = "-----BEGIN " + what + "-----\n" + Base64.getMimeEncoder().encodeToString(bytes) + "\n-----END "
-                + what + "-----\n";
+        String text = SelfSignedKey.pem(what, bytes);
         return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.US_ASCII));
     }
 
-    /** Creates a key with a self-signed certificate. */
-    private KeyStore keys(String name, String algorithm) throws Exception {
-        Path file = folder.resolve(name);
-        Process keytool = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "keytool")
-                                .toString(),
-                        "-genkeypair",
-                        "-alias",
-                        "one",
-                        "-keyalg",
-                        algorithm,
-                        "-dname",
-                        "CN=" + name,
-                        "-ext",
-                        "san=ip:127.0.0.1",
-                        "-storetype",
-                        "PKCS12",
-                        "-keystore",
-                        file.toString(),
-                        "-storepass",
-                        String.valueOf(PASSWORD))
-                .inheritIO()
-                .start();
-        assertThat(keytool.waitFor()).isZero();
-        return KeyStore.getInstance(file.toFile(), PASSWORD);
-    }
-
-    private static SSLContext context(KeyStore server, KeyStore known) throws Exception {
-        KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-        keys.init(server, PASSWORD);
+    private static SSLContext context(SelfSignedKey server, SelfSignedKey known) throws Exception {
         KeyStore trusted = KeyStore.getInstance("PKCS12");
         trusted.load(null, null);
-        trusted.setCertificateEntry("one", known.getCertificate("one"));
+        trusted.setCertificateEntry("one", known.certificate());
         TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
         trust.init(trusted);
         SSLContext context = SSLContext.getInstance("TLS");
-        context.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
+        context.init(server.keyManagers(), trust.getTrustManagers(), null);
         return context;
     }
 
     /** Requires a client certificate. */
-    private static final class Asking extends HttpsConfigurator {
-        Asking(SSLContext context) {
+    private static final class ClientCertificateConfigurator extends HttpsConfigurator {
+        ClientCertificateConfigurator(SSLContext context) {
             super(context);
         }
 

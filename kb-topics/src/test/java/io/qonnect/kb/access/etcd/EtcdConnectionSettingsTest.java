@@ -2,14 +2,11 @@ package io.qonnect.kb.access.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
+import io.qonnect.kb.fixture.SelfSignedKey;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.KeyStore;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import javax.net.ssl.X509KeyManager;
@@ -19,7 +16,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class EtcdConnectionSettingsTest {
-    private static final char[] PASSWORD = "changeit".toCharArray();
 
     @TempDir
     Path folder;
@@ -30,11 +26,10 @@ class EtcdConnectionSettingsTest {
     @ParameterizedTest
     @CsvSource({"RSA, RSA PRIVATE KEY", "EC, EC PRIVATE KEY", "RSA, PRIVATE KEY", "EC, PRIVATE KEY"})
     void readsKeysInEveryForm(String algorithm, String form) throws Exception {
-        KeyStore store = madeByKeytool(algorithm);
-        byte[] key = store.getKey("own", PASSWORD).getEncoded();
+        SelfSignedKey own = SelfSignedKey.create(folder.resolve("lead"), algorithm);
+        byte[] key = own.privateKey().getEncoded();
         Path keyFile = write("own.key", form, form.equals("PRIVATE KEY") ? key : innermost(key));
-        Path certificate =
-                write("own.crt", "CERTIFICATE", store.getCertificate("own").getEncoded());
+        Path certificate = write("own.crt", "CERTIFICATE", own.certificate().getEncoded());
 
         EtcdConnectionSettings access = EtcdConnectionSettings.of(
                 Map.of(
@@ -48,35 +43,6 @@ class EtcdConnectionSettingsTest {
         X509KeyManager shown = (X509KeyManager) access.identity().orElseThrow().getKeyManagers()[0];
         String alias = shown.getClientAliases(algorithm, null)[0];
         assertThat(shown.getPrivateKey(alias).getEncoded()).isEqualTo(key);
-    }
-
-    private KeyStore madeByKeytool(String algorithm) throws Exception {
-        Path file = folder.resolve("store.p12");
-        Process keytool = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "keytool")
-                                .toString(),
-                        "-genkeypair",
-                        "-alias",
-                        "own",
-                        "-dname",
-                        "CN=lead",
-                        "-keyalg",
-                        algorithm,
-                        "-storetype",
-                        "PKCS12",
-                        "-keystore",
-                        file.toString(),
-                        "-storepass",
-                        new String(PASSWORD))
-                .redirectErrorStream(true)
-                .start();
-        String said = new String(keytool.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(keytool.waitFor()).as(said).isZero();
-        KeyStore store = KeyStore.getInstance("PKCS12");
-        try (InputStream in = Files.newInputStream(file)) {
-            store.load(in, PASSWORD);
-        }
-        return store;
     }
 
     /** Extracts the bare key from its PKCS#8 wrapper: the OCTET STRING that extends to the last byte. */
@@ -94,10 +60,7 @@ class EtcdConnectionSettingsTest {
     }
 
     private Path write(String name, String type, byte[] bytes) throws Exception {
-        return Files.writeString(
-                folder.resolve(name),
-                "-----BEGIN " + type + "-----\n" + Base64.getMimeEncoder().encodeToString(bytes) + "\n-----END " + type
-                        + "-----\n");
+        return Files.writeString(folder.resolve(name), SelfSignedKey.pem(type, bytes));
     }
 
     @Test
