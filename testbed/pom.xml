@@ -64,7 +64,7 @@
               <arg value="${java.home}" />
             </exec>
           </target></configuration></execution></executions></plugin>
-      <!-- marked tests run concurrently, because many tests mostly wait -->
+      <!-- tests that are marked with @Execution run concurrently -->
       <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId><configuration>
         <properties><configurationParameters>junit.jupiter.execution.parallel.enabled=true</configurationParameters></properties>
       </configuration></plugin>

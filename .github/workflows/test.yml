@@ -14,7 +14,7 @@ permissions:
 jobs:
   test:
     runs-on: ubuntu-24.04
-    timeout-minutes: 180
+    timeout-minutes: 360 # the slow tests take more than three hours on two cores
     steps:
       - uses: actions/checkout@v5.0.0
         # the upgrade tests build released versions from the history

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @NeedsTools
+@Tag("slow")
 class DemoIT {
     @TempDir
     Path folder;
@@ -31,24 +32,17 @@ class DemoIT {
     private StringWriter out = new StringWriter();
     private StringWriter err = new StringWriter();
 
-    /** Uses simulated clusters. The tests in {@code federation} cover the same steps with real control planes. */
     @Test
     void runsAllStepsOnSimulatedClusters() throws Exception {
         runOnNineClusters("sim");
     }
 
-    /**
-     * This test is tagged slow, because it only repeats {@code runsAllStepsOnSimulatedClusters} with real control
-     * planes.
-     */
     @Test
-    @Tag("slow")
     void runsOnRealControlPlanes() throws Exception {
         runOnNineClusters("kube");
     }
 
     @Test
-    @Tag("slow")
     void reportsUserRequestsOnRealNodes() throws Exception {
         List<JsonNode> steps = runDemo("real");
 
@@ -59,7 +53,6 @@ class DemoIT {
     }
 
     @Test
-    @Tag("slow")
     @Timeout(value = 90, unit = TimeUnit.MINUTES)
     void runsTheSensorsWithCamelK() throws Exception {
         List<JsonNode> steps = stepsOf("--clusters", "real", "--camel-k");
@@ -72,7 +65,6 @@ class DemoIT {
     }
 
     @Test
-    @Tag("slow")
     void servesConsoleAndMetricsWhileItIsKept() throws Exception {
         Thread demo = new Thread(
                 () -> Main.run(new PrintWriter(out), new PrintWriter(err), "demo", "--clusters", "sim", "--keep"));

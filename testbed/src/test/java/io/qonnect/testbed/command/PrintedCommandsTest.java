@@ -30,6 +30,14 @@ class PrintedCommandsTest {
         assertThat(faults(examples)).isEmpty();
     }
 
+    /** All commands of a list share one parser, which must keep nothing from one command to the next. */
+    @Test
+    void rejectsWrongCommandsAfterCorrectOnes() {
+        assertThat(faults(List.of("rollback --help", "rollback shop", "rollback --wait", "get apps --nope")))
+                .map(fault -> fault.substring(0, fault.indexOf(':')))
+                .containsExactly("rollback --wait", "get apps --nope");
+    }
+
     @Test
     void acceptsPrintedCommands() throws IOException {
         List<String> commands = printed();
@@ -105,9 +113,10 @@ class PrintedCommandsTest {
     }
 
     private static List<String> faults(List<String> commands) {
+        CommandLine parser = Main.commandLine("./qonnect");
         return commands.stream()
                 .map(c -> {
-                    String fault = fault(CommandText.words(c));
+                    String fault = fault(parser, CommandText.words(c));
                     return fault == null ? "" : c.strip() + ": " + fault;
                 })
                 .filter(f -> !f.isEmpty())
@@ -116,10 +125,9 @@ class PrintedCommandsTest {
     }
 
     /** Returns why a command is rejected; null if it is accepted. A command name without arguments is accepted, too. */
-    private static @Nullable String fault(List<String> words) {
-        CommandLine line = Main.commandLine("./qonnect");
+    private static @Nullable String fault(CommandLine parser, List<String> words) {
         try {
-            line.parseArgs(words.toArray(String[]::new));
+            parser.parseArgs(words.toArray(String[]::new));
             return null;
         } catch (CommandLine.ParameterException e) {
             boolean named = e instanceof CommandLine.MissingParameterException

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
@@ -36,6 +37,7 @@ class MutantDefinitionReaderTest {
 
     /** Runs a mutant that only changes a comment through the same class loader as real mutants. No seed may fail. */
     @Test
+    @Tag("slow")
     void findsNothingWithoutPlantedBug() {
         Mutant none = new Mutant(
                 "none",

@@ -6,6 +6,7 @@ import io.qonnect.kb.fixture.Seeds;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.Test;
  * --replay} shows its events.
  */
 class SimulationTest {
-    private static final int SEEDS = 32;
+    private static final int SEEDS_FOR_RARE_PATHS = 32;
 
     /** Results by seed, shared by all tests. */
     private static final Map<Long, SimulationOutcome> RUNS = new TreeMap<>();
@@ -24,7 +25,7 @@ class SimulationTest {
         return RUNS.computeIfAbsent(seed, Simulation::run);
     }
 
-    @Seeds(SEEDS)
+    @Seeds(8)
     void holdsInvariantsAndConverges(long seed) {
         rethrowFailure(run(seed));
     }
@@ -89,9 +90,13 @@ class SimulationTest {
     }
 
     @Test
-    void reachesRarePaths() {
+    @Tag("slow")
+    void holdsInvariantsOnRarePaths() {
         Map<String, Long> counts = new TreeMap<>();
-        for (long seed = 1; seed <= SEEDS; seed++) {
+        for (long seed = 1; seed <= SEEDS_FOR_RARE_PATHS; seed++) {
+            assertThat(run(seed).holds())
+                    .as("./qonnect simulate --replay %d", seed)
+                    .isTrue();
             run(seed).counts().forEach((what, n) -> counts.merge(what, n, Long::sum));
         }
         assertThat(counts).containsKeys(CoverageTargets.NAMES.toArray(String[]::new));
