@@ -13,7 +13,7 @@ import io.qonnect.planner.lead.LeadEffect;
 import io.qonnect.planner.lead.LeadInput;
 import io.qonnect.planner.leadership.TermTimeouts;
 import io.qonnect.planner.liveness.LivenessChange;
-import io.qonnect.planner.liveness.LivenessTimes;
+import io.qonnect.planner.liveness.LivenessTimeouts;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -68,7 +68,7 @@ final class SimulatedClockLead {
                 NAME,
                 DEFAULT_SETTINGS.leaseTtl(),
                 TermTimeouts.of(never, never),
-                LivenessTimes.of(
+                LivenessTimeouts.of(
                         HORIZON.multipliedBy(4),
                         LOST_AFTER,
                         Duration.ZERO,

@@ -7,7 +7,7 @@ import static java.time.Duration.ofSeconds;
 
 import io.qonnect.planner.copies.draft.CopyLimits;
 import io.qonnect.planner.leadership.TermTimeouts;
-import io.qonnect.planner.liveness.LivenessTimes;
+import io.qonnect.planner.liveness.LivenessTimeouts;
 import io.qonnect.planner.trimming.TrimLimits;
 import java.time.Duration;
 
@@ -26,7 +26,7 @@ public record LeadCoreSettings(
         String name,
         Duration leaseTtl,
         TermTimeouts term,
-        LivenessTimes liveness,
+        LivenessTimeouts liveness,
         CopyLimits copies,
         int movesAtOnce,
         TrimLimits trim) {
@@ -41,7 +41,7 @@ public record LeadCoreSettings(
                 name,
                 /* leaseTtl= */ ofSeconds(5),
                 TermTimeouts.of(/* logSilence= */ ofSeconds(10), /* barrierEvery= */ ofHours(1)),
-                LivenessTimes.of(
+                LivenessTimeouts.of(
                         /* suspected= */ ofSeconds(3),
                         /* lost= */ ofSeconds(10),
                         /* returning= */ ofSeconds(10),
@@ -65,7 +65,7 @@ public record LeadCoreSettings(
                 name,
                 /* leaseTtl= */ ofSeconds(2),
                 TermTimeouts.of(/* logSilence= */ ofSeconds(2), /* barrierEvery= */ ofHours(1)),
-                LivenessTimes.of(
+                LivenessTimeouts.of(
                         /* suspected= */ ofMillis(400),
                         /* lost= */ ofMillis(750),
                         /* returning= */ ofSeconds(1),

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Limits how many moves into a cluster start at the same time, and queues the other moves. A cluster accepts two
- * incoming copies per ready node, but always the copies of at least a few applications. The components of an
+ * incoming copies per ready node. However small the cluster is, {@code minApplications} applications may move in at once. The components of an
  * application move together, so the last application that is admitted may exceed the limit.
  */
 final class MoveLimiter {

@@ -29,11 +29,11 @@ public final class ClusterLivenessTracker {
 
     /**
      * A cluster's earlier losses are forgotten once it has stayed up for this many times
-     * {@link LivenessTimes#returningFor}.
+     * {@link LivenessTimeouts#returningFor}.
      */
     private static final int QUIET_PERIOD_FACTOR = 32;
 
-    private final LivenessTimes times;
+    private final LivenessTimeouts times;
     private final Map<String, ClusterLiveness> members = new TreeMap<>();
     private final DeadlineQueue<String> deadlines = new DeadlineQueue<>();
     private final HeartbeatDelayTracker heartbeatDelays;
@@ -51,7 +51,7 @@ public final class ClusterLivenessTracker {
      */
     private long unsureUntil = Long.MIN_VALUE;
 
-    public ClusterLivenessTracker(LivenessTimes times) {
+    public ClusterLivenessTracker(LivenessTimeouts times) {
         this.times = times;
         this.heartbeatDelays = new HeartbeatDelayTracker(times.lostAfter());
         this.stop = new FailoverCircuitBreaker(times.massShare(), members.values());

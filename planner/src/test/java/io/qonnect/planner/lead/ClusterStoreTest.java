@@ -10,13 +10,14 @@ import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.kb.report.Heartbeat;
 import io.qonnect.kb.report.Report;
 import io.qonnect.planner.liveness.ClusterLivenessTracker;
-import io.qonnect.planner.liveness.LivenessTimes;
+import io.qonnect.planner.liveness.LivenessTimeouts;
 import org.junit.jupiter.api.Test;
 
 class ClusterStoreTest {
     private static final ComponentKey WEB = ComponentKey.parse("shop/shop/web");
 
-    private final ClusterStore book = new ClusterStore(new ClusterLivenessTracker(new LivenessTimes(1, 2, 3, 0.5)), 5);
+    private final ClusterStore book =
+            new ClusterStore(new ClusterLivenessTracker(new LivenessTimeouts(1, 2, 3, 0.5)), 5);
 
     @Test
     void dropsOnlyReportsOfGoneCopies() {

@@ -18,7 +18,7 @@ import io.qonnect.planner.lead.events.DecisionEventFactory;
 import io.qonnect.planner.leadership.LeadershipStateMachine.Phase;
 import io.qonnect.planner.leadership.TermEnd;
 import io.qonnect.planner.liveness.ClusterLivenessTracker;
-import io.qonnect.planner.liveness.LivenessTimes;
+import io.qonnect.planner.liveness.LivenessTimeouts;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -412,7 +412,7 @@ class LeadTakeoverTest {
     void plansNothingJustBecauseOfPause() {
         ApplicationStore applications = new ApplicationStore();
         applications.state(LeadFixture.APP, 0);
-        ClusterStore clusters = new ClusterStore(new ClusterLivenessTracker(new LivenessTimes(1, 2, 3, 0.5)), 5);
+        ClusterStore clusters = new ClusterStore(new ClusterLivenessTracker(new LivenessTimeouts(1, 2, 3, 0.5)), 5);
         PlanningLoop decider =
                 new PlanningLoop(lead.settings, clusters, applications, new DecisionEventFactory("lead-1"));
 

@@ -18,7 +18,7 @@ import io.qonnect.kb.report.Report;
 import io.qonnect.planner.copies.draft.MoveQueueKey;
 import io.qonnect.planner.copies.draft.MoveReason;
 import io.qonnect.planner.liveness.ClusterLivenessTracker;
-import io.qonnect.planner.liveness.LivenessTimes;
+import io.qonnect.planner.liveness.LivenessTimeouts;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +36,7 @@ class MoveLimiterTest {
     private static final MoveQueueKey OFFER = new MoveQueueKey(MoveReason.Offer, "b");
 
     private final ClusterStore clusters =
-            new ClusterStore(new ClusterLivenessTracker(new LivenessTimes(1, 2, 3, 0.5)), 2);
+            new ClusterStore(new ClusterLivenessTracker(new LivenessTimeouts(1, 2, 3, 0.5)), 2);
     private final MoveLimiter limiter = clusters.moveLimiter();
     private long sequence;
 

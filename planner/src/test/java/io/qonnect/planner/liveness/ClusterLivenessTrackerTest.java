@@ -12,7 +12,7 @@ class ClusterLivenessTrackerTest {
     private static final long SECOND = 1_000_000_000L;
 
     private final ClusterLivenessTracker liveness = new ClusterLivenessTracker(
-            LivenessTimes.of(Duration.ofSeconds(3), Duration.ofSeconds(10), Duration.ofSeconds(10), 0.5));
+            LivenessTimeouts.of(Duration.ofSeconds(3), Duration.ofSeconds(10), Duration.ofSeconds(10), 0.5));
     private final List<LivenessChange> changes = new ArrayList<>();
     private long now;
     private boolean readable = true;

@@ -64,7 +64,7 @@ public final class HostAliasInjector {
             return;
         }
         List<String> pinned = new ArrayList<>();
-        Map<String, JsonNode> due = live.isPresent() ? kept(live.get()) : servicesRoutedElsewhere(marked);
+        Map<String, JsonNode> due = live.isPresent() ? aliasedServices(live.get()) : servicesRoutedElsewhere(marked);
         for (Map.Entry<String, JsonNode> service : due.entrySet()) {
             ObjectRef ref = serviceRef(service.getKey());
             if (live.isEmpty()
@@ -130,10 +130,9 @@ public final class HostAliasInjector {
     }
 
     /**
-     * Returns the Services for which a live workload has host aliases. If the command does not list such a Service, the
-     * live Service that the alias points to is returned instead.
+     * Returns the Services for which a live workload has host aliases. Each Service is taken from the command if the command lists it. Otherwise the Service that the alias points to is read from the cluster.
      */
-    private Map<String, JsonNode> kept(JsonNode live) throws ApiFailure {
+    private Map<String, JsonNode> aliasedServices(JsonNode live) throws ApiFailure {
         String names = live.at("/metadata/annotations")
                 .path(ALIASED_SERVICES_ANNOTATION)
                 .asText();

@@ -53,7 +53,7 @@ public final class InvariantChecker {
     /** For each offset of the decision log, the number of earlier decisions that readers accepted. */
     private final List<Long> effectiveBefore = new ArrayList<>();
 
-    /** Whether the record at each offset of the decision log is effective, as judged by {@link #reducer}. */
+    /** For each offset of the decision log, whether {@link #reducer} accepted the record or ignored it. */
     private final List<Verdict> verdicts = new ArrayList<>();
 
     /**

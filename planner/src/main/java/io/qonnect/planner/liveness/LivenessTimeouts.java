@@ -10,15 +10,15 @@ import java.time.Duration;
  * @param returningFor how long a cluster stays Returning after its first loss; doubles with each further loss
  * @param massShare if more than this share of the live clusters is silent at once, none is declared Lost
  */
-public record LivenessTimes(long suspectedAfter, long lostAfter, long returningFor, double massShare) {
-    public LivenessTimes {
+public record LivenessTimeouts(long suspectedAfter, long lostAfter, long returningFor, double massShare) {
+    public LivenessTimeouts {
         if (suspectedAfter <= 0 || lostAfter <= suspectedAfter || returningFor < 0) {
             throw new IllegalArgumentException("suspectedAfter=" + suspectedAfter + " lostAfter=" + lostAfter
                     + " returningFor=" + returningFor + "; must be 0 < suspectedAfter < lostAfter, returningFor >= 0");
         }
     }
 
-    public static LivenessTimes of(Duration suspected, Duration lost, Duration returning, double massShare) {
-        return new LivenessTimes(suspected.toNanos(), lost.toNanos(), returning.toNanos(), massShare);
+    public static LivenessTimeouts of(Duration suspected, Duration lost, Duration returning, double massShare) {
+        return new LivenessTimeouts(suspected.toNanos(), lost.toNanos(), returning.toNanos(), massShare);
     }
 }
