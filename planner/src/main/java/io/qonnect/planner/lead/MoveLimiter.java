@@ -12,8 +12,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Limits how many moves into a cluster start at the same time, and queues the other moves. A cluster accepts two
- * incoming copies per ready node. However small the cluster is, {@code minApplications} applications may move in at once. The components of an
- * application move together, so the last application that is admitted may exceed the limit.
+ * incoming copies per ready node. However small the cluster is, {@code minApplications} applications may move in
+ * at once. The components of an application move together, so the last application that is admitted may exceed the
+ * limit.
  */
 final class MoveLimiter {
     private static final int COPIES_PER_NODE = 2;

@@ -130,7 +130,8 @@ public final class HostAliasInjector {
     }
 
     /**
-     * Returns the Services for which a live workload has host aliases. Each Service is taken from the command if the command lists it. Otherwise the Service that the alias points to is read from the cluster.
+     * Returns the Services for which a live workload has host aliases. Each Service is taken from the command if the
+     * command lists it. Otherwise the Service that the alias points to is read from the cluster.
      */
     private Map<String, JsonNode> aliasedServices(JsonNode live) throws ApiFailure {
         String names = live.at("/metadata/annotations")

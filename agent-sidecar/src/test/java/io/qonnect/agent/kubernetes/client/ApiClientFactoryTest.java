@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kubernetes.client.openapi.ApiClient;
+import io.qonnect.kb.fixture.SelfSignedKey;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -110,8 +111,7 @@ class ApiClientFactoryTest {
 
     /** Returns a certificate that this JVM trusts, as PEM. */
     private static String authority() throws Exception {
-        return "-----BEGIN CERTIFICATE-----\n" + Base64.getMimeEncoder().encodeToString(known()[0].getEncoded())
-                + "\n-----END CERTIFICATE-----\n";
+        return SelfSignedKey.pem("CERTIFICATE", known()[0].getEncoded());
     }
 
     private static X509Certificate[] known() throws Exception {
