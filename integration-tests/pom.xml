@@ -4,7 +4,11 @@
   <parent><groupId>io.qonnect</groupId><artifactId>qonnect</artifactId><version>0.1.0-SNAPSHOT</version></parent>
   <artifactId>integration-tests</artifactId>
   <name>QONNECT integration tests</name>
-  <properties><jvms>2</jvms></properties>
+  <properties>
+    <jvms>2</jvms>
+    <!-- Tests that send at a fixed rate or run many clusters. A second test beside one of them overloads a small machine. -->
+    <heavy.tests>**/real/*IT.java, **/demo/*IT.java, **/GatewayLoadIT.java, **/PausedLeadIT.java, **/ServerLossIT.java, **/SoakIT.java, **/UpgradeIT.java</heavy.tests>
+  </properties>
 
   <dependencies>
     <dependency><groupId>io.qonnect</groupId><artifactId>kb-topics</artifactId></dependency>
@@ -65,23 +69,22 @@
           <execution><id>default</id><goals><goal>integration-test</goal><goal>verify</goal></goals>
             <configuration><forkCount>${jvms}</forkCount>
               <excludes><exclude>**/lead/*IT.java</exclude><exclude>**/SimApiServerIT.java</exclude>
-                <exclude>**/federation/*IT.java</exclude><exclude>**/real/*IT.java</exclude></excludes></configuration></execution>
+                <exclude>**/federation/*IT.java</exclude><exclude>${heavy.tests}</exclude></excludes></configuration></execution>
           <execution><id>lead</id><goals><goal>integration-test</goal><goal>verify</goal></goals>
             <configuration><forkCount>${jvms}</forkCount>
-              <includes><include>**/lead/*IT.java</include><include>**/SimApiServerIT.java</include></includes></configuration></execution>
+              <includes><include>**/lead/*IT.java</include><include>**/SimApiServerIT.java</include></includes>
+              <excludes><exclude>${heavy.tests}</exclude></excludes></configuration></execution>
           <execution><id>federation</id><goals><goal>integration-test</goal><goal>verify</goal></goals>
             <configuration><includes><include>**/federation/*IT.java</include></includes></configuration></execution>
-          <!-- The shared federation runs until its JVM ends, so clusters with real nodes start in another one. -->
-          <execution><id>real</id><goals><goal>integration-test</goal><goal>verify</goal></goals>
-            <configuration><includes><include>**/real/*IT.java</include></includes></configuration></execution>
+          <!-- The shared federation runs until its JVM ends, so the heavy tests run in another one, one at a time. -->
+          <execution><id>heavy</id><goals><goal>integration-test</goal><goal>verify</goal></goals>
+            <configuration><includes><include>${heavy.tests}</include></includes></configuration></execution>
         </executions></plugin>
     </plugins>
   </build>
 
   <profiles>
     <profile><id>slow</id>
-      <!-- Several slow tests send at a fixed rate or run real nodes. Two of them at once overload a small machine. -->
-      <properties><jvms>1</jvms></properties>
       <!-- the OpenID provider of LoginIT -->
       <build><plugins><plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId>
         <executions>
@@ -94,7 +97,7 @@
     <profile><id>named</id><activation><property><name>it.test</name></property></activation>
       <properties><jvms>1</jvms></properties>
       <build><plugins><plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId>
-        <executions><execution><id>lead</id><phase>none</phase></execution><execution><id>federation</id><phase>none</phase></execution><execution><id>real</id><phase>none</phase></execution></executions></plugin></plugins></build>
+        <executions><execution><id>lead</id><phase>none</phase></execution><execution><id>federation</id><phase>none</phase></execution><execution><id>heavy</id><phase>none</phase></execution></executions></plugin></plugins></build>
     </profile>
   </profiles>
 </project>

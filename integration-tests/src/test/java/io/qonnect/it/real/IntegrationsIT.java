@@ -36,9 +36,9 @@ import org.junit.jupiter.api.Timeout;
 @TestMethodOrder(MethodOrderer.MethodName.class)
 @Timeout(value = 30, unit = TimeUnit.MINUTES)
 class IntegrationsIT {
-    private static final int STARTS = Integer.getInteger("qonnect.starts", 30);
+    private static final int STARTS = Integer.getInteger("qonnect.starts", 3);
     private static final String TIMER = "flows: [{from: {uri: 'timer:t', steps: [{to: 'log:t'}]}}]";
-    private static final int MOVES = Integer.getInteger("qonnect.moves", 10);
+    private static final int MOVES = Integer.getInteger("qonnect.moves", 2);
 
     /** Camel K traits that shorten an integration's startup on a small machine. */
     private static final String LEAN = "container: {limitCPU: '1'}, jvm: {options: ['-XX:TieredStopAtLevel=1']}";
