@@ -18,6 +18,15 @@ import org.jspecify.annotations.Nullable;
 public final class Folders {
     private Folders() {}
 
+    /** Returns the path if nothing exists there, and otherwise the first free one of PATH-2, PATH-3 and so on. */
+    public static Path unused(Path wanted) {
+        Path folder = wanted;
+        for (int number = 2; Files.exists(folder); number++) {
+            folder = wanted.resolveSibling(wanted.getFileName() + "-" + number);
+        }
+        return folder;
+    }
+
     public static Path create(Path folder) {
         try {
             return Files.createDirectories(folder);

@@ -72,8 +72,9 @@ public final class TemporaryFederation implements AutoCloseable {
             Console console,
             UnaryOperator<FederationOptions> change,
             boolean verbose) {
-        Path folder = FederationContext.stateDirectory(System.getenv())
-                .resolve(purpose + "-" + ProcessHandle.current().pid());
+        // process ids repeat, and a failed command has left its logs under its id
+        Path folder = Folders.unused(FederationContext.stateDirectory(System.getenv())
+                .resolve(purpose + "-" + ProcessHandle.current().pid()));
         long startNanos = System.nanoTime();
         try (Spinner spinner = console.spinner("starting")) {
             FederationOptions options = change.apply(flags.options(folder, spinner::printLine));
