@@ -5,9 +5,14 @@ import static io.qonnect.it.real.CamelFederation.CLUSTERS;
 import static io.qonnect.it.real.CamelFederation.say;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.it.operations.Operator;
 import io.qonnect.kb.event.Event;
+import io.qonnect.kb.record.Json;
+import io.qonnect.testbed.federation.CamelPlatform;
 import io.qonnect.testbed.federation.Distribution;
+import io.qonnect.testbed.kubernetes.ApiResource;
+import io.qonnect.testbed.kubernetes.ClusterApiClient;
 import io.qonnect.testbed.process.Folders;
 import io.qonnect.testbed.traffic.TrafficGenerator;
 import io.qonnect.testbed.traffic.TrafficSummary;
@@ -18,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
@@ -36,7 +42,7 @@ import org.junit.jupiter.api.Timeout;
 @TestMethodOrder(MethodOrderer.MethodName.class)
 @Timeout(value = 30, unit = TimeUnit.MINUTES)
 class IntegrationsIT {
-    private static final int STARTS = Integer.getInteger("qonnect.starts", 3);
+    private static final int STARTS = Integer.getInteger("qonnect.starts", 6);
     private static final String TIMER = "flows: [{from: {uri: 'timer:t', steps: [{to: 'log:t'}]}}]";
     private static final int MOVES = Integer.getInteger("qonnect.moves", 2);
 
@@ -80,6 +86,49 @@ class IntegrationsIT {
     @AfterAll
     void stop() {
         real.close();
+    }
+
+    @Test
+    void aFailedPlatformGetsItsCatalogAfterAReset() {
+        ClusterApiClient api = real.federation().real().cluster("fog-energy").view();
+        String name = "failed-platform";
+        CamelPlatform platform = new CamelPlatform(api, name);
+        ObjectNode object = Json.mapper().createObjectNode();
+        object.putObject("metadata").put("name", name);
+        api.create(ApiResource.NAMESPACES, null, object);
+        try {
+            object.withObject("/spec/build/registry").put("address", "localhost:5000");
+            api.create(
+                    CamelPlatform.PLATFORMS,
+                    name,
+                    object.put("apiVersion", "camel.apache.org/v1").put("kind", "IntegrationPlatform"));
+            real.await("the platform has its catalog", () -> {
+                platform.resetIfFailed();
+                return platform.hasCatalog();
+            });
+            api.list(CamelPlatform.CATALOGS, name, null)
+                    .forEach(catalog -> api.delete(
+                            CamelPlatform.CATALOGS,
+                            name,
+                            catalog.at("/metadata/name").asText()));
+            // each change of the spec makes the operator look for the catalog, until its cache has seen the deletion
+            AtomicInteger minutes = new AtomicInteger();
+            real.await("the platform fails", () -> {
+                object.withObject("/spec/build").put("timeout", minutes.incrementAndGet() + "m");
+                return api.patch(CamelPlatform.PLATFORMS, name, name, object)
+                        .at("/status/phase")
+                        .asText()
+                        .equals("Error");
+            });
+            assertThat(platform.hasCatalog()).isFalse();
+
+            real.await("the catalog is created again", () -> {
+                platform.resetIfFailed();
+                return platform.hasCatalog();
+            });
+        } finally {
+            api.delete(ApiResource.NAMESPACES, null, name);
+        }
     }
 
     @Test
@@ -281,7 +330,7 @@ class IntegrationsIT {
      * cause a warning.
      */
     @Test
-    void startsThirtyTimesWithoutAWarning() throws Exception {
+    void startsRepeatedlyWithoutAWarning() throws Exception {
         for (int round = 0; round < STARTS / 3; round++) {
             String traits = round % 2 == 0 ? HEALTHY : PREBUILT;
             List<String> names = List.of("start-a" + round, "start-b" + round, "start-c" + round);

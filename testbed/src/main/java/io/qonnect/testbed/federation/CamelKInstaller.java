@@ -36,7 +36,6 @@ final class CamelKInstaller {
     private static final int REGISTRY_PORT = 5000;
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
     private static final int POLL_MILLIS = 1_000;
-    private static final ApiResource CATALOGS = new ApiResource("camel.apache.org/v1", "camelcatalogs");
 
     private final CamelImages images;
     private final Helm helm;
@@ -83,14 +82,11 @@ final class CamelKInstaller {
                 cluster.kubeconfig(),
                 List.of("--values", folder.resolve("camel-k.yaml").toString()));
         helm.install(folder.resolve(KEDA), KEDA, KEDA, cluster.kubeconfig(), List.of());
-        // wait for the CamelCatalog: an Integration that is created before the catalog of its runtime exists picks a
-        // wrong catalog and is never built
-        await(
-                cluster,
-                "Camel K",
-                () -> view.list(CATALOGS, NAMESPACE, null).stream()
-                        .anyMatch(catalog ->
-                                catalog.at("/spec/runtime/provider").asText().equals("plain-quarkus")));
+        CamelPlatform platform = new CamelPlatform(view, NAMESPACE);
+        await(cluster, "Camel K", () -> {
+            platform.resetIfFailed();
+            return platform.hasCatalog();
+        });
         await(
                 cluster,
                 "KEDA",
