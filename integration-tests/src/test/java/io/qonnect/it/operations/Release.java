@@ -69,13 +69,17 @@ public record Release(Path folder) {
                 .anyMatch(record -> record.path("headers").toString().contains('"' + ProductVersion.CURRENT + '"'));
     }
 
-    /** Builds the release's processes from the history of the repository, unless they are in the cache. */
+    /**
+     * Builds the release from the history of the repository, unless the build is in the cache. The testbed is built
+     * too, because its build writes the class lists that the images need.
+     */
     public Distribution build() throws IOException {
         Path home = Files.createDirectories(
                 ExternalToolProvider.userCache().resolve("released").resolve(toString()));
-        if (!Files.exists(home.resolve("built"))) {
+        if (!Files.exists(home.resolve("complete"))) {
             String script = "git -C .. archive \"$1\" | tar -x -C \"$2\" && cd \"$2\""
-                    + " && mvn -B -q -DskipTests -pl routes,streams,agent-sidecar,cli -am package && touch built";
+                    + " && mvn -B -q -Pquick -DskipTests -pl routes,streams,agent-sidecar,cli,testbed -am package"
+                    + " && touch complete";
             Path log = home.resolve("build.log");
             try (ChildProcess build = ChildProcess.start(new ChildProcessSpec(
                     "build", List.of("sh", "-c", script, "sh", toString(), home.toString()), Map.of(), log, false))) {
