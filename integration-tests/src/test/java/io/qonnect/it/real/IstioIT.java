@@ -3,6 +3,7 @@ package io.qonnect.it.real;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.qonnect.it.real.MeshCaller.CallResult;
 import io.qonnect.kb.link.Connectivity;
 import io.qonnect.kb.link.ConnectivityDriverType;
 import io.qonnect.testbed.federation.Federation;
@@ -11,6 +12,7 @@ import io.qonnect.testbed.kafka.FederationTopicInitializer;
 import io.qonnect.testbed.kubernetes.ApiResource;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -55,9 +57,16 @@ class IstioIT {
                 caller.start(CALLS_PER_SECOND);
                 IntStream.rangeClosed(1, rounds).forEach(round -> place(real, round));
 
-                List<String> failed = caller.finish();
-                System.out.println("[" + driver.id() + "] " + failed.size() + " of " + caller.calls()
-                        + " calls failed in " + rounds * MOVES_PER_ROUND + " moves");
+                List<CallResult> calls = caller.finish();
+                List<CallResult> failed =
+                        calls.stream().filter(CallResult::failed).toList();
+                Duration slowest = calls.stream()
+                        .map(CallResult::duration)
+                        .max(Duration::compareTo)
+                        .orElseThrow();
+                System.out.println(
+                        "[" + driver.id() + "] " + failed.size() + " of " + calls.size() + " calls failed in "
+                                + rounds * MOVES_PER_ROUND + " moves; the slowest took " + slowest.toMillis() + " ms");
                 assertThat(failed).isEmpty();
             }
             assertThat(consumers(real)).hasSameSizeAs(APPLICATIONS).isEqualTo(consumers);

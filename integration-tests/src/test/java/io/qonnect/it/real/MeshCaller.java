@@ -9,15 +9,16 @@ import io.grpc.Grpc;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
 import io.grpc.MethodDescriptor;
-import io.grpc.StatusRuntimeException;
+import io.grpc.Status;
 import io.grpc.protobuf.ProtoUtils;
 import io.grpc.stub.ClientCalls;
+import io.grpc.stub.StreamObserver;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ExecutorService;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -25,7 +26,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Calls Services in turn at a steady rate, using gRPC's own xDS client instead of a sidecar proxy. Failed calls are not
- * retried.
+ * retried. Calls are asynchronous: on a busy machine, one thread per pending call would take the processor from gRPC's
+ * event loop, and calls would time out inside this client.
  */
 final class MeshCaller implements AutoCloseable {
     private static final int TIMEOUT_SECONDS = 10;
@@ -38,9 +40,15 @@ final class MeshCaller implements AutoCloseable {
 
     private final List<ManagedChannel> channels;
     private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor();
-    private final ExecutorService callers = Executors.newCachedThreadPool();
-    private final AtomicInteger calls = new AtomicInteger();
-    private final List<String> failures = new CopyOnWriteArrayList<>();
+    private final Queue<CompletableFuture<CallResult>> calls = new ConcurrentLinkedQueue<>();
+    private final AtomicInteger turn = new AtomicInteger();
+
+    /** The outcome of one call, with the time from its start to its end. */
+    record CallResult(String service, Instant started, Duration duration, Status status) {
+        boolean failed() {
+            return !status.isOk();
+        }
+    }
 
     /**
      * Creates a caller that makes no calls until it is started.
@@ -59,44 +67,57 @@ final class MeshCaller implements AutoCloseable {
     void start(int perSecond) {
         await("every Service answers")
                 .atMost(Duration.ofMinutes(1))
-                .untilAsserted(() -> assertThat(channels.stream().flatMap(channel -> call(channel).stream()))
-                        .isEmpty());
+                .untilAsserted(() -> assertThat(
+                                channels.stream().map(channel -> call(channel).join()))
+                        .noneMatch(CallResult::failed));
         var unused = clock.scheduleAtFixedRate(this::next, 0, 1_000_000 / perSecond, TimeUnit.MICROSECONDS);
     }
 
     private void next() {
-        ManagedChannel channel = channels.get(calls.getAndIncrement() % channels.size());
-        callers.execute(() -> call(channel).ifPresent(failures::add));
+        calls.add(call(channels.get(turn.getAndIncrement() % channels.size())));
     }
 
-    /** Returns why a call failed; empty = it was answered. */
-    private static Optional<String> call(ManagedChannel channel) {
-        try {
-            CallOptions options = CallOptions.DEFAULT.withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS);
-            ClientCalls.blockingUnaryCall(channel, ASK, options, Empty.getDefaultInstance());
-            return Optional.empty();
-        } catch (StatusRuntimeException failed) {
-            return Optional.of(Instant.now() + " " + channel.authority() + ": " + failed.getMessage());
-        }
+    private static CompletableFuture<CallResult> call(ManagedChannel channel) {
+        Instant started = Instant.now();
+        CompletableFuture<Status> ended = new CompletableFuture<>();
+        CallOptions options = CallOptions.DEFAULT
+                .withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                .withExecutor(Runnable::run);
+        ClientCalls.asyncUnaryCall(channel.newCall(ASK, options), Empty.getDefaultInstance(), new StreamObserver<>() {
+            private Status status = Status.INTERNAL.withDescription("the call ended without an answer");
+
+            @Override
+            public void onNext(Empty answer) {
+                status = Status.OK;
+            }
+
+            @Override
+            public void onError(Throwable failure) {
+                ended.complete(Status.fromThrowable(failure));
+            }
+
+            @Override
+            public void onCompleted() {
+                ended.complete(status);
+            }
+        });
+        return ended.thenApply(status ->
+                new CallResult(channel.authority(), started, Duration.between(started, Instant.now()), status));
     }
 
-    int calls() {
-        return calls.get();
-    }
-
-    /** Ends the calls, waits for those under way, and returns all that failed. */
-    List<String> finish() throws InterruptedException {
-        clock.shutdownNow();
-        callers.shutdown();
-        assertThat(callers.awaitTermination(2L * TIMEOUT_SECONDS, TimeUnit.SECONDS))
-                .isTrue();
-        return List.copyOf(failures);
+    /** Ends the calls, waits for those under way, and returns the results of all. */
+    List<CallResult> finish() throws InterruptedException {
+        clock.shutdown();
+        assertThat(clock.awaitTermination(TIMEOUT_SECONDS, TimeUnit.SECONDS)).isTrue();
+        return calls.stream()
+                .map(call ->
+                        call.orTimeout(2L * TIMEOUT_SECONDS, TimeUnit.SECONDS).join())
+                .toList();
     }
 
     @Override
     public void close() {
         clock.shutdownNow();
-        callers.shutdownNow();
         channels.forEach(ManagedChannel::shutdownNow);
     }
 }
