@@ -76,6 +76,7 @@ final class BookinfoTraffic implements AutoCloseable {
     /** Waits until requests succeed again. */
     void awaitCalm() {
         users.awaitNoFailures(PATIENCE);
+        federation.real().forgetUnansweredConnections();
     }
 
     @Override

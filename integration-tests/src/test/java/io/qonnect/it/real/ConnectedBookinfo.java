@@ -62,6 +62,7 @@ final class ConnectedBookinfo implements AutoCloseable {
         users = started;
         started.awaitAnswer(patience);
         started.awaitNoFailures(patience);
+        federation.real().forgetUnansweredConnections();
         started.takeSummary();
     }
 

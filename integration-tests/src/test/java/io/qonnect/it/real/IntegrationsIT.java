@@ -294,6 +294,7 @@ class IntegrationsIT {
                         "the replaced pod is gone",
                         () -> Operator.pods(real.federation(), "hello").size() == 1);
                 calls.awaitNoFailures(RealFederation.PATIENCE);
+                real.federation().real().forgetUnansweredConnections();
                 calls.awaitAnswer(RealFederation.PATIENCE);
                 camel.serve("hello", hello.formatted("cloud", HEALTHY));
                 camel.serve("hello", hello.formatted("fog", HEALTHY));

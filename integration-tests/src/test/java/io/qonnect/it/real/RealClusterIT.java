@@ -12,6 +12,7 @@ import io.qonnect.testbed.process.ChildProcess;
 import io.qonnect.testbed.process.ChildProcessSpec;
 import io.qonnect.testbed.process.Folders;
 import io.qonnect.testbed.process.JvmCommand;
+import io.qonnect.testbed.process.PortAllocator;
 import io.qonnect.testbed.process.ReadinessWaiter;
 import io.qonnect.testbed.real.RealCluster;
 import io.qonnect.testbed.real.RealNode;
@@ -115,6 +116,23 @@ class RealClusterIT {
         patiently().until(asking::isAvailable);
         patiently().until(() -> Web.ask(asking.address()).contains("[web@"));
         assertThat(network.addresses("web.default")).containsExactly(web.address());
+    }
+
+    @Test
+    @Order(2)
+    void unansweredConnectionBlocksItsSourcePortUntilForgotten() throws IOException {
+        Web service = Web.create(fog.view(), "two-ports", 1, Map.of());
+        patiently().until(() -> !Web.ask(service.address()).isEmpty());
+        int port = 81;
+        int sourcePort = PortAllocator.free();
+        assertThat(service.accepts(port, sourcePort)).isFalse();
+        service.addPort(port);
+        patiently().until(() -> service.accepts(port, 0));
+        assertThat(service.accepts(port, sourcePort)).isFalse();
+
+        fog.node("one").forgetUnansweredConnections();
+
+        assertThat(service.accepts(port, sourcePort)).isTrue();
     }
 
     @Test

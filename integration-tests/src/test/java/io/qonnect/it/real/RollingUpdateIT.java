@@ -51,6 +51,7 @@ class RollingUpdateIT {
                     "/reviews",
                     REQUESTS_PER_SECOND)) {
                 users.awaitNoFailures(RealFederation.PATIENCE);
+                real.federation().real().forgetUnansweredConnections();
                 users.awaitAnswer(RealFederation.PATIENCE);
 
                 for (int version = 1; version <= UPDATES; version++) {

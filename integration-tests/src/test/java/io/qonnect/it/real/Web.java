@@ -7,6 +7,11 @@ import io.qonnect.kb.record.Json;
 import io.qonnect.testbed.kubernetes.ApiResource;
 import io.qonnect.testbed.kubernetes.ClusterApiClient;
 import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetSocketAddress;
+import java.net.NoRouteToHostException;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -23,6 +28,7 @@ import java.util.Map;
 record Web(String name, ClusterApiClient view) {
     private static final String NAMESPACE = "default";
     private static final int PORT = 9080;
+    private static final int CONNECT_MILLIS = 2000;
 
     /** Creates the Deployment and the Service. The pods also call the hosts named in their environment. */
     static Web create(ClusterApiClient view, String name, int replicas, Map<String, String> environment) {
@@ -71,6 +77,30 @@ record Web(String name, ClusterApiClient view) {
                 .asText();
     }
 
+    /** Makes the Service accept connections at a second port. */
+    void addPort(int port) {
+        ObjectNode patch = Json.mapper().createObjectNode();
+        ArrayNode ports = patch.putObject("spec").putArray("ports");
+        ports.addObject().put("name", "first").put("port", PORT);
+        ports.addObject().put("name", "second").put("port", port).put("targetPort", PORT);
+        view.patch(ApiResource.SERVICES, NAMESPACE, name, patch);
+    }
+
+    /**
+     * Returns whether the Service accepts a connection at a port.
+     *
+     * @param sourcePort 0 = any free port
+     */
+    boolean accepts(int port, int sourcePort) throws IOException {
+        try (Socket socket = new Socket()) {
+            socket.bind(new InetSocketAddress(sourcePort));
+            socket.connect(new InetSocketAddress(address(), port), CONNECT_MILLIS);
+            return true;
+        } catch (SocketTimeoutException | NoRouteToHostException | ConnectException unanswered) {
+            return false;
+        }
+    }
+
     /** Returns the nodes of the running pods. */
     List<String> nodes() {
         return view.list(ApiResource.PODS, NAMESPACE, "app=" + name).stream()
@@ -82,8 +112,9 @@ record Web(String name, ClusterApiClient view) {
 
     /** Returns the response of an address; empty when there is none. */
     static String ask(String address) {
-        HttpClient client =
-                HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(2)).build();
+        HttpClient client = HttpClient.newBuilder()
+                .connectTimeout(Duration.ofMillis(CONNECT_MILLIS))
+                .build();
         try {
             var answer = client.send(
                     HttpRequest.newBuilder(URI.create("http://" + address + ":" + PORT + "/"))

@@ -17,6 +17,7 @@ import io.qonnect.testbed.process.ParallelTaskRunner;
 import io.qonnect.testbed.process.ServerLocation;
 import io.qonnect.testbed.real.HostRequirements;
 import io.qonnect.testbed.real.RealCluster;
+import io.qonnect.testbed.real.RealNode;
 import io.qonnect.testbed.real.VirtualNodeNetwork;
 import io.qonnect.testbed.tools.ExternalToolProvider;
 import java.nio.file.Path;
@@ -202,6 +203,14 @@ public final class RealMemberClusters implements AutoCloseable {
     public RealCluster cluster(String name) {
         return Optional.ofNullable(clusters.get(name))
                 .orElseThrow(() -> new TestbedException("there is no cluster " + name));
+    }
+
+    /**
+     * Runs {@link RealNode#forgetUnansweredConnections} on all nodes, so that calls lost in one phase of a test cannot
+     * fail calls of the next phase.
+     */
+    public void forgetUnansweredConnections() {
+        clusters.values().forEach(cluster -> cluster.nodes().forEach(RealNode::forgetUnansweredConnections));
     }
 
     /** Installs the agent's chart in a cluster. */

@@ -199,6 +199,16 @@ public final class RealNode {
         link.restore();
     }
 
+    /**
+     * Deletes the conntrack entries of connections that were never answered. Linux keeps such an entry for two minutes,
+     * and sends a new connection from the same source port to the same dead end, even if the Service has working
+     * endpoints by then.
+     */
+    public void forgetUnansweredConnections() {
+        // `conntrack -D` also fails if nothing matches, while `conntrack -C` fails only without access to the table
+        link.lower().run("sh", "-c", "conntrack -D -p tcp --state SYN_SENT || conntrack -C");
+    }
+
     /** Kills all processes on the node at once, its pods included, as a power cut would. Stored data is kept. */
     public synchronized void kill() {
         link.lower().kill();
