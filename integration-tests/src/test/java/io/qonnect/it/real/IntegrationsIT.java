@@ -49,6 +49,14 @@ class IntegrationsIT {
     /** Camel K traits that shorten an integration's startup on a small machine. */
     private static final String LEAN = "container: {limitCPU: '1'}, jvm: {options: ['-XX:TieredStopAtLevel=1']}";
 
+    /** A relay that commits each event, because Camel's consumer can stop without a last automatic commit. */
+    private static final String COMMITTING_RELAY = """
+            dependencies: ['camel:bean'], flows: [{from: {
+              uri: 'kafka:relay.in?brokers=%1$s&groupId=relay&autoOffsetReset=earliest&autoCommitEnable=false&allowManualCommit=true',
+              steps: [{to: 'kafka:relay.out?brokers=%1$s&lingerMs=0&synchronous=true'},
+                      {script: {simple: '${header.CamelKafkaManualCommit.commit()}'}}]}}]
+            """;
+
     private static final String PREBUILT = "container: {image: 'localhost/camel-runtime:1', limitCPU: '1'},"
             + " jvm: {jar: /deployments/quarkus-run.jar, options: ['-XX:TieredStopAtLevel=1']}";
 
@@ -188,7 +196,7 @@ class IntegrationsIT {
 
     @Test
     void movesARelayWithOneBuild() throws Exception {
-        String relay = relay("relay", "setBody") + ", replicas: 2, traits: {" + LEAN + "}";
+        String relay = COMMITTING_RELAY.formatted(camel.kafka()) + ", replicas: 2, traits: {" + LEAN + "}";
         int before = camel.builds();
         try (NumberedEvents events = new NumberedEvents(real.federation(), "relay")) {
             camel.serve("relay", 0, "Integration", relay);
