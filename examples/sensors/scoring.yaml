@@ -10,9 +10,10 @@ spec:
       kind: Integration
       metadata: {name: scorer}
       spec:
+        dependencies: ["camel:bean"]
         flows:
         - from:
-            uri: kafka:sensors.hot?brokers=kafka.example.org:9092&groupId=scorer&autoOffsetReset=earliest
+            uri: kafka:sensors.hot?brokers=kafka.example.org:9092&groupId=scorer&autoOffsetReset=earliest&autoCommitEnable=false&allowManualCommit=true
             steps:
             - choice:
                 when:
@@ -20,7 +21,9 @@ spec:
                   steps: [{setBody: {simple: "${body};critical"}}]
                 otherwise:
                   steps: [{setBody: {simple: "${body};warm"}}]
-            - to: kafka:sensors.alerts?brokers=kafka.example.org:9092
+            - to: kafka:sensors.alerts?brokers=kafka.example.org:9092&synchronous=true
+            # A commit for each reading keeps a move from repeating alerts.
+            - script: {simple: "${header.CamelKafkaManualCommit.commit()}"}
         traits:
           # An image with Camel and no route needs no build. Remove these three traits, and Camel K builds one.
           <<: &runtime
