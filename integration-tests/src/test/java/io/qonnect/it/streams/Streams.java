@@ -213,7 +213,10 @@ final class Streams implements AutoCloseable {
         broker.close();
     }
 
-    /** Reads a topic from its beginning, without a group. */
+    /**
+     * Reads a topic from its beginning, without a group. Cluster profiles are read from one partition: every partition
+     * has a copy of each profile, so an old profile of one partition could follow a newer profile of another.
+     */
     final class Tail implements AutoCloseable {
         private final KafkaConsumer<byte[], byte[]> consumer = new KafkaConsumer<>(
                 Map.of("bootstrap.servers", broker.bootstrapServers(), "fetch.max.wait.ms", 50),
@@ -224,6 +227,7 @@ final class Streams implements AutoCloseable {
 
         Tail(String topic) {
             List<TopicPartition> partitions = consumer.partitionsFor(topic).stream()
+                    .filter(p -> p.partition() == 0 || !topic.equals(Topics.CLUSTER_PROFILES))
                     .map(p -> new TopicPartition(topic, p.partition()))
                     .toList();
             consumer.assign(partitions);
