@@ -152,6 +152,8 @@ class StreamsIT {
             streams.start("streams-1");
             two.kill();
             assertNextSheet(sheets, 3);
+            // a cluster is also not ready before its first heartbeat, so skip those profiles
+            profiles.await(ClusterProfile.class, p -> p.cluster().equals("edge-cost") && p.ready());
             streams.fallSilent("edge-cost");
             profiles.await(ClusterProfile.class, p -> p.cluster().equals("edge-cost") && !p.ready());
         }
