@@ -9,7 +9,7 @@ import io.qonnect.agent.reconcile.api.MemberClusterApi;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.agent.reconcile.claims.VolumeClaimManager;
 import io.qonnect.agent.reconcile.handover.ObjectOwnershipTransfer;
-import io.qonnect.kb.application.manifest.HelmResourcePolicy;
+import io.qonnect.kb.application.manifest.ToolMarks;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.name.AppKey;
 import java.util.ArrayList;
@@ -112,7 +112,7 @@ final class ObjectRemover {
         if (ComponentReconciler.isDeleted(live)) {
             return true;
         }
-        if (command.action() == Command.Action.Release || (!movesAway() && HelmResourcePolicy.keeps(live))) {
+        if (command.action() == Command.Action.Release || (!movesAway() && ToolMarks.keeps(live))) {
             api.patchMetadata(ref, live, objectLabels.releasing(live, application));
             givenUp.add(ref);
             return false;

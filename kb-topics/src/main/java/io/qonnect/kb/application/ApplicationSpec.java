@@ -1,9 +1,14 @@
 package io.qonnect.kb.application;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +26,8 @@ import org.jspecify.annotations.Nullable;
  * @param cooldownSeconds the minimum time between a component's last move and a move to a better cluster
  *     ({@code rescheduling.cooldown}); at least 0
  * @param converted how the application was converted from another document format; null = it was not converted
+ * @param claims what the user says of the data in claims, by name; a name that ends in {@code *} stands for all names that begin like it
+ * @param followsUse whether placement follows what pods use: the claims that they mount and the policies that select them. False for a version that an earlier release accepted, where only what a component lists counted
  */
 public record ApplicationSpec(
         List<ComponentSpec> components,
@@ -29,21 +36,89 @@ public record ApplicationSpec(
         Fencing fencing,
         double minImprovementPercent,
         long cooldownSeconds,
-        @Nullable FormatConversion converted) {
+        @Nullable FormatConversion converted,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, ClaimPolicy> claims,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean followsUse) {
     public ApplicationSpec {
         components = List.copyOf(components);
         fencing = fencing == null ? Fencing.None : fencing;
+        claims = claims == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(claims));
+    }
+
+    /** Creates a specification that says nothing of claims. */
+    public ApplicationSpec(
+            List<ComponentSpec> components,
+            QosSpec qos,
+            int tolerationSeconds,
+            Fencing fencing,
+            double minImprovementPercent,
+            long cooldownSeconds,
+            @Nullable FormatConversion converted) {
+        this(
+                components,
+                qos,
+                tolerationSeconds,
+                fencing,
+                minImprovementPercent,
+                cooldownSeconds,
+                converted,
+                Map.of(),
+                true);
+    }
+
+    /** Returns a copy with other values for {@link #claims} and {@link #followsUse}. */
+    public ApplicationSpec withClaims(Map<String, ClaimPolicy> policies, boolean byUse) {
+        return new ApplicationSpec(
+                components,
+                qos,
+                tolerationSeconds,
+                fencing,
+                minImprovementPercent,
+                cooldownSeconds,
+                converted,
+                policies,
+                byUse);
+    }
+
+    /** Returns what the user says of a claim. Its exact name goes before a pattern, and a longer pattern before a shorter one. */
+    public Optional<ClaimPolicy> claimPolicy(String claim) {
+        return Optional.ofNullable(claims.get(claim))
+                .or(() -> claims.keySet().stream()
+                        .filter(name -> name.endsWith("*") && claim.startsWith(name.substring(0, name.length() - 1)))
+                        .max(Comparator.comparingInt(String::length))
+                        .map(claims::get));
+    }
+
+    /** Whether the data of a claim keeps the components that use the claim in their cluster. */
+    public boolean pins(String claim) {
+        return claimPolicy(claim).orElse(ClaimPolicy.Pinned) == ClaimPolicy.Pinned;
     }
 
     public ApplicationSpec withComponents(List<ComponentSpec> others) {
         return new ApplicationSpec(
-                others, qos, tolerationSeconds, fencing, minImprovementPercent, cooldownSeconds, converted);
+                others,
+                qos,
+                tolerationSeconds,
+                fencing,
+                minImprovementPercent,
+                cooldownSeconds,
+                converted,
+                claims,
+                followsUse);
     }
 
     /** Returns a copy that records the document format from which it was converted; null = it was not converted. */
     public ApplicationSpec convertedBy(@Nullable FormatConversion conversion) {
         return new ApplicationSpec(
-                components, qos, tolerationSeconds, fencing, minImprovementPercent, cooldownSeconds, conversion);
+                components,
+                qos,
+                tolerationSeconds,
+                fencing,
+                minImprovementPercent,
+                cooldownSeconds,
+                conversion,
+                claims,
+                followsUse);
     }
 
     /**
@@ -68,5 +143,16 @@ public record ApplicationSpec(
                 .flatMap(component -> component.addresses().stream())
                 .map(ExternalEndpoint::address)
                 .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /**
+     * Whether {@link #followsUse} can make a difference for this application: a component mounts a claim that it does not list, has a custom resource whose operator may create claims, or is selected by another component's policy.
+     */
+    public boolean dependsOnUse() {
+        ClaimUsage usage = new ClaimUsage(this);
+        return SharedObjectFinder.resolve(components).stream()
+                .anyMatch(component -> !usage.borrowed(component.name()).isEmpty()
+                        || component.shared().stream().anyMatch(PodPolicyMatcher::isPolicy)
+                        || ObjectIds.listedBy(component).stream().anyMatch(ObjectIds::isCustom));
     }
 }

@@ -32,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param entry set if the component only holds the Ingresses, routes or load balancers through which users reach the
  *     application; null = an ordinary component
  * @param serviceLevel limits on the latency and error rate that the component's users see; null = none
+ * @param ignoreDifferences the fields that QONNECT sets once and then leaves to others
  */
 public record ComponentSpec(
         String name,
@@ -49,7 +50,8 @@ public record ComponentSpec(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<CrossAppServiceRef> foreignServices,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ExternalEndpoint> addresses,
         @Nullable EntryPointSpec entry,
-        @Nullable ServiceLevel serviceLevel) {
+        @Nullable ServiceLevel serviceLevel,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<IgnoredFields> ignoreDifferences) {
     public ComponentSpec {
         tiers = List.copyOf(tiers);
         affinity = affinity == null ? ClusterAffinity.ANY : affinity;
@@ -58,6 +60,7 @@ public record ComponentSpec(
         shared = shared == null ? List.of() : List.copyOf(shared);
         foreignServices = foreignServices == null ? List.of() : List.copyOf(foreignServices);
         addresses = addresses == null ? List.of() : List.copyOf(addresses);
+        ignoreDifferences = ignoreDifferences == null ? List.of() : List.copyOf(ignoreDifferences);
     }
 
     /**
@@ -91,7 +94,8 @@ public record ComponentSpec(
                 List.of(),
                 List.of(),
                 null,
-                null);
+                null,
+                List.of());
     }
 
     /** Creates a component that has no start deadline and takes over no existing objects. */
@@ -146,7 +150,29 @@ public record ComponentSpec(
                 foreignServices,
                 addresses,
                 entry,
-                serviceLevel);
+                serviceLevel,
+                ignoreDifferences);
+    }
+
+    public ComponentSpec withIgnoreDifferences(List<IgnoredFields> others) {
+        return new ComponentSpec(
+                name,
+                tiers,
+                replicas,
+                request,
+                largestPod,
+                requestOnce,
+                affinity,
+                connectivity,
+                manifests,
+                startDeadlineSeconds,
+                adopt,
+                shared,
+                foreignServices,
+                addresses,
+                entry,
+                serviceLevel,
+                others);
     }
 
     public ComponentSpec withShared(List<String> others) {
@@ -193,7 +219,8 @@ public record ComponentSpec(
                 services,
                 called,
                 usersEntry,
-                level);
+                level,
+                ignoreDifferences);
     }
 
     /**
@@ -226,5 +253,11 @@ public record ComponentSpec(
     public Resources totalRequest() {
         Resources all = perReplica().times(replicas);
         return requestOnce == null ? all : all.plus(requestOnce);
+    }
+
+    /** Whether the affinity allows a cluster by its name. Labels and tiers are not looked at. */
+    public boolean allowsByName(String cluster) {
+        return !affinity.exclude().contains(cluster)
+                && (affinity.clusterNames().isEmpty() || affinity.clusterNames().contains(cluster));
     }
 }

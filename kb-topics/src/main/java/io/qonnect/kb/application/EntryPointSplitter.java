@@ -38,7 +38,8 @@ public final class EntryPointSplitter {
         List<JsonNode> rest = whole.manifests().stream()
                 .filter(Predicate.not(taken::contains))
                 .toList();
-        return List.of(whole.withManifests(rest), split.withEntry(entry));
+        return List.of(
+                whole.withManifests(rest), split.withEntry(entry).withIgnoreDifferences(whole.ignoreDifferences()));
     }
 
     /**

@@ -16,7 +16,8 @@ public final class ObjectIds {
     private static final String CLAIM = "PersistentVolumeClaim/";
 
     /** Kinds that only hold configuration or an identity, so that several components can use one object. */
-    private static final Set<String> SHAREABLE = Set.of("ConfigMap", "Secret", "ServiceAccount", "Role", "RoleBinding");
+    private static final Set<String> SHAREABLE =
+            Set.of("ConfigMap", "Secret", "ServiceAccount", "Role", "RoleBinding", "TriggerAuthentication.keda.sh");
 
     /** The built-in API groups whose names contain a dot. Any other group with a dot counts as custom. */
     private static final Set<String> BUILT_IN_GROUPS = Set.of("networking.k8s.io", "rbac.authorization.k8s.io");
@@ -71,7 +72,12 @@ public final class ObjectIds {
 
     /** Whether several components in one cluster may have this object at the same time. */
     public static boolean isShareable(String id) {
-        return SHAREABLE.contains(kind(id));
+        return SHAREABLE.contains(kind(id)) || PodPolicyMatcher.isPolicy(id);
+    }
+
+    /** Whether the object is a custom resource. */
+    public static boolean isCustom(String id) {
+        return kind(id).contains(".");
     }
 
     public static String kind(String id) {

@@ -11,9 +11,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Finds the ConfigMaps, Secrets and service accounts that a component uses although another component lists them. These
- * objects are applied in every cluster where the component that uses them runs. A service account includes its Secrets,
- * its RoleBindings and their Roles.
+ * Finds the objects that a component needs although another component lists them: the ConfigMaps, Secrets and service
+ * accounts that its pods use, and the network policies, disruption budgets and autoscalers that apply to its pods.
+ * These objects are applied in every cluster where the component runs. A service account includes its Secrets, its
+ * RoleBindings and their Roles.
  *
  * <p>An object that is listed once in each of several tiers is not shared, because its content would be ambiguous. An
  * object with placeholders is not shared either, because only the component that lists the object can fill the
@@ -36,6 +37,9 @@ public final class SharedObjectFinder {
             Map.entry("imagePullSecrets", "Secret"),
             Map.entry("certificateRefs", "Secret"),
             Map.entry("credentialName", "Secret"),
+            Map.entry("secretTargetRef", "Secret"),
+            Map.entry("configMapTargetRef", "ConfigMap"),
+            Map.entry("authenticationRef", "TriggerAuthentication.keda.sh"),
             Map.entry("serviceAccountName", "ServiceAccount"));
 
     private final Map<String, JsonNode> listedOnce = new TreeMap<>();
@@ -71,6 +75,16 @@ public final class SharedObjectFinder {
         return usedBy(component, true);
     }
 
+    /**
+     * Returns the policies of other components that apply to a component's pods, but do not go where the pods run. Only a version that an earlier release accepted has such policies.
+     */
+    public List<String> missingPolicies(ComponentSpec component) {
+        return usedBy(component, false).stream()
+                .filter(id ->
+                        PodPolicyMatcher.isPolicy(id) && !component.shared().contains(id))
+                .toList();
+    }
+
     private List<String> usedBy(ComponentSpec component, boolean withPlaceholders) {
         if (componentNames.size() == 1 || listedOnce.isEmpty()) {
             return List.of();
@@ -78,6 +92,12 @@ public final class SharedObjectFinder {
         Set<String> own = ObjectIds.listedBy(component);
         Set<String> used = new TreeSet<>();
         Deque<JsonNode> open = new ArrayDeque<>(component.manifests());
+        listedOnce.forEach((id, manifest) -> {
+            if (!own.contains(id) && PodPolicyMatcher.appliesTo(manifest, component)) {
+                used.add(id);
+                open.add(manifest);
+            }
+        });
         while (!open.isEmpty()) {
             for (String id : references(open.remove())) {
                 JsonNode manifest = listedOnce.get(id);

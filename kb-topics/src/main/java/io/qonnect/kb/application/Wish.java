@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param author who published the wish, according to the record in the topic {@code specs}; null = not stated
  * @param at when Kafka appended the record in {@code specs}; null = not known
  * @param owner the only writer that may replace the wish without an explicit takeover; null = any writer may replace it
+ * @param transfers the objects that pass between this application and others; null = none
  */
 public record Wish(
         AppKey application,
@@ -29,7 +30,8 @@ public record Wish(
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean orphan,
         @Nullable String author,
         @Nullable Instant at,
-        @Nullable String owner) {
+        @Nullable String owner,
+        @Nullable ObjectTransfers transfers) {
 
     /** Creates an application version without author and time. */
     public Wish(
@@ -39,7 +41,7 @@ public record Wish(
             boolean deleted,
             @Nullable ApplicationSpec spec,
             boolean orphan) {
-        this(application, generation, hash, deleted, spec, orphan, null, null, null);
+        this(application, generation, hash, deleted, spec, orphan, null, null, null, null);
     }
 
     /** Creates an application version, or a deletion that removes the application's Kubernetes objects. */
@@ -55,7 +57,7 @@ public record Wish(
 
     /** Returns a copy that records who published this version, and when. The specification's hash stays the same. */
     public Wish published(@Nullable String by, @Nullable Instant time) {
-        return new Wish(application, generation, hash, deleted, spec, orphan, by, time, owner);
+        return new Wish(application, generation, hash, deleted, spec, orphan, by, time, owner, transfers);
     }
 
     /**
@@ -63,7 +65,26 @@ public record Wish(
      * The specification's hash stays the same.
      */
     public Wish ownedBy(@Nullable String writer) {
-        return new Wish(application, generation, hash, deleted, spec, orphan, author, at, writer);
+        return new Wish(application, generation, hash, deleted, spec, orphan, author, at, writer, transfers);
+    }
+
+    /** Returns a copy with other transfers. The specification's hash stays the same. */
+    public Wish withTransfers(ObjectTransfers others) {
+        return new Wish(
+                application,
+                generation,
+                hash,
+                deleted,
+                spec,
+                orphan,
+                author,
+                at,
+                owner,
+                others.isEmpty() ? null : others);
+    }
+
+    public ObjectTransfers transfersOrNone() {
+        return transfers == null ? ObjectTransfers.NONE : transfers;
     }
 
     public Optional<ApplicationSpec> wanted() {

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.ObjectIds;
-import io.qonnect.kb.application.manifest.HelmResourcePolicy;
+import io.qonnect.kb.application.manifest.ToolMarks;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -40,14 +40,13 @@ public record ObjectDeletion(
         for (ComponentSpec component : before.components()) {
             boolean ends = remaining.stream().noneMatch(other -> other.name().equals(component.name()));
             for (JsonNode manifest : component.manifests()) {
-                all.add(new ObjectDeletion(
-                        ObjectIds.of(manifest), component.name(), HelmResourcePolicy.keeps(manifest)));
+                all.add(new ObjectDeletion(ObjectIds.of(manifest), component.name(), ToolMarks.keeps(manifest)));
                 // claims created by a StatefulSet outlive it, and are deleted only when the whole component is removed
                 List<String> claims = ends ? ObjectIds.claimsOf(manifest) : List.of();
                 for (int i = 0; i < claims.size(); i++) {
                     JsonNode template =
                             manifest.at("/spec/volumeClaimTemplates").path(i);
-                    all.add(new ObjectDeletion(claims.get(i), component.name(), HelmResourcePolicy.keeps(template)));
+                    all.add(new ObjectDeletion(claims.get(i), component.name(), ToolMarks.keeps(template)));
                 }
             }
         }

@@ -3,11 +3,15 @@ package io.qonnect.kb.command;
 import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.kb.application.IgnoredFields;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.report.BuiltImage;
 import io.qonnect.kb.report.ReportPosition;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +35,9 @@ import org.jspecify.annotations.Nullable;
  *     them. An object that is also in {@code objects} is applied only while it still belongs to the component
  * @param images images that other clusters have built for the component's objects. The agent uses the images that fit
  *     its cluster
+ * @param paused whether an operator has paused the application, so that the agent does not revert changes by others
+ * @param ignoreDifferences the fields that the agent sets when it creates an object, and then leaves to others
+ * @param takeOver the objects that the component takes from other applications of its namespace, as {@code ObjectIds} names them, each with the name of that application
  */
 public record Command(
         ComponentKey component,
@@ -44,7 +51,43 @@ public record Command(
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean adopt,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<JsonNode> shared,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> keep,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<BuiltImage> images) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<BuiltImage> images,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean paused,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<IgnoredFields> ignoreDifferences,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> takeOver) {
+
+    /** Creates a command that is not paused, ignores no fields and takes nothing from other applications. */
+    public Command(
+            ComponentKey component,
+            Stamp stamp,
+            long generation,
+            Action action,
+            int replicas,
+            @Nullable ReportPosition heard,
+            List<JsonNode> objects,
+            boolean forGood,
+            boolean adopt,
+            List<JsonNode> shared,
+            List<String> keep,
+            List<BuiltImage> images) {
+        this(
+                component,
+                stamp,
+                generation,
+                action,
+                replicas,
+                heard,
+                objects,
+                forGood,
+                adopt,
+                shared,
+                keep,
+                images,
+                false,
+                List.of(),
+                Map.of());
+    }
+
     /** Creates a command whose lists {@code shared}, {@code keep} and {@code images} are empty. */
     public Command(
             ComponentKey component,
@@ -124,11 +167,58 @@ public record Command(
         shared = shared == null ? List.of() : List.copyOf(shared);
         keep = keep == null ? List.of() : List.copyOf(keep);
         images = images == null ? List.of() : List.copyOf(images);
+        ignoreDifferences = ignoreDifferences == null ? List.of() : List.copyOf(ignoreDifferences);
+        takeOver = takeOver == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(takeOver));
     }
 
     /** Returns a copy with new values for {@link #objects}, {@link #shared} and {@link #keep}, in that order. */
     public Command withObjects(List<JsonNode> own, List<JsonNode> ofOthers, List<String> kept) {
         return new Command(
-                component, stamp, generation, action, replicas, heard, own, forGood, adopt, ofOthers, kept, images);
+                component,
+                stamp,
+                generation,
+                action,
+                replicas,
+                heard,
+                own,
+                forGood,
+                adopt,
+                ofOthers,
+                kept,
+                images,
+                paused,
+                ignoreDifferences,
+                takeOver);
+    }
+
+    public Command withPaused(boolean other) {
+        return with(other, ignoreDifferences, takeOver);
+    }
+
+    public Command withIgnoreDifferences(List<IgnoredFields> others) {
+        return with(paused, others, takeOver);
+    }
+
+    public Command withTakeOver(Map<String, String> others) {
+        return with(paused, ignoreDifferences, others);
+    }
+
+    private Command with(boolean isPaused, List<IgnoredFields> ignored, Map<String, String> taken) {
+        return new Command(
+                component,
+                stamp,
+                generation,
+                action,
+                replicas,
+                heard,
+                objects,
+                forGood,
+                adopt,
+                shared,
+                keep,
+                images,
+                isPaused,
+                ignored,
+                taken);
     }
 }

@@ -44,6 +44,7 @@ import org.jspecify.annotations.Nullable;
  * @param objects the objects of the copies and of the claims left behind, ordered by component, then cluster
  * @param moves for each component, when it last changed its cluster and how long its moves take
  * @param trials the moves that were tried for components that missed their service levels, by component
+ * @param pause the order that has paused the application; null = it is not paused
  */
 public record Decision(
         Kind kind,
@@ -66,7 +67,8 @@ public record Decision(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Map<String, String>> failures,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<CopyObjects> objects,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, LastMove> moves,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, TrialMove> trials) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, TrialMove> trials,
+        @Nullable Pause pause) {
     /** Kinds of decision records. */
     public enum Kind {
         /**
@@ -139,6 +141,7 @@ public record Decision(
                 .objects(objects)
                 .moves(moves)
                 .trials(trials)
+                .pause(pause)
                 .build();
     }
 

@@ -29,6 +29,7 @@ public final class DecisionBuilder {
     private List<CopyObjects> objects = List.of();
     private Map<String, LastMove> moves = Map.of();
     private Map<String, TrialMove> trials = Map.of();
+    private @Nullable Pause pause;
 
     DecisionBuilder(Decision.Kind kind, Stamp stamp, String term, String systemId, Instant at, String lead) {
         this.kind = kind;
@@ -105,6 +106,11 @@ public final class DecisionBuilder {
         return this;
     }
 
+    public DecisionBuilder pause(@Nullable Pause pause) {
+        this.pause = pause;
+        return this;
+    }
+
     public Decision build() {
         return new Decision(
                 kind,
@@ -127,6 +133,7 @@ public final class DecisionBuilder {
                 failures,
                 objects,
                 moves,
-                trials);
+                trials,
+                pause);
     }
 }

@@ -36,6 +36,12 @@ public final class EventReasons {
     public static final String SERVICE_LEVEL_UNKNOWN = "ServiceLevelUnknown";
     public static final String SERVICE_LEVEL_MET = "ServiceLevelMet";
     public static final String RESUMED = "Resumed";
+    public static final String PAUSED = "Paused";
+    public static final String UNPAUSED = "Unpaused";
+    public static final String OBJECT_DELETED = "ObjectDeleted";
+    public static final String CLAIM_RETAINED = "ClaimRetained";
+    public static final String CLAIM_RESTORED = "ClaimRestored";
+    public static final String WORK_NOT_DONE = "WorkNotDone";
     public static final String DELETE_STARTED = "DeleteStarted";
     public static final String DELETED = "Deleted";
     public static final String DECISION_TOO_LARGE = "DecisionTooLarge";

@@ -15,9 +15,20 @@ import org.jspecify.annotations.Nullable;
  * @param seen stamp of the application's decision that the operator has seen; the order does not apply to a later
  *     decision. Null exactly when application is null
  * @param at wall clock of the sender; for display only
+ * @param namespace for {@link Kind#ResumeNamespaceDeletions}, the namespace; else null
  */
 public record OperatorOrder(
-        Kind kind, @Nullable AppKey application, @Nullable Stamp seen, Instant at) {
+        Kind kind,
+        @Nullable AppKey application,
+        @Nullable Stamp seen,
+        Instant at,
+        @Nullable String namespace) {
+
+    /** Creates an order that names no namespace. */
+    public OperatorOrder(Kind kind, @Nullable AppKey application, @Nullable Stamp seen, Instant at) {
+        this(kind, application, seen, at, null);
+    }
+
     /** Kinds of orders. */
     public enum Kind {
         /**
@@ -31,6 +42,12 @@ public record OperatorOrder(
          * gateway executes this order.
          */
         ResumeDeletions,
+        /** Resumes the held deletions of one namespace. The kind is separate because an older gateway would ignore the namespace, and resume all. */
+        ResumeNamespaceDeletions,
+        /** Pauses an application, so that somebody can repair it by hand. */
+        Pause,
+        /** Ends the pause of an application. */
+        Unpause,
 
         /** A kind that only a newer version of QONNECT knows. Such an order is ignored. */
         @JsonEnumDefaultValue

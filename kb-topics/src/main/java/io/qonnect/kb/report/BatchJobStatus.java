@@ -30,12 +30,20 @@ public record BatchJobStatus(
      * @param suspended whether the CronJob is certain to start no more runs, so that {@code lastRun} is final
      * @param lastRun scheduled time of the newest run that it started or took over; null = none
      * @param created when it was created, which is where its schedule begins; null = it was not seen yet
+     * @param suspendedByHand whether somebody other than QONNECT has suspended the CronJob in this cluster
      */
     public record Schedule(
             String name,
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean suspended,
             @Nullable Instant lastRun,
-            @Nullable Instant created) {}
+            @Nullable Instant created,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean suspendedByHand) {
+
+        /** Creates a schedule that nobody has suspended by hand. */
+        public Schedule(String name, boolean suspended, @Nullable Instant lastRun, @Nullable Instant created) {
+            this(name, suspended, lastRun, created, false);
+        }
+    }
 
     /**
      * An unfinished Job.

@@ -31,6 +31,9 @@ import org.jspecify.annotations.Nullable;
  *     object has none yet
  * @param idle whether the copy is Available without a pod, because its autoscaler has scaled it to zero
  * @param images images that an operator has built for the copy's objects
+ * @param claims names of the claims that no manifest names, but that the copy's objects own or the pods of its operators mount; sorted
+ * @param notes lasting states of single objects
+ * @param actions the newest deletions and similar actions of the agent, oldest first
  */
 public record ComponentReport(
         ComponentKey component,
@@ -48,7 +51,10 @@ public record ComponentReport(
         @Nullable BatchJobStatus work,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, List<String>> entries,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean idle,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<BuiltImage> images) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<BuiltImage> images,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> claims,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ObjectNote> notes,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ObjectAction> actions) {
     /**
      * Reason code of a component that is starting normally. Nothing is wrong, but the time counts towards its start
      * deadline.
@@ -61,6 +67,9 @@ public record ComponentReport(
     public ComponentReport {
         entries = entries == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(entries));
         images = images == null ? List.of() : List.copyOf(images);
+        claims = claims == null ? List.of() : claims.stream().sorted().toList();
+        notes = notes == null ? List.of() : List.copyOf(notes);
+        actions = actions == null ? List.of() : List.copyOf(actions);
     }
 
     /** Creates a report without the optional fields, for a component that has not completed. */
@@ -90,6 +99,9 @@ public record ComponentReport(
                 null,
                 Map.of(),
                 false,
+                List.of(),
+                List.of(),
+                List.of(),
                 List.of());
     }
 
@@ -111,11 +123,14 @@ public record ComponentReport(
                 work,
                 entries,
                 idle,
-                images);
+                images,
+                claims,
+                notes,
+                actions);
     }
 
     /** Returns this report with the volume claims that the component left behind. */
-    public ComponentReport withKeptClaims(String claims) {
+    public ComponentReport withKeptClaims(String names) {
         return new ComponentReport(
                 component,
                 stamp,
@@ -127,12 +142,15 @@ public record ComponentReport(
                 reason,
                 message,
                 completed,
-                claims,
+                names,
                 deadlinePaused,
                 work,
                 entries,
                 idle,
-                images);
+                images,
+                claims,
+                notes,
+                actions);
     }
 
     /**
@@ -156,7 +174,10 @@ public record ComponentReport(
                 work,
                 entries,
                 idle,
-                images);
+                images,
+                claims,
+                notes,
+                actions);
     }
 
     /** Returns this report with these CronJobs and unfinished Jobs. */
@@ -177,7 +198,10 @@ public record ComponentReport(
                 seen.equals(BatchJobStatus.NONE) ? null : seen,
                 entries,
                 idle,
-                images);
+                images,
+                claims,
+                notes,
+                actions);
     }
 
     /** Returns the CronJobs and unfinished Jobs, or {@link BatchJobStatus#NONE}. */
@@ -203,7 +227,10 @@ public record ComponentReport(
                 work,
                 addresses,
                 idle,
-                images);
+                images,
+                claims,
+                notes,
+                actions);
     }
 
     /** Returns this report with another reason and message. */
@@ -224,7 +251,10 @@ public record ComponentReport(
                 work,
                 entries,
                 idle,
-                images);
+                images,
+                claims,
+                notes,
+                actions);
     }
 
     /**
@@ -248,7 +278,10 @@ public record ComponentReport(
                 work,
                 entries,
                 asleep,
-                images);
+                images,
+                claims,
+                notes,
+                actions);
     }
 
     public ComponentReport withImages(List<BuiltImage> built) {
@@ -268,7 +301,50 @@ public record ComponentReport(
                 work,
                 entries,
                 idle,
-                built);
+                built,
+                claims,
+                notes,
+                actions);
+    }
+
+    public ComponentReport withClaims(List<String> others) {
+        return with(others, notes, actions);
+    }
+
+    public ComponentReport withNotes(List<ObjectNote> others) {
+        return with(claims, others, actions);
+    }
+
+    public ComponentReport withActions(List<ObjectAction> others) {
+        return with(claims, notes, others);
+    }
+
+    private ComponentReport with(List<String> found, List<ObjectNote> noted, List<ObjectAction> done) {
+        return new ComponentReport(
+                component,
+                stamp,
+                generation,
+                condition,
+                podsScheduled,
+                readyReplicas,
+                wantedReplicas,
+                reason,
+                message,
+                completed,
+                kept,
+                deadlinePaused,
+                work,
+                entries,
+                idle,
+                images,
+                found,
+                noted,
+                done);
+    }
+
+    /** Returns the notes which say that the component does not do its work. */
+    public List<ObjectNote> undoneWork() {
+        return notes.stream().filter(note -> note.kind().isUndoneWork()).toList();
     }
 
     /** Whether the reason describes a normal wait rather than an error. */

@@ -1,6 +1,7 @@
 package io.qonnect.kb.report;
 
 import io.qonnect.kb.cluster.ServedApi;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param api key {@code api}; written when an agent starts and when the served API changes. This field does not count
  *     as a body and is sent together with a heartbeat, because older versions of Streams reject a report that has no
  *     body known to them
+ * @param expiring key {@code expiring}: all claims that the agent keeps as a safety net; written when they change. Like {@code api}, this field is sent together with a heartbeat
  */
 public record Report(
         String incarnation,
@@ -28,7 +30,8 @@ public record Report(
         @Nullable NodeReport node,
         @Nullable LinkReport links,
         @Nullable NetworkReport network,
-        @Nullable ServedApi api) {
+        @Nullable ServedApi api,
+        @Nullable List<ExpiringClaim> expiring) {
     public static final String HEARTBEAT_KEY = "heartbeat";
 
     /**
@@ -50,27 +53,33 @@ public record Report(
 
     public static final String API_KEY = "api";
 
+    public static final String EXPIRING_KEY = "expiring";
+
     public static Report of(String incarnation, long sequence, Heartbeat body) {
-        return new Report(incarnation, sequence, body, null, null, null, null, null);
+        return new Report(incarnation, sequence, body, null, null, null, null, null, null);
     }
 
     public static Report of(String incarnation, long sequence, ComponentReport body) {
-        return new Report(incarnation, sequence, null, body, null, null, null, null);
+        return new Report(incarnation, sequence, null, body, null, null, null, null, null);
     }
 
     public static Report of(String incarnation, long sequence, NodeReport body) {
-        return new Report(incarnation, sequence, null, null, body, null, null, null);
+        return new Report(incarnation, sequence, null, null, body, null, null, null, null);
     }
 
     public static Report of(String incarnation, long sequence, LinkReport body) {
-        return new Report(incarnation, sequence, null, null, null, body, null, null);
+        return new Report(incarnation, sequence, null, null, null, body, null, null, null);
     }
 
     public static Report of(String incarnation, long sequence, NetworkReport body) {
-        return new Report(incarnation, sequence, null, null, null, null, body, null);
+        return new Report(incarnation, sequence, null, null, null, null, body, null, null);
     }
 
     public static Report of(String incarnation, long sequence, Heartbeat body, ServedApi api) {
-        return new Report(incarnation, sequence, body, null, null, null, null, api);
+        return new Report(incarnation, sequence, body, null, null, null, null, api, null);
+    }
+
+    public static Report of(String incarnation, long sequence, Heartbeat body, List<ExpiringClaim> expiring) {
+        return new Report(incarnation, sequence, body, null, null, null, null, null, List.copyOf(expiring));
     }
 }

@@ -7,7 +7,7 @@ import io.qonnect.agent.reconcile.ComponentReconciler;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.agent.reconcile.api.MemberClusterApi;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
-import io.qonnect.kb.application.manifest.HelmResourcePolicy;
+import io.qonnect.kb.application.manifest.ToolMarks;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.name.ComponentKey;
 import java.util.ArrayList;
@@ -90,7 +90,7 @@ public final class VolumeClaimManager {
             throws ApiFailure {
         List<ObjectRef> left = new ArrayList<>();
         for (JsonNode live : createdBy(component, entry)) {
-            if (forGood ? !HelmResourcePolicy.keeps(live) : !holdsData(live)) {
+            if (forGood ? !ToolMarks.keeps(live) : !holdsData(live)) {
                 ObjectRef ref = ObjectRef.of(live);
                 left.add(ref);
                 if (!ComponentReconciler.isDeleted(live)) {

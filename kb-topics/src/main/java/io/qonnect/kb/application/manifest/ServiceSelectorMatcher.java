@@ -19,7 +19,8 @@ public final class ServiceSelectorMatcher {
                         .allMatch(label -> label.getValue().equals(labels.path(label.getKey())));
     }
 
-    private static JsonNode podLabels(JsonNode object) {
+    /** Returns the labels of the pods that an object creates, as far as its manifest shows. */
+    public static JsonNode podLabels(JsonNode object) {
         if (object.path("apiVersion").asText().startsWith("camel.apache.org/")) {
             ObjectNode labels = JsonNodeFactory.instance.objectNode();
             return labels.put(INTEGRATION, object.at("/metadata/name").asText());
