@@ -660,6 +660,8 @@ components:
         decidedAt: {type: string, format: date-time, description: "time of the last decision, by the lead's clock; absent = never"}
         stamp: {type: string, description: "stamp of the last decision; absent = none"}
         troubles: {type: array, items: {type: string}, description: "present problems of its components and calls; empty = none are known"}
+        undoneWork: {type: array, items: {$ref: "#/components/schemas/UndoneWork"}, description: "work that its components fail to do, whatever their states are; absent = none is known"}
+        pause: {$ref: "#/components/schemas/Pause", description: "absent = it is not paused"}
     ApplicationDetail:
       description: An application with all that its page shows.
       type: object
@@ -688,6 +690,8 @@ components:
         decidedAt: {type: string, format: date-time, description: "time of the last decision, by the lead's clock; absent = never"}
         stamp: {type: string, description: "stamp of the last decision; absent = none"}
         troubles: {type: array, items: {type: string}, description: "present problems of its components and calls; empty = none are known"}
+        undoneWork: {type: array, items: {$ref: "#/components/schemas/UndoneWork"}, description: "work that its components fail to do, whatever their states are; absent = none is known"}
+        pause: {$ref: "#/components/schemas/Pause", description: "absent = it is not paused"}
         author: {type: string, description: "who published the version in force; absent = not said"}
     ApplicationSummaryPage:
       type: object
@@ -878,6 +882,7 @@ components:
         message: {type: string, description: "the agent's message about the problem; absent = no problem"}
         missing: {type: integer, description: number of pods that are not ready and keep the copy from being Available; completed Jobs do not count}
         idle: {type: boolean, description: whether its autoscaler has put it to sleep}
+        notes: {type: array, items: {$ref: "#/components/schemas/ObjectNote"}, description: "lasting states of single objects, which its condition does not show"}
     Course:
       description: "How a fact that comes from readings has run lately, and how it goes on."
       type: object
@@ -1044,6 +1049,14 @@ components:
       properties:
         all: {type: boolean, description: "whether every namespace belongs to the set, also those that do not exist yet"}
         names: {type: array, items: {type: string}, description: the members if not all}
+    ObjectNote:
+      description: A lasting state of one object of a copy.
+      type: object
+      required: [kind, object, message]
+      properties:
+        kind: {type: string, description: "a kind of `UndoneWork`; `PartialRollout` or `FieldChanged`, which hold a move; or `StillInUse`. Later releases may add kinds"}
+        object: {type: string, description: "such as `CronJob/backup`"}
+        message: {type: string}
     Offer:
       description: "A move to a cluster, with its gain in per cent."
       type: object
@@ -1076,6 +1089,13 @@ components:
         moves: {type: array, items: {$ref: "#/components/schemas/MoveGroup"}, description: the newest groups of moves}
         moving: {type: array, items: {$ref: "#/components/schemas/RunningMove"}, description: the first few components whose new copy starts now}
         savings: {$ref: "#/components/schemas/SavingsLine", description: of the last 24 hours}
+    Pause:
+      description: "An order to leave an application alone: changes by hand are not reverted, and only failovers move it."
+      type: object
+      required: [since]
+      properties:
+        since: {type: string, format: date-time}
+        author: {type: string, description: "who sent the order; absent = not said"}
     Period:
       description: The sums of an hour or a day that begins at a time.
       type: object
@@ -1331,6 +1351,16 @@ components:
     Tier:
       description: Where in the continuum a cluster stands.
       enum: [cloud, fog, edge, UNKNOWN]
+    UndoneWork:
+      description: "Work that a component fails to do, although its state may be Serving."
+      type: object
+      required: [component, cluster, kind, object, message]
+      properties:
+        component: {type: string}
+        cluster: {type: string}
+        kind: {type: string, description: "`RunCannotStart`, `NoAddress` or `DataLost`. Later releases may add kinds"}
+        object: {type: string, description: "such as `CronJob/backup`"}
+        message: {type: string}
     UnplacedComponent:
       description: A component that finds no cluster.
       type: object

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.decision.Pause;
 import io.qonnect.kb.name.AppKey;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -32,6 +33,8 @@ import org.jspecify.annotations.Nullable;
  * @param decidedAt time of the last decision, by the leader's clock; null = never
  * @param stamp epoch and sequence number of the last decision; null = none
  * @param troubles present problems of its components and calls; empty = none are known
+ * @param undoneWork work that its components fail to do, whatever their states are; empty = none is known
+ * @param pause since when and by whom the application is paused; null = it is not paused
  */
 public record AppStatus(
         AppKey application,
@@ -44,7 +47,9 @@ public record AppStatus(
         @Nullable String algorithm,
         @Nullable Instant decidedAt,
         @Nullable String stamp,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> troubles) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> troubles,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<UndoneWork> undoneWork,
+        @Nullable Pause pause) {
     /** States by urgency. The state of an application is the most urgent one of its components. */
     private static final List<AppState> URGENCY = List.of(
             AppState.FailingOver,
@@ -93,7 +98,9 @@ public record AppStatus(
                                 components.stream()
                                         .flatMap(c -> c.issues().stream().map(t -> c.component() + " " + t)),
                                 failures.stream())
-                        .toList());
+                        .toList(),
+                components.stream().flatMap(c -> UndoneWork.of(c).stream()).toList(),
+                decision.map(d -> d.pause()).orElse(null));
     }
 
     private static AppState state(List<ComponentStatus> components, boolean wanted) {

@@ -13,6 +13,7 @@ import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;
+import io.qonnect.kb.report.ObjectNote;
 import io.qonnect.planner.status.ComponentProgress;
 import io.qonnect.planner.status.ReportedCopy;
 import java.util.ArrayList;
@@ -63,6 +64,7 @@ public record ComponentStatus(
      * @param missing number of pods that are not ready and keep the copy from being Available; completed Jobs do not
      *     count
      * @param idle whether an autoscaler has scaled the copy to zero
+     * @param notes lasting states of single objects, which the copy's condition does not show
      * @param hasReadyPods whether the copy has ready pods, as far as is known
      * @param stalls whether the copy should serve, but a fault keeps it from becoming Available
      */
@@ -79,11 +81,19 @@ public record ComponentStatus(
             @Nullable String message,
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) int missing,
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean idle,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ObjectNote> notes,
             @JsonIgnore boolean hasReadyPods,
             @JsonIgnore boolean stalls) {
         /** Whether the agent reports that the copy cannot become available by itself. */
         public boolean failed() {
             return ReportedCopy.isFailure(seen);
+        }
+
+        /** Returns the notes on work that is not done. Only a serving copy is expected to do the work. */
+        public List<ObjectNote> undoneWork() {
+            return notes.stream()
+                    .filter(note -> state == CopyState.Serving && note.kind().isUndoneWork())
+                    .toList();
         }
 
         /** Returns the ready pods for a table: {@code 1/1}, or {@code idle}. */
@@ -226,10 +236,8 @@ public record ComponentStatus(
 
     /** Returns the status of a component in one cluster. */
     static CopyStatus copy(FederationView view, AppKey application, Copy copy) {
-        ReportedCopy reported = new ReportedCopy(
-                copy,
-                view.report(copy.cluster(), application.component(copy.component()))
-                        .orElse(null));
+        Optional<ComponentReport> last = view.report(copy.cluster(), application.component(copy.component()));
+        ReportedCopy reported = new ReportedCopy(copy, last.orElse(null));
         Optional<ComponentReport> report = Optional.ofNullable(reported.report());
         CopyCondition seen = report.map(ComponentReport::condition).orElse(null);
         // for a failed component copy, show only the agent's message, because the reason of the decision would be
@@ -255,6 +263,10 @@ public record ComponentStatus(
                 message,
                 reported.missingPods(),
                 report.filter(ComponentReport::idle).isPresent(),
+                // A note outlasts a new command, so an earlier report counts. That of a lost cluster may be outdated.
+                last.filter(r -> copy.state() != CopyState.Stranded)
+                        .map(ComponentReport::notes)
+                        .orElse(List.of()),
                 reported.hasReadyPods(),
                 reported.isStalled());
     }

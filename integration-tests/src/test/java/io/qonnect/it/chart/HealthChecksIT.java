@@ -64,7 +64,19 @@ class HealthChecksIT {
     private static ResourceHealth health(AppState state, int serving, boolean wasReady) {
         return ResourceHealth.of(
                 new AppStatus(
-                        AppKey.parse("shop"), 7, state, 1, serving, Map.of(), Map.of(), null, null, null, List.of()),
+                        AppKey.parse("shop"),
+                        7,
+                        state,
+                        1,
+                        serving,
+                        Map.of(),
+                        Map.of(),
+                        null,
+                        null,
+                        null,
+                        List.of(),
+                        List.of(),
+                        null),
                 wasReady);
     }
 
