@@ -222,6 +222,31 @@ spec:
                         window:
                           description: A span of time with its unit, from 10s to 6h.
                           type: string
+                    ignoreDifferences:
+                      description: Fields that QONNECT sets when it creates an object, and then leaves to others.
+                      type: array
+                      items:
+                        type: object
+                        x-kubernetes-preserve-unknown-fields: true
+                        properties:
+                          group:
+                            description: Has no effect. It is accepted so that an entry can be copied from Argo CD.
+                            type: string
+                          kind:
+                            description: The kind of the objects.
+                            type: string
+                          name:
+                            description: 'The name of the object. When absent: all objects of the kind in the component.'
+                            type: string
+                          jsonPointers:
+                            description: The fields, such as /spec/replicas.
+                            type: array
+                            items:
+                              type: string
+                          onMove:
+                            description: 'What a planned move does while a field differs from the manifest: Wait, or Reset
+                              the field in the new cluster. One of Wait, Reset.'
+                            type: string
               placement:
                 description: For components without their own.
                 type: object
@@ -252,6 +277,12 @@ spec:
               adopt:
                 description: For components without their own.
                 type: boolean
+              claims:
+                description: 'What the data in a PersistentVolumeClaim means for moves, by the claim''s name or by its beginning
+                  and *. Pinned, the default: the components that use the claim stay with it. SameEverywhere: the claim leads
+                  to the same data in every cluster. Disposable: the data may be lost.'
+                type: object
+                x-kubernetes-preserve-unknown-fields: true
               deletionPolicy:
                 description: 'What deleting the Application resource in a hub does: Delete deletes the application, Orphan
                   leaves it running without an owner. One of Delete, Orphan.'

@@ -1,18 +1,19 @@
 package io.qonnect.client.publish;
 
+import io.qonnect.kb.application.manifest.ToolMarks;
+import io.qonnect.kb.application.manifest.ToolMarks.Effect;
+import io.qonnect.kb.application.manifest.ToolMarks.Mark;
 import io.qonnect.kb.reader.ErrorCodes;
 import io.qonnect.kb.reader.LocatedValue;
 import io.qonnect.kb.reader.Problem;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which of Helm's hooks become part of an application. Helm waits for a hook that runs a Job or a Pod before it
+ * Decides which hooks of Helm and Argo CD become part of an application. Helm waits for a hook that runs a Job or a Pod before it
  * continues. The objects of an application are applied together, so such a hook is refused unless the user chooses how
  * to treat it. Hooks for deletion, rollback and tests are left out when the application is read.
  */
@@ -25,8 +26,6 @@ public final class HelmHookFilter {
         all
     }
 
-    private static final String ANNOTATION = "helm.sh/hook";
-    private static final Set<String> IN_ORDER = Set.of("pre-install", "post-install", "pre-upgrade", "post-upgrade");
     private static final Set<String> RUNS = Set.of("Job", "Pod");
 
     private final @Nullable HookPolicy choice;
@@ -41,22 +40,23 @@ public final class HelmHookFilter {
 
     /** Whether the object becomes part of the application. Records hooks that are refused or left out. */
     boolean keeps(LocatedValue object) {
-        Optional<LocatedValue> hook = object.field("metadata")
-                .flatMap(metadata -> metadata.field("annotations"))
-                .flatMap(annotations -> annotations.field(ANNOTATION));
-        if (hook.isEmpty()) {
+        Optional<Mark> found = ToolMarks.lifecycleMark(object.value()).filter(Mark::isHook);
+        if (found.isEmpty()) {
             return true;
         }
-        String events = hook.get().value().asText();
+        Mark mark = found.get();
+        Optional<LocatedValue> hook = object.field("metadata")
+                .flatMap(metadata -> metadata.field("annotations"))
+                .flatMap(annotations -> annotations.field(mark.key()));
+        String events = hook.orElseThrow().value().asText();
         if (choice == HookPolicy.none) {
             leftOut.add(ManifestObjects.name(object) + " (" + events + ")");
             return false;
         }
-        boolean inOrder = Stream.of(events.split(",", -1))
-                .map(event -> event.strip().toLowerCase(Locale.ROOT))
-                .anyMatch(IN_ORDER::contains);
+        // Argo CD's hooks of an installation get a remark instead, because a refusal would break publishers that work.
         if (choice == null
-                && inOrder
+                && mark.effect() == Effect.InstallHook
+                && mark.key().equals(ToolMarks.HELM_HOOK)
                 && RUNS.contains(object.value().path("kind").asText())) {
             problems.add(hook.get()
                     .problem(

@@ -155,4 +155,9 @@ public record ApplicationSpec(
                         || component.shared().stream().anyMatch(PodPolicyMatcher::isPolicy)
                         || ObjectIds.listedBy(component).stream().anyMatch(ObjectIds::isCustom));
     }
+
+    /** Returns the objects that the document has but QONNECT leaves alone, see {@link FormatConversion#skipped}. */
+    public List<String> skippedObjects() {
+        return converted == null ? List.of() : converted.skipped();
+    }
 }

@@ -21,6 +21,7 @@ public final class ApplicationSpecHasher {
         // the hashes that QONNECT versions without these fields have stored.
         tree.path("components").forEach(component -> ((ObjectNode) component).remove(DERIVED));
         ((ObjectNode) tree).remove("followsUse");
+        tree.path("components").forEach(component -> ((ObjectNode) component.path("affinity")).remove("writtenNames"));
         return JsonHash.of(tree);
     }
 }

@@ -1,5 +1,6 @@
 package io.qonnect.kb.application;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 
 /**
@@ -7,9 +8,19 @@ import java.util.List;
  *
  * @param from apiVersion of the other format
  * @param notes changes, one sentence each
+ * @param skipped the objects that were left out because a mark tells a tool to leave them alone, as {@link ObjectIds} names them. If such an object runs already, it is not deleted
  */
-public record FormatConversion(String from, List<String> notes) {
+public record FormatConversion(
+        String from,
+        List<String> notes,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> skipped) {
+
+    public FormatConversion(String from, List<String> notes) {
+        this(from, notes, List.of());
+    }
+
     public FormatConversion {
         notes = List.copyOf(notes);
+        skipped = skipped == null ? List.of() : List.copyOf(skipped);
     }
 }

@@ -28,6 +28,12 @@ public record PendingComponent(String component, Map<String, Integer> reasons, S
     /** Reason code: the component should move, and waits until its Job has finished. */
     public static final String JOB_RUNS = "JobRuns";
 
+    /** Reason code: the component should move, and waits because a new copy would lack something that is in force. */
+    public static final String IN_FORCE = "InForce";
+
+    /** Reason code: the component should move, and waits until its application is unpaused. */
+    public static final String PAUSED = "Paused";
+
     /**
      * Reason code: the round-trip time from a candidate cluster to that of a connected component is too long or
      * unknown.

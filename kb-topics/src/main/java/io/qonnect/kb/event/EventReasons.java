@@ -42,6 +42,8 @@ public final class EventReasons {
     public static final String CLAIM_RETAINED = "ClaimRetained";
     public static final String CLAIM_RESTORED = "ClaimRestored";
     public static final String WORK_NOT_DONE = "WorkNotDone";
+    public static final String MOVE_WAITS = "MoveWaits";
+    public static final String DELETION_HELD = "DeletionHeld";
     public static final String DELETE_STARTED = "DeleteStarted";
     public static final String DELETED = "Deleted";
     public static final String DECISION_TOO_LARGE = "DecisionTooLarge";

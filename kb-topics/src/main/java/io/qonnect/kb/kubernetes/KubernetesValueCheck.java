@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 
 /**
  * Checks the rules that every API server enforces but its schema does not state: the syntax of labels, keys and names,
- * and the range of ports and file modes. Values of the wrong type are skipped, since {@link SchemaCheck} reports them.
+ * the range of ports and file modes, and schedules. Values of the wrong type are skipped, since {@link SchemaCheck} reports them.
  */
 final class KubernetesValueCheck {
     private static final String WORD = "[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?";
@@ -58,6 +58,16 @@ final class KubernetesValueCheck {
             case "V1PodSpec.restartPolicy" -> checkLetterCase(at, "Always", "OnFailure", "Never");
             case "V1ContainerPort.protocol", "V1ServicePort.protocol" -> checkLetterCase(at, "TCP", "UDP", "SCTP");
             case "V1ServiceSpec.type" -> checkLetterCase(at, "ClusterIP", "NodePort", "LoadBalancer", "ExternalName");
+            case "V1CronJobSpec.schedule" -> {
+                if (isLiteralText(at)) {
+                    CronScheduleCheck.checkSchedule(at, checks);
+                }
+            }
+            case "V1CronJobSpec.timeZone" -> {
+                if (isLiteralText(at)) {
+                    CronScheduleCheck.checkTimeZone(at, checks);
+                }
+            }
             default -> {}
         }
     }

@@ -38,6 +38,9 @@ public record Chart(Path path, List<Path> values, List<String> settings, HelmTar
      */
     private static final Pattern TEMPLATE = Pattern.compile("(?m)^---\\n# Source: (.+)\\n");
 
+    /** Matches a line without content. A template that is switched off often leaves its comments. */
+    private static final Pattern NO_CONTENT = Pattern.compile("(---|\\.\\.\\.)?\\s*(#.*)?");
+
     /**
      * Files with custom resource definitions, of the chart or its subcharts. Helm installs them before everything else.
      */
@@ -161,7 +164,7 @@ public record Chart(Path path, List<Path> values, List<String> settings, HelmTar
     }
 
     private static void add(Map<String, String> all, String name, String text) {
-        if (!text.isBlank()) {
+        if (!text.lines().allMatch(line -> NO_CONTENT.matcher(line).matches())) {
             all.merge(name, text, (first, second) -> first + "---\n" + second);
         }
     }

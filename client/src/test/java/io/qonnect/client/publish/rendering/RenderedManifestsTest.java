@@ -54,6 +54,31 @@ class RenderedManifestsTest {
                         "kind: ConfigMap\n---\nkind: Secret\n"));
     }
 
+    /** A template that is switched off leaves its comments, as the disruption budget of ingress-nginx does. */
+    @Test
+    void leavesOutTemplatesWithoutContent() throws IOException {
+        InstalledProgram helm = program("""
+                cat <<'END'
+                ---
+                # Source: web/templates/budget.yaml
+                # A budget is made only for several replicas.
+
+                  # See values.yaml.
+                ---
+                ---
+                # Source: web/templates/all.yaml
+                # Settings follow.
+                ---
+                # Source: web/templates/all.yaml
+                kind: ConfigMap
+                END
+                """);
+
+        RenderedManifests rendering = new Chart(folder, List.of(), List.of(), NOWHERE).render(helm, SHOP);
+
+        assertThat(rendering.files()).containsExactly(Map.entry("web/templates/all.yaml", "kind: ConfigMap\n"));
+    }
+
     /**
      * Helm installs the custom resource definitions in {@code crds} separately from the templates. They must be left
      * out, because applications cannot contain cluster-scoped objects.

@@ -155,6 +155,15 @@ public final class ToolMarks {
                 .findFirst();
     }
 
+    /** Names an object with the whole value of one of its marks, as in {@code Job migrate (pre-install,pre-upgrade)}. */
+    public static String describe(JsonNode object, Mark mark) {
+        return object.path("kind").asText() + " " + object.at("/metadata/name").asText() + " ("
+                + object.at("/metadata/annotations")
+                        .path(mark.key())
+                        .asText(mark.value())
+                        .trim() + ")";
+    }
+
     /**
      * Whether the object must stay when its application is deleted, or when a version drops it. A skipped object stays
      * too: a version that marks a running object as skipped drops it, and the tools leave such an object alone.

@@ -4,10 +4,11 @@ import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ClusterAffinity;
 import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.Fencing;
 import io.qonnect.kb.application.ObjectIds;
 import io.qonnect.kb.application.QosSpec;
 import io.qonnect.kb.application.SharedObjectFinder;
-import io.qonnect.kb.application.reading.manifest.HelmHooks;
+import io.qonnect.kb.application.reading.manifest.HookFilter;
 import io.qonnect.kb.application.reading.manifest.Manifest;
 import io.qonnect.kb.application.reading.manifest.NodeRequirementCheck;
 import io.qonnect.kb.application.reading.manifest.ServerFieldRemover;
@@ -42,7 +43,7 @@ public final class ApplicationReader {
     private static final Pattern RESERVED = Pattern.compile("default|istio-system|kube-.*|qonnect.*");
 
     private final ValueChecks checks = new ValueChecks(new ProblemCollector());
-    private final HelmHooks hooks = new HelmHooks();
+    private final HookFilter hooks = new HookFilter();
     private final LocatedValue root;
     private final @Nullable PaperFormatConverter paper;
 
@@ -214,6 +215,7 @@ public final class ApplicationReader {
                         "placement",
                         "startDeadline",
                         "adopt",
+                        "claims",
                         "qos",
                         "failover",
                         "rescheduling",
@@ -229,10 +231,11 @@ public final class ApplicationReader {
         TimeSpanReader spans = new TimeSpanReader(checks);
         Integer startDeadline = spans.startDeadline(at).orElse(null);
         boolean adopt = ComponentReader.adopt(at, checks).orElse(false);
-        List<ComponentSpec> components =
-                components(drafts, placement.orElse(ClusterAffinity.ANY), startDeadline, adopt);
-        QosSpec qos = at.field("qos").map(q -> new QosReader(checks).read(q)).orElse(QosReader.DEFAULT);
         FailoverSettingsReader failover = new FailoverSettingsReader(checks, at.field("failover"));
+        Fencing fencing = failover.fencing(drafts);
+        List<ComponentSpec> components =
+                components(drafts, placement.orElse(ClusterAffinity.ANY), startDeadline, adopt, fencing);
+        QosSpec qos = at.field("qos").map(q -> new QosReader(checks).read(q)).orElse(QosReader.DEFAULT);
         Optional<LocatedValue> rescheduling = at.field("rescheduling").filter(checks::isObject);
         rescheduling.ifPresent(
                 r -> checks.fields(r, List.of("minImprovementPercent", "cooldown"), UnimplementedFields.RESCHEDULING));
@@ -245,7 +248,15 @@ public final class ApplicationReader {
                 .map(spans::seconds)
                 .orElse(0L);
         return Optional.of(new ApplicationSpec(
-                components, qos, failover.tolerationSeconds(), failover.fencing(drafts), improvement, cooldown, null));
+                components,
+                qos,
+                failover.tolerationSeconds(),
+                fencing,
+                improvement,
+                cooldown,
+                null,
+                ClaimPolicyReader.read(at, checks),
+                true));
     }
 
     private List<UnresolvedComponent> drafts(LocatedValue spec, Optional<AppKey> key) {
@@ -269,7 +280,8 @@ public final class ApplicationReader {
             List<UnresolvedComponent> drafts,
             ClusterAffinity placement,
             @Nullable Integer startDeadline,
-            boolean adopt) {
+            boolean adopt,
+            Fencing fencing) {
         ConnectivityReader connectivity = new ConnectivityReader(checks, drafts);
         NodeRequirementCheck requirementCheck = new NodeRequirementCheck(checks);
         List<ComponentSpec> components = new ArrayList<>();
@@ -292,6 +304,7 @@ public final class ApplicationReader {
                                     .toList(),
                             draft.startDeadline().orElse(startDeadline),
                             draft.adopt().orElse(adopt))
+                    .withIgnoreDifferences(new IgnoredFieldsReader(checks, draft, fencing == Fencing.Strict).read())
                     .withServiceLevel(draft.serviceLevel().orElse(null))
                     .withForeignServices(connectivity.foreignServices(draft))
                     .withAddresses(connectivity.addresses(draft)));

@@ -3,7 +3,7 @@ package io.qonnect.kb.application.reading;
 import io.qonnect.kb.application.reading.manifest.CamelTraitReader;
 import io.qonnect.kb.application.reading.manifest.ComponentResourceRequest;
 import io.qonnect.kb.application.reading.manifest.DuplicateListKeyCheck;
-import io.qonnect.kb.application.reading.manifest.HelmHooks;
+import io.qonnect.kb.application.reading.manifest.HookFilter;
 import io.qonnect.kb.application.reading.manifest.Manifest;
 import io.qonnect.kb.application.reading.manifest.ManifestReader;
 import io.qonnect.kb.application.reading.manifest.PodRequestCalculator;
@@ -36,10 +36,11 @@ final class ComponentReader {
             "startDeadline",
             "adopt",
             "entry",
-            "serviceLevel");
+            "serviceLevel",
+            "ignoreDifferences");
 
     private final ValueChecks checks;
-    private final HelmHooks hooks;
+    private final HookFilter hooks;
     private final ManifestReader manifests;
     private final PlacementConstraintReader placement;
     private final PodSecurityCheck security;
@@ -48,7 +49,7 @@ final class ComponentReader {
     private final PodSelectorCheck selector;
     private final RoleBindingCheck bindings;
 
-    ComponentReader(ValueChecks checks, Optional<String> namespace, HelmHooks hooks) {
+    ComponentReader(ValueChecks checks, Optional<String> namespace, HookFilter hooks) {
         this.checks = checks;
         this.hooks = hooks;
         this.manifests = new ManifestReader(checks, namespace, hooks);
@@ -128,9 +129,9 @@ final class ComponentReader {
             checks.add(list.get()
                     .problem(
                             ErrorCodes.VALUE,
-                            "has only hooks of Helm that are not run at an installation",
+                            "has only hooks or skipped objects, which are not applied at an installation",
                             "a component has at least one object that is applied",
-                            "Remove the component, or the annotation helm.sh/hook of what is to run"));
+                            "Remove the component, or the mark of Helm, Argo CD or Flux from what is to run"));
         }
         return objects;
     }

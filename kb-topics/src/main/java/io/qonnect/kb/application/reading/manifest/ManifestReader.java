@@ -39,10 +39,10 @@ public final class ManifestReader {
     private final ValueChecks checks;
     private final SchemaCheck schema;
     private final Optional<String> namespace;
-    private final HelmHooks hooks;
+    private final HookFilter hooks;
 
     /** Creates a reader. {@code namespace} is empty if the application's namespace is invalid. */
-    public ManifestReader(ValueChecks checks, Optional<String> namespace, HelmHooks hooks) {
+    public ManifestReader(ValueChecks checks, Optional<String> namespace, HookFilter hooks) {
         this.checks = checks;
         this.schema = new SchemaCheck(checks);
         this.hooks = hooks;

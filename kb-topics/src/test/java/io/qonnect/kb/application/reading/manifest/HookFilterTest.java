@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests Helm hooks. {@code helm template} prints them among all other objects, and only an annotation tells when Helm
  * would run them.
  */
-class HelmHooksTest {
+class HookFilterTest {
     private static final String CONFIG = "{apiVersion: v1, kind: ConfigMap, metadata: {name: web}}";
 
     @ParameterizedTest
@@ -73,7 +73,7 @@ class HelmHooksTest {
         assertThat(read(hook("Job", "batch/v1", "pre-delete")).sentences())
                 .singleElement()
                 .asString()
-                .contains("has only hooks of Helm that are not run at an installation");
+                .contains("has only hooks or skipped objects");
     }
 
     @Test
