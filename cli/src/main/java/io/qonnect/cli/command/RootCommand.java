@@ -10,8 +10,10 @@ import io.qonnect.cli.command.admin.ResumeCommand;
 import io.qonnect.cli.command.application.DeleteCommand;
 import io.qonnect.cli.command.application.DiffCommand;
 import io.qonnect.cli.command.application.HistoryCommand;
+import io.qonnect.cli.command.application.PauseCommand;
 import io.qonnect.cli.command.application.PublishCommand;
 import io.qonnect.cli.command.application.RollbackCommand;
+import io.qonnect.cli.command.application.UnpauseCommand;
 import io.qonnect.cli.command.cluster.CordonCommand;
 import io.qonnect.cli.command.cluster.DrainCommand;
 import io.qonnect.cli.command.cluster.JoinCommand;
@@ -66,6 +68,8 @@ public final class RootCommand extends BaseCommand {
             HistoryCommand.class,
             DiffCommand.class,
             RollbackCommand.class,
+            PauseCommand.class,
+            UnpauseCommand.class,
             DeleteCommand.class,
             JoinCommand.class,
             RbacCommand.class,

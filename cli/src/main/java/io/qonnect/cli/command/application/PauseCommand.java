@@ -1,0 +1,19 @@
+package io.qonnect.cli.command.application;
+
+import io.qonnect.kb.order.OperatorOrder;
+import picocli.CommandLine.Command;
+
+@Command(
+        name = "pause",
+        description = {
+            "Leaves an application alone while you repair it by hand.",
+            "Until unpause, changes in the clusters are not reverted, and no component moves for a better score or a"
+                    + " drain. Failovers and fencing go on."
+        },
+        footer = {"", "Example:", "  qonnect pause bookinfo"})
+public final class PauseCommand extends PauseOrderCommand {
+    @Override
+    public Integer call() {
+        return order(OperatorOrder.Kind.Pause, "unpause");
+    }
+}

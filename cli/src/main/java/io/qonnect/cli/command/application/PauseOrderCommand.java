@@ -1,0 +1,69 @@
+package io.qonnect.cli.command.application;
+
+import io.qonnect.cli.ExitCode;
+import io.qonnect.cli.command.BaseCommand;
+import io.qonnect.cli.command.options.ArgumentParser;
+import io.qonnect.cli.command.options.ConnectionOptions;
+import io.qonnect.cli.command.options.NamespaceOption;
+import io.qonnect.cli.command.options.ProgressWaiter;
+import io.qonnect.client.RequestFailed;
+import io.qonnect.client.kafka.RecordSender;
+import io.qonnect.client.text.DisplayFormatter;
+import io.qonnect.client.view.OperationProgress;
+import io.qonnect.client.view.PauseProgress;
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.order.OperatorOrder;
+import io.qonnect.kb.record.Json;
+import io.qonnect.kb.topic.Topics;
+import java.time.Duration;
+import java.time.Instant;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The arguments and steps that {@code pause} and {@code unpause} share. */
+abstract class PauseOrderCommand extends BaseCommand {
+    @Parameters(index = "0", paramLabel = "APP", description = "The application: name or namespace/name.")
+    String name = "";
+
+    @Mixin
+    NamespaceOption namespace = new NamespaceOption();
+
+    @Option(
+            names = "--timeout",
+            paramLabel = "TIME",
+            defaultValue = "30s",
+            description = "Wait at most this long for the lead and the agents; default ${DEFAULT-VALUE}.")
+    String timeout = "30s";
+
+    @Mixin
+    ConnectionOptions connection = new ConnectionOptions();
+
+    /** Sends the order unless the application is in that state already, and waits until the order is in effect. */
+    final int order(OperatorOrder.Kind kind, String nextCommand) {
+        Duration limit = ArgumentParser.parseDuration("--timeout", timeout);
+        AppKey key = namespace.app(name);
+        boolean paused = kind == OperatorOrder.Kind.Pause;
+        Decision decision = connection
+                .view(ConnectionOptions.ViewTopic.Decisions)
+                .decisionState()
+                .decision(key)
+                .filter(found -> !found.deleted())
+                .orElseThrow(() -> RequestFailed.notAccepted(ArgumentParser.noApplication(DisplayFormatter.app(key))));
+        if ((decision.pause() != null) != paused) {
+            try (RecordSender sender = connection.sender()) {
+                OperatorOrder order = new OperatorOrder(kind, key, decision.stamp(), Instant.now());
+                sender.send(Topics.ORDERS, RecordSender.ORDER, key.toString(), Json.bytes(order));
+            }
+        }
+        OperationProgress end =
+                ProgressWaiter.until(connection, console(), limit, view -> PauseProgress.of(view, key, paused));
+        if (end.outcome() == OperationProgress.Outcome.Refused) {
+            throw RequestFailed.notAccepted(end.sentences());
+        }
+        end.sentences().forEach(console()::data);
+        console().suggestNext(nextCommand + " " + DisplayFormatter.app(key));
+        return ExitCode.OK;
+    }
+}

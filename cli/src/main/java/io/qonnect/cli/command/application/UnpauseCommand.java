@@ -1,0 +1,18 @@
+package io.qonnect.cli.command.application;
+
+import io.qonnect.kb.order.OperatorOrder;
+import picocli.CommandLine.Command;
+
+@Command(
+        name = "unpause",
+        description = {
+            "Ends the pause of an application.",
+            "Changes by hand that contradict the manifests are then reverted, so publish a repair that is to stay."
+        },
+        footer = {"", "Example:", "  qonnect unpause bookinfo"})
+public final class UnpauseCommand extends PauseOrderCommand {
+    @Override
+    public Integer call() {
+        return order(OperatorOrder.Kind.Unpause, "describe app");
+    }
+}
