@@ -14,6 +14,7 @@ import io.qonnect.kb.placement.Placement;
 import io.qonnect.kb.record.DeadLetter;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.report.ComponentReport;
+import io.qonnect.kb.report.ExpiringClaim;
 import io.qonnect.kb.report.Heartbeat;
 import io.qonnect.kb.report.Report;
 import io.qonnect.kb.score.ScoreSheet;
@@ -54,6 +55,7 @@ public final class FederationView {
 
     private final Map<String, Heartbeat> heartbeats = new TreeMap<>();
     private final Map<String, ServedApi> servedApis = new TreeMap<>();
+    private final Map<String, List<ExpiringClaim>> expiringClaims = new TreeMap<>();
     private final Map<String, Long> lastReports = new TreeMap<>();
     private final TreeMap<Long, DeadLetter> refusedSpecs = new TreeMap<>();
     private final Map<String, Tenant> tenants = new TreeMap<>();
@@ -125,6 +127,9 @@ public final class FederationView {
         if (cluster.isPresent() && entry.value() == null) {
             network.accept(cluster.get(), entry.key(), null);
             clusterLog.report(cluster.get(), entry, null);
+            if (Report.EXPIRING_KEY.equals(entry.key())) {
+                expiringClaims.remove(cluster.get());
+            }
             Optional.ofNullable(reports.get(cluster.get())).ifPresent(all -> all.remove(entry.key()));
         } else if (cluster.isPresent()) {
             read(entry, Report.class).ifPresent(report -> store(cluster.get(), entry, report));
@@ -219,6 +224,9 @@ public final class FederationView {
         }
         if (report.api() != null) {
             servedApis.put(cluster, report.api());
+        }
+        if (Report.EXPIRING_KEY.equals(entry.key())) {
+            expiringClaims.put(cluster, Objects.requireNonNullElse(report.expiring(), List.of()));
         }
         ComponentReport body = report.component();
         if (body != null) {
@@ -358,5 +366,10 @@ public final class FederationView {
     /** Returns what the API server of a cluster serves; empty = no agent of the cluster has reported it. */
     public Optional<ServedApi> servedApi(String cluster) {
         return Optional.ofNullable(servedApis.get(cluster));
+    }
+
+    /** Returns the claims that the agents keep as a safety net, by cluster. */
+    public Map<String, List<ExpiringClaim>> expiringClaims() {
+        return Collections.unmodifiableMap(expiringClaims);
     }
 }

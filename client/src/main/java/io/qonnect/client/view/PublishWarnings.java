@@ -5,6 +5,7 @@ import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.ObjectIds;
 import io.qonnect.kb.application.SharedObjectFinder;
+import io.qonnect.kb.application.ToolMarkRemarks;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.change.ObjectDeletion;
 import io.qonnect.kb.name.AppKey;
@@ -13,14 +14,25 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** Remarks before a version is published: what the version destroys, and which parts will not work as written. */
 public final class PublishWarnings {
+    /** Matches the schedules that are the same in every hour, for which the time zone hardly matters. */
+    private static final Pattern EVERY_HOUR = Pattern.compile("@hourly|@every .*|\\S+(\\s+[*?]){4}");
+
     private PublishWarnings() {}
 
     /** Returns the remarks that follow from the document alone. */
     public static List<String> ofDocument(ApplicationSpec spec) {
-        List<String> remarks = new ArrayList<>(IngressAddressWarnings.of(spec));
+        ClaimWarnings claims = new ClaimWarnings(spec);
+        List<ComponentSpec> unpinned = spec.components().stream()
+                .filter(component -> !claims.isPinned(component.name()))
+                .toList();
+        List<String> remarks = new ArrayList<>(IngressAddressWarnings.of(spec.withComponents(unpinned)));
+        remarks.addAll(claims.ofDocument());
+        remarks.addAll(ToolMarkRemarks.of(spec));
+        missingTimeZones(unpinned).ifPresent(remarks::add);
         SharedObjectFinder shared = new SharedObjectFinder(spec.components());
         for (ComponentSpec component : spec.components()) {
             for (String id : shared.unshareable(component)) {
@@ -29,6 +41,49 @@ public final class PublishWarnings {
                         + component.name() + " one of its own.");
             }
         }
+        return remarks;
+    }
+
+    /** Returns one remark on the CronJobs whose schedules follow the clock of whichever cluster they run in. */
+    private static Optional<String> missingTimeZones(List<ComponentSpec> unpinned) {
+        List<String> cronJobs = unpinned.stream()
+                .filter(component -> component.affinity().clusterNames().size() != 1)
+                .flatMap(component -> component.manifests().stream())
+                .filter(manifest -> manifest.path("kind").asText().equals("CronJob")
+                        && !manifest.path("spec").hasNonNull("timeZone")
+                        && !EVERY_HOUR
+                                .matcher(manifest.at("/spec/schedule").asText().strip())
+                                .matches())
+                .map(manifest -> manifest.at("/metadata/name").asText())
+                .toList();
+        return cronJobs.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        "The schedule of CronJob " + String.join(", ", cronJobs)
+                                + " is in the time zone of its cluster, so a move may shift the runs. Set spec.timeZone, such as Etc/UTC.");
+    }
+
+    /** Whether {@link #ofExpiringClaims} can have a remark, so that the agents' reports are worth reading. */
+    public static boolean listsClaims(ApplicationSpec spec) {
+        return new ClaimWarnings(spec).listsClaims();
+    }
+
+    /**
+     * Returns a warning for each deleted claim that an agent still keeps, and whose data {@code spec} would get by listing the claim anew.
+     *
+     * @param view has the applications and the agents' reports
+     */
+    public static List<String> ofExpiringClaims(AppKey application, ApplicationSpec spec, FederationView view) {
+        ClaimWarnings wanted = new ClaimWarnings(spec);
+        Optional<ClaimWarnings> inForce =
+                currentSpec(application, view.wishes()).map(ClaimWarnings::new);
+        List<String> remarks = new ArrayList<>();
+        view.expiringClaims()
+                .forEach((cluster, claims) -> claims.stream()
+                        .filter(claim -> inForce.flatMap(before -> before.componentListing(claim.name()))
+                                .isEmpty())
+                        .forEach(claim ->
+                                wanted.ofExpiring(application, cluster, claim).ifPresent(remarks::add)));
         return remarks;
     }
 
@@ -62,7 +117,7 @@ public final class PublishWarnings {
                 .map(ObjectDeletion::object)
                 .toList();
         if (!kept.isEmpty()) {
-            remarks.add("Left in the cluster by helm.sh/resource-policy, and no longer managed: "
+            remarks.add("Left in the cluster, as their annotations ask, and no longer managed: "
                     + String.join(", ", kept) + ".");
         }
         return remarks;
