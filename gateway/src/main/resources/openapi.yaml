@@ -661,6 +661,7 @@ components:
         stamp: {type: string, description: "stamp of the last decision; absent = none"}
         troubles: {type: array, items: {type: string}, description: "present problems of its components and calls; empty = none are known"}
         undoneWork: {type: array, items: {$ref: "#/components/schemas/UndoneWork"}, description: "work that its components fail to do, whatever their states are; absent = none is known"}
+        risks: {type: array, items: {$ref: "#/components/schemas/PlacementRisk"}, description: "data or protection that its components lack, or would lose in a failover; absent = none are known"}
         pause: {$ref: "#/components/schemas/Pause", description: "absent = it is not paused"}
     ApplicationDetail:
       description: An application with all that its page shows.
@@ -691,6 +692,7 @@ components:
         stamp: {type: string, description: "stamp of the last decision; absent = none"}
         troubles: {type: array, items: {type: string}, description: "present problems of its components and calls; empty = none are known"}
         undoneWork: {type: array, items: {$ref: "#/components/schemas/UndoneWork"}, description: "work that its components fail to do, whatever their states are; absent = none is known"}
+        risks: {type: array, items: {$ref: "#/components/schemas/PlacementRisk"}, description: "data or protection that its components lack, or would lose in a failover; absent = none are known"}
         pause: {$ref: "#/components/schemas/Pause", description: "absent = it is not paused"}
         author: {type: string, description: "who published the version in force; absent = not said"}
     ApplicationSummaryPage:
@@ -1112,6 +1114,15 @@ components:
         component: {type: string, description: name of the component}
         now: {type: string, description: "the present cluster; absent = none"}
         then: {type: string, description: "the future cluster; absent = none"}
+    PlacementRisk:
+      description: "Data or protection that a component lacks where it runs, or would lose in a failover."
+      type: object
+      required: [kind, component, object, message]
+      properties:
+        kind: {type: string, description: "`UnlistedClaim`, `ClaimElsewhere` or `PolicyElsewhere`. Later releases may add kinds"}
+        component: {type: string}
+        object: {type: string, description: "such as `NetworkPolicy/deny-all`"}
+        message: {type: string}
     Points:
       description: What one objective adds to a total.
       type: object

@@ -160,6 +160,9 @@ interface AppStatus {
   algorithm?: string;
   decidedAt?: string;
   troubles?: string[];
+  undoneWork?: { component: string; cluster: string; message: string }[];
+  risks?: { message: string }[];
+  pause?: { since: string; author?: string };
   author?: string;
 }
 interface CopyStatus {

@@ -4,7 +4,7 @@ import { useParameter } from '../lib/address.js';
 import { html } from '../lib/html.js';
 import { Empty, PageHead } from '../parts/layout.js';
 import { Age, ApplicationLink, NONE } from '../parts/links.js';
-import { Status } from '../parts/status.js';
+import { ApplicationState } from '../parts/status.js';
 import { ChoiceFilter, PagedTable, TextFilter } from '../parts/table.js';
 
 const STATES = [
@@ -36,7 +36,7 @@ function clustersOf(status) {
 /** @type {import('../parts/table.js').Columns<AppStatus>} */
 const COLUMNS = [
   ['Application', ({ application }) => html`<${ApplicationLink} application=${application} />`],
-  ['State', ({ state }) => html`<${Status} state=${state} />`],
+  ['State', (status) => html`<${ApplicationState} status=${status} />`],
   ['Serving', ({ serving, components }) => `${serving} of ${components}`, 'minor'],
   ['Optimises', ({ weights }) => weightsText(weights), 'minor'],
   ['Clusters', clustersOf, 'wide'],

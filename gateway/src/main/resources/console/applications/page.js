@@ -7,7 +7,7 @@ import { ofApplication, useResource } from '../lib/resource.js';
 import { Sentence } from '../parts/code.js';
 import { Facts, Loaded, Notice, PageHead, Tabs } from '../parts/layout.js';
 import { Age, NONE } from '../parts/links.js';
-import { Status } from '../parts/status.js';
+import { ApplicationState } from '../parts/status.js';
 import { Placement } from './placement.js';
 import { Versions } from './versions.js';
 import { Why } from './why.js';
@@ -28,7 +28,7 @@ export function ApplicationPage({ application, tab = '', component }) {
     current: path === tab,
   }));
   return html`
-    <${PageHead} title=${application.split('/')[1]} parent=${['Applications', '/applications']} badge=${status && html`<${Status} state=${status.state} />`}>
+    <${PageHead} title=${application.split('/')[1]} parent=${['Applications', '/applications']} badge=${status && html`<${ApplicationState} status=${status} />`}>
       ${status && !status.state.startsWith('Delet') && html`<${DeleteButton} application=${application} /><${WeightsButton} status=${status} />`}
     <//>
     <${Loaded} resource=${resource}>
@@ -53,4 +53,21 @@ const Summary = ({ detail: { status, author, publishedAt, owner } }) => html`
     ['Published', html`<${Age} at=${publishedAt} />${author && ` by ${author}`}`],
   ]} />
   ${owner && html`<${Notice}><p>This application belongs to its Application resource in ${owner}. Preview changes here, and make them there.</p><//>`}
-  ${!!status.troubles?.length && html`<${Notice} tone="warning">${status.troubles.map((text) => html`<p><${Sentence} text=${text} /></p>`)}<//>`}`;
+  ${status.pause && html`<${Pause} application=${status.application} ...${status.pause} />`}
+  <${Warnings} texts=${[
+    ...(status.troubles ?? []),
+    ...(status.undoneWork ?? []).map(({ component, cluster, message }) => `${component} in ${cluster}: ${message}`),
+    ...(status.risks ?? []).map(({ message }) => message),
+  ]} />`;
+
+/** @param {{application: string, since: string, author?: string}} props */
+const Pause = ({ application, since, author }) => html`
+  <${Notice} tone="warning">
+    <p>Paused <${Age} at=${since} />${author && ` by ${author}`}. Changes by hand are not reverted, and only a failover moves it, until <code>qonnect unpause ${application}</code>.</p>
+  <//>`;
+
+/** @param {{texts: string[]}} props */
+const Warnings = ({ texts }) =>
+  texts.length
+    ? html`<${Notice} tone="warning">${texts.map((text) => html`<p><${Sentence} text=${text} /></p>`)}<//>`
+    : null;

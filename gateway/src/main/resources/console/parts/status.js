@@ -31,6 +31,17 @@ export const toneOf = (state) => Object.entries(TONES).find(([, all]) => all.inc
 export const Status = ({ state, tone = toneOf(state), plain }) =>
   html`<span class="status ${tone} ${plain ? '' : 'pill'}"><${Icon} name=${tone} />${words(state)}</span>`;
 
+/**
+ * Shows the state of an application, and beside it what that state does not say.
+ * @param {{status: AppStatus}} props
+ */
+export const ApplicationState = ({ status: { state, pause, undoneWork } }) => html`
+  <span class="chips">
+    <${Status} state=${state} />
+    ${pause && html`<${Status} state="Paused" tone="warning" />`}
+    ${!!undoneWork?.length && html`<${Status} state="WorkNotDone" tone="warning" />`}
+  </span>`;
+
 /** @param {{tier: string}} props */
 export const Tier = ({ tier }) => html`<span class="tier ${tier}"><${Icon} name=${tier} />${words(tier)}</span>`;
 

@@ -5,14 +5,19 @@ import io.qonnect.client.SuggestedCommandFormatter;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.AppExplanation;
 import io.qonnect.client.view.AppStatus;
+import io.qonnect.client.view.ClaimStatus;
 import io.qonnect.client.view.ComponentStatus;
+import io.qonnect.client.view.ComponentStatus.CopyStatus;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.MoveCollector.Move;
+import io.qonnect.client.view.PauseProgress;
+import io.qonnect.client.view.PlacementRisk;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.decision.ClusterChoice;
+import io.qonnect.kb.decision.Pause;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.record.AuthorNameSanitizer;
 import io.qonnect.kb.report.CopyCondition;
@@ -33,11 +38,13 @@ public final class AppDescriptionFormatter {
     private final FederationView view;
     private final AppKey key;
     private final Optional<ApplicationSpec> spec;
+    private final AppStatus status;
 
     private AppDescriptionFormatter(FederationView view, AppKey key) {
         this.view = view;
         this.key = key;
         this.spec = Optional.ofNullable(view.wishes().get(key)).flatMap(Wish::wanted);
+        this.status = AppStatus.of(view, key);
     }
 
     /**
@@ -52,7 +59,13 @@ public final class AppDescriptionFormatter {
                 .section("Wish", description.wish())
                 .section("Places", description.placementTable())
                 .section("Calls", ServiceCallsFormatter.lines(view, key))
-                .section("Noted", description.availableCopyMessages())
+                .section("Claims", ResourceListings.claimLines(ClaimStatus.of(view, key)))
+                .section("Noted", description.remarks())
+                .section(
+                        "At risk",
+                        description.status.risks().stream()
+                                .map(PlacementRisk::message)
+                                .toList())
                 .section("Why there", description.reasons())
                 .section("Service levels", description.serviceLevels())
                 .section("Exclusive", FencingSectionFormatter.lines(view, key))
@@ -64,7 +77,7 @@ public final class AppDescriptionFormatter {
     }
 
     private String head() {
-        AppStatus status = AppStatus.of(view, key);
+        Pause pause = status.pause();
         long degradedCount = ComponentStatus.of(view, key).stream()
                 .filter(ComponentStatus::servesDegraded)
                 .count();
@@ -73,7 +86,9 @@ public final class AppDescriptionFormatter {
                 + status.state() + ", " + status.serving() + " of " + status.components()
                 + " components serve"
                 + (degradedCount == 0 ? "" : ", " + degradedCount + " with fewer pods than wanted")
-                + ". Generation " + status.generation() + ".";
+                + (status.undoneWork().isEmpty() ? "" : ", but work is not done")
+                + ". Generation " + status.generation() + "."
+                + (pause == null ? "" : " It is " + PauseProgress.describe(pause) + ".");
     }
 
     private List<String> wish() {
@@ -119,15 +134,26 @@ public final class AppDescriptionFormatter {
     }
 
     /**
-     * Returns the agents' messages about component copies that are Available. Messages about other copies appear in the
-     * section on what the application waits for.
+     * Returns the agents' notes on objects, and their messages about copies that are Available. Undone work and messages about other copies appear in the section on what the application waits for.
      */
-    private List<String> availableCopyMessages() {
+    private List<String> remarks() {
         return ComponentStatus.of(view, key).stream()
                 .flatMap(component -> component.copies().stream()
-                        .filter(c -> c.seen() == CopyCondition.Available && c.message() != null)
-                        .map(c -> component.component() + " in " + c.cluster() + ": " + c.issue()))
+                        .flatMap(copy -> remarks(copy)
+                                .map(remark -> component.component() + " in " + copy.cluster() + ": " + remark)))
                 .toList();
+    }
+
+    private static Stream<String> remarks(CopyStatus copy) {
+        Stream<String> message = copy.seen() == CopyCondition.Available && copy.message() != null
+                ? Stream.of(copy.issue())
+                : Stream.empty();
+        return Stream.concat(
+                message,
+                copy.notes().stream()
+                        .filter(note -> !copy.undoneWork().contains(note))
+                        .map(note -> DisplayFormatter.plain(note.message())
+                                + (note.kind().holdsMove() ? " A planned move waits meanwhile." : "")));
     }
 
     private List<String> reasons() {

@@ -2,6 +2,7 @@ package io.qonnect.cli.page;
 
 import io.qonnect.cli.render.Table;
 import io.qonnect.client.text.DisplayFormatter;
+import io.qonnect.client.view.ClaimStatus;
 import io.qonnect.client.view.ClusterDrainStatus;
 import io.qonnect.client.view.ClusterStatus;
 import io.qonnect.client.view.FederationView;
@@ -40,6 +41,11 @@ public final class ClusterDescriptionFormatter {
                 .section("Facts", ClusterMetricsFormatter.lines(cluster, now))
                 .section("Connections", connections(view, cluster.cluster()))
                 .section("Copies", leaving ? copies.drainProgress().sentences() : copies.lines())
+                .section(
+                        "Expiring claims",
+                        ResourceListings.claimLines(ClaimStatus.expiring(view).stream()
+                                .filter(claim -> claim.cluster().equals(cluster.cluster()))
+                                .toList()))
                 .events(view, e -> cluster.cluster().equals(e.cluster()))
                 .text();
     }

@@ -5,6 +5,7 @@ import static io.qonnect.cli.page.ResourceListing.wide;
 
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.AppStatus;
+import io.qonnect.client.view.ClaimStatus;
 import io.qonnect.client.view.ClusterStatus;
 import io.qonnect.client.view.ComponentStatus;
 import io.qonnect.client.view.ComponentStatus.CopyStatus;
@@ -13,12 +14,16 @@ import io.qonnect.client.view.LeadStatus;
 import io.qonnect.client.view.QualifiedNames;
 import io.qonnect.client.view.TenantStatus;
 import io.qonnect.kb.cluster.ElasticCapacity;
+import io.qonnect.kb.report.ObjectNote;
 import io.qonnect.kb.tenant.QuotaUsage;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Defines the items and columns that {@code qonnect get} lists for each kind. */
@@ -36,8 +41,8 @@ public final class ResourceListings {
                     wide("DECISION", a -> orDash(a.stamp())),
                     wide("DECIDED", a -> orDash(a.decidedAt())),
                     wide("CLUSTERS", a -> String.join(",", a.clusters().values())),
-                    wide("WHY", a -> orDash(String.join("; ", a.troubles())))),
-            a -> List.of(orDash(String.join("; ", a.troubles()))),
+                    wide("WHY", a -> orDash(String.join("; ", a.reasons())))),
+            a -> List.of(orDash(String.join("; ", a.reasons()))),
             UnaryOperator.identity());
 
     public static final ResourceListing<ComponentStatus> COMPONENTS = new ResourceListing<>(
@@ -112,7 +117,28 @@ public final class ResourceListings {
                     column("HOSTS", t -> orDash(String.join(",", t.tenant().hosts()))),
                     wide("KINDS", t -> orDash(String.join(",", t.tenant().kinds())))));
 
+    public static final ResourceListing<ClaimStatus> CLAIMS = new ResourceListing<>(
+            ClaimStatus::all,
+            c -> "claim/" + c.application() + "/" + c.cluster() + "/" + DisplayFormatter.plain(c.claim()),
+            List.of(
+                    column("APPLICATION", c -> DisplayFormatter.app(c.application())),
+                    column("CLAIM", c -> orDash(c.claim())),
+                    column("CLUSTER", ClaimStatus::cluster),
+                    column("STATE", c -> c.state().name()),
+                    column("USED BY", c -> orDash(String.join(",", c.components()))),
+                    column("POLICY", c -> orDash(c.policy())),
+                    column(
+                            "EXPIRES",
+                            c -> orDash(c.expires() == null ? null : c.expires().truncatedTo(ChronoUnit.SECONDS)))));
+
     private ResourceListings() {}
+
+    /** Returns the table of claims for a page of {@code describe}; empty = there are no claims. */
+    static List<String> claimLines(List<ClaimStatus> claims) {
+        return claims.isEmpty()
+                ? List.of()
+                : CLAIMS.table(claims, false).text().lines().toList();
+    }
 
     private static String share(long used, @Nullable Number limit, LongFunction<String> text) {
         return text.apply(used) + (limit == null ? "" : " of " + text.apply(limit.longValue()));
@@ -152,8 +178,15 @@ public final class ResourceListings {
         return component.copies().isEmpty()
                 ? List.of(pending)
                 : component.copies().stream()
-                        .map(c -> c.issue().isEmpty() ? pending : c.issue())
+                        .map(c -> problems(c).isEmpty() ? pending : problems(c))
                         .toList();
+    }
+
+    private static String problems(CopyStatus copy) {
+        return Stream.concat(Stream.of(copy.issue()), copy.undoneWork().stream().map(ObjectNote::message))
+                .filter(text -> !text.isEmpty())
+                .map(DisplayFormatter::plain)
+                .collect(Collectors.joining("; "));
     }
 
     private static List<String> reasonLines(ComponentStatus component) {
@@ -162,7 +195,13 @@ public final class ResourceListings {
             return List.of(pending == null ? "-" : DisplayFormatter.plain(pending));
         }
         return component.copies().stream()
-                .map(c -> DisplayFormatter.plain(pending == null ? c.reason() : c.reason() + " " + pending))
+                .map(c -> Stream.of(
+                                Stream.of(c.reason()),
+                                Stream.ofNullable(pending),
+                                c.undoneWork().stream().map(ObjectNote::message))
+                        .flatMap(texts -> texts)
+                        .map(DisplayFormatter::plain)
+                        .collect(Collectors.joining(" ")))
                 .toList();
     }
 

@@ -6,6 +6,7 @@ import io.qonnect.client.view.AppState;
 import io.qonnect.client.view.ComponentStatus;
 import io.qonnect.client.view.ComponentStatus.CopyStatus;
 import io.qonnect.client.view.FederationView;
+import io.qonnect.client.view.MoveHold;
 import io.qonnect.client.view.OperationProgress;
 import io.qonnect.client.view.PlacementBlockers;
 import io.qonnect.client.view.ServiceCallLister;
@@ -45,6 +46,11 @@ final class WaitReasonFormatter {
             lines.add("The lead, which has not decided on generation "
                     + components.get(0).generation() + " yet.");
         }
+        view.decisionState()
+                .decision(application)
+                .filter(decision -> decision.pause() != null)
+                .ifPresent(paused -> lines.add(
+                        "The end of its pause: " + commands.of("unpause " + DisplayFormatter.app(application))));
         components.forEach(c -> lines.addAll(waits.of(c)));
         lines.addAll(ServiceCallLister.obstacles(view, application));
         if (components.stream().flatMap(c -> c.copies().stream()).anyMatch(CopyStatus::blockedByFinalizer)) {
@@ -60,7 +66,12 @@ final class WaitReasonFormatter {
             lines.add(component.component() + " is Pending: " + DisplayFormatter.plain(pending));
             changes(component.component()).forEach(c -> lines.add("  " + c));
         }
-        component.copies().forEach(c -> copy(component.component(), c).ifPresent(lines::add));
+        for (CopyStatus copy : component.copies()) {
+            copy(component.component(), copy).ifPresent(lines::add);
+            copy.undoneWork()
+                    .forEach(note -> lines.add(component.component() + " in " + copy.cluster()
+                            + " does not do its work: " + DisplayFormatter.plain(note.message())));
+        }
         return lines;
     }
 
@@ -127,6 +138,11 @@ final class WaitReasonFormatter {
                 .toList();
         if (pending.stream().anyMatch(p -> PlacementBlockers.awaitsFence(p) || PlacementBlockers.isPinnedByData(p))) {
             return List.of();
+        }
+        Optional<MoveHold> hold =
+                pending.stream().flatMap(p -> MoveHold.of(p).stream()).findFirst();
+        if (hold.isPresent()) {
+            return List.of(hold.get().remedy(commands, DisplayFormatter.app(application)));
         }
         if (pending.stream().anyMatch(PlacementBlockers::hasExhaustedRetries)) {
             return List.of("To have it tried again: " + commands.of("resume " + DisplayFormatter.app(application)));

@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.qonnect.client.SuggestedCommandFormatter;
 import io.qonnect.client.view.AppExplanation;
+import io.qonnect.client.view.AppStatus;
+import io.qonnect.client.view.ComponentStatus;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.MoveCollector;
 import io.qonnect.client.view.OperationProgress;
+import io.qonnect.client.view.PauseProgress;
 import io.qonnect.client.view.TopicRecord;
 import io.qonnect.kb.application.Constraint;
 import io.qonnect.kb.application.Objective;
@@ -22,6 +25,7 @@ import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.DecisionInputs;
 import io.qonnect.kb.decision.DecisionTrigger;
 import io.qonnect.kb.decision.LastMove;
+import io.qonnect.kb.decision.Pause;
 import io.qonnect.kb.decision.PendingComponent;
 import io.qonnect.kb.decision.TrialMove;
 import io.qonnect.kb.fixture.Bookinfo;
@@ -33,6 +37,7 @@ import io.qonnect.kb.record.Json;
 import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.kb.report.Heartbeat;
+import io.qonnect.kb.report.ObjectNote;
 import io.qonnect.kb.report.Report;
 import io.qonnect.kb.report.ReportPosition;
 import io.qonnect.kb.topic.Topics;
@@ -275,6 +280,83 @@ class AppDescriptionGoldenTest {
                   Assumed of every cluster: its kubelets reach their API server, its watchdog runs, and clocks run at one rate.
                   details starts elsewhere 75 s after the last heartbeat, should fog-cost be lost.
                 """);
+    }
+
+    @Test
+    void showsUndoneWorkWhileTheStateIsServing() {
+        put(Topics.APPLICATIONS, one().only(Objective.cost));
+        decide(0, "WishChanged", placed("fog-cost"), copy("fog-cost", CopyState.Serving));
+        ComponentReport body = new ComponentReport(
+                        Bookinfo.KEY.component("details"),
+                        new Stamp(5, 1),
+                        7,
+                        CopyCondition.Available,
+                        true,
+                        1,
+                        1,
+                        null,
+                        null)
+                .withClaims(List.of("db-1"))
+                .withNotes(List.of(
+                        new ObjectNote(ObjectNote.Kind.NoAddress, "Service/web", "Service web has no address."),
+                        new ObjectNote(ObjectNote.Kind.StillInUse, "ConfigMap/old", "ConfigMap old stays."),
+                        new ObjectNote(
+                                ObjectNote.Kind.PartialRollout,
+                                "StatefulSet/db",
+                                "StatefulSet db runs two revisions.")));
+        put(Topics.reports("fog-cost"), Report.of("i", 1, body));
+
+        assertThat(AppDescriptionFormatter.text(view, Bookinfo.KEY, COMMANDS))
+                .startsWith("bookinfo: Serving, 1 of 1 components serve, but work is not done.")
+                .contains("""
+        Claims
+          APPLICATION   CLAIM   CLUSTER    STATE      USED BY   POLICY   EXPIRES
+          bookinfo      db-1    fog-cost   Unlisted   details   Pinned   -
+
+        Noted
+          details in fog-cost: ConfigMap old stays.
+          details in fog-cost: StatefulSet db runs two revisions. A planned move waits meanwhile.
+        """)
+                .endsWith("Waits for\n  details in fog-cost does not do its work: Service web has no address.\n");
+        assertThat(ResourceListings.APPS.table(AppStatus.all(view), false).text())
+                .contains("Serving", "details in fog-cost: Service web has no address.");
+        assertThat(ResourceListings.COMPONENTS
+                        .table(ComponentStatus.of(view, Bookinfo.KEY), false)
+                        .text())
+                .contains("Service web has no address.")
+                .doesNotContain("ConfigMap old");
+        assertThat(Json.mapper()
+                        .valueToTree(AppStatus.of(view, Bookinfo.KEY))
+                        .at("/undoneWork/0/kind")
+                        .asText())
+                .isEqualTo("NoAddress");
+    }
+
+    @Test
+    void showsAPauseOnceLeadAndAgentHaveIt() {
+        put(Topics.APPLICATIONS, one().only(Objective.cost));
+        decide(0, "WishChanged", placed("fog-cost"), copy("fog-cost", CopyState.Serving));
+        assertThat(PauseProgress.of(view, Bookinfo.KEY, true).help()).contains("earlier release");
+
+        put(
+                Topics.DECISIONS,
+                Decision.change(new Stamp(5, 2), "t", "s", AT, "lead-1")
+                        .application(Bookinfo.KEY, 7)
+                        .copies(List.of(copy("fog-cost", CopyState.Serving)))
+                        .pause(new Pause(AT, "ada"))
+                        .build());
+        assertThat(PauseProgress.of(view, Bookinfo.KEY, true).sentences())
+                .containsExactly("waiting for the agent of fog-cost to confirm");
+
+        availableOnFogCost();
+        String paused = "paused by ada since 2026-01-02T03:04:05Z";
+        assertThat(PauseProgress.of(view, Bookinfo.KEY, true))
+                .isEqualTo(new OperationProgress(OperationProgress.Outcome.Done, List.of("bookinfo is " + paused)));
+        assertThat(ResourceListings.APPS.table(AppStatus.all(view), false).text())
+                .contains("Serving", paused);
+        assertThat(AppDescriptionFormatter.text(view, Bookinfo.KEY, COMMANDS))
+                .contains("Generation 7. It is " + paused + ".")
+                .endsWith("Waits for\n  The end of its pause: ./qonnect unpause bookinfo\n");
     }
 
     private static SpecBuilder one() {

@@ -3,6 +3,7 @@ package io.qonnect.client.doctor;
 import io.qonnect.client.doctor.Finding.Area;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.FederationView;
+import io.qonnect.client.view.MoveHold;
 import io.qonnect.client.view.PlacementBlockers;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
@@ -85,6 +86,18 @@ final class ApplicationChecks {
                     "Bring its cluster back, or end its drain; else copy what you need, and exclude the cluster or"
                             + " delete it.",
                     RunbookEntry.DATA_KEPT);
+        }
+        Optional<MoveHold> hold = MoveHold.of(pending);
+        if (hold.isPresent()) {
+            return Finding.warning(
+                    Area.applications,
+                    app + ": " + DisplayFormatter.plain(pending.message()),
+                    hold.get().remedy(snapshot.commands(), app),
+                    switch (hold.get()) {
+                        case JobRuns -> RunbookEntry.JOB_RUNS;
+                        case InForce -> RunbookEntry.IN_FORCE;
+                        case Paused -> RunbookEntry.PAUSED;
+                    });
         }
         boolean leftAlone = PlacementBlockers.hasExhaustedRetries(pending);
         return Finding.warning(

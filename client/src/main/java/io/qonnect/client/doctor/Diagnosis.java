@@ -1,7 +1,7 @@
 package io.qonnect.client.doctor;
 
 import io.qonnect.client.doctor.Finding.Level;
-import io.qonnect.kb.name.AppKey;
+import io.qonnect.client.view.AppStatus;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -30,6 +30,7 @@ public record Diagnosis(List<Finding> findings) {
             findings.addAll(ClusterChecks.of(snapshot));
             findings.addAll(ConnectionChecks.of(snapshot));
             findings.addAll(ApplicationChecks.of(snapshot));
+            findings.addAll(ApplicationStatusChecks.of(snapshot));
             findings.addAll(VersionChecks.of(snapshot));
         }
         return new Diagnosis(findings);
@@ -47,12 +48,14 @@ public record Diagnosis(List<Finding> findings) {
      * Returns every finding about one application. In contrast, {@link #of} lists only the first few findings across
      * all applications.
      */
-    public static List<Finding> ofApplication(DiagnosisInput snapshot, AppKey application) {
-        return snapshot.view()
+    public static List<Finding> ofApplication(DiagnosisInput snapshot, AppStatus status) {
+        List<Finding> findings = new ArrayList<>();
+        snapshot.view()
                 .decisionState()
-                .decision(application)
-                .map(decision -> ApplicationChecks.of(decision, snapshot))
-                .orElse(List.of());
+                .decision(status.application())
+                .ifPresent(decision -> findings.addAll(ApplicationChecks.of(decision, snapshot)));
+        findings.addAll(ApplicationStatusChecks.of(status, snapshot));
+        return findings;
     }
 
     /** Returns the number of findings of a level. */

@@ -34,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  * @param stamp epoch and sequence number of the last decision; null = none
  * @param troubles present problems of its components and calls; empty = none are known
  * @param undoneWork work that its components fail to do, whatever their states are; empty = none is known
+ * @param risks data or protection that its components lack, or would lose in a failover; empty = none are known
  * @param pause since when and by whom the application is paused; null = it is not paused
  */
 public record AppStatus(
@@ -49,6 +50,7 @@ public record AppStatus(
         @Nullable String stamp,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> troubles,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<UndoneWork> undoneWork,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<PlacementRisk> risks,
         @Nullable Pause pause) {
     /** States by urgency. The state of an application is the most urgent one of its components. */
     private static final List<AppState> URGENCY = List.of(
@@ -100,6 +102,7 @@ public record AppStatus(
                                 failures.stream())
                         .toList(),
                 components.stream().flatMap(c -> UndoneWork.of(c).stream()).toList(),
+                PlacementRiskFinder.of(view, application),
                 decision.map(d -> d.pause()).orElse(null));
     }
 
@@ -121,5 +124,15 @@ public record AppStatus(
             }
         });
         return parts.isEmpty() ? "-" : String.join(" ", parts);
+    }
+
+    /** Returns the pause, the troubles and the undone work in words. */
+    public List<String> reasons() {
+        return Stream.of(
+                        Stream.ofNullable(pause).map(PauseProgress::describe),
+                        troubles.stream(),
+                        undoneWork.stream().map(UndoneWork::sentence))
+                .flatMap(sentences -> sentences)
+                .toList();
     }
 }

@@ -161,7 +161,7 @@ public final class ClusterDrainStatus {
                         .map(DisplayFormatter::plain));
     }
 
-    /** Whether no other cluster can take the component copy now. */
+    /** Whether the copy does not leave by itself: no other cluster can take it, or a hold lasts until somebody ends it. */
     private boolean stuck(PlacedCopy entry) {
         return entry.copy.state().runs()
                 && !entry.decision.deleted()
@@ -178,6 +178,12 @@ public final class ClusterDrainStatus {
         }
         if (isDone(entry)) {
             return entry.name() + " has done its work there, and waits for the cluster to return";
+        }
+        Optional<PendingComponent> held =
+                pending(entry).filter(p -> MoveHold.of(p).isPresent());
+        if (stuck(entry) && held.isPresent()) {
+            return entry.name() + " is held: "
+                    + DisplayFormatter.plain(held.get().message());
         }
         if (stuck(entry)) {
             return entry.name() + " can go nowhere now: "

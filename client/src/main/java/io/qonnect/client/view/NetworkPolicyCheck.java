@@ -33,12 +33,10 @@ final class NetworkPolicyCheck {
      * Returns the name of a policy that cuts the pods of a component off from other clusters; empty = there is no such
      * policy.
      *
-     * @param neighbours all components in the same cluster, including this component
+     * @param objects all objects of the application in the same cluster
      */
-    static Optional<String> isolating(
-            ComponentSpec component, Collection<ComponentSpec> neighbours, Direction direction) {
-        List<JsonNode> policies = neighbours.stream()
-                .flatMap(neighbour -> neighbour.manifests().stream())
+    static Optional<String> isolating(ComponentSpec component, Collection<JsonNode> objects, Direction direction) {
+        List<JsonNode> policies = objects.stream()
                 .filter(object -> object.path("kind").asText().equals("NetworkPolicy")
                         && restricts(object.path("spec"), direction))
                 .toList();

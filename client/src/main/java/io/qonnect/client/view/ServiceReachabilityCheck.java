@@ -1,10 +1,12 @@
 package io.qonnect.client.view;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.NetworkPolicyCheck.Direction;
 import io.qonnect.client.view.ServiceCallLister.Call;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.ObjectIds;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.decision.ClusterChoice;
 import io.qonnect.kb.decision.Copy;
@@ -184,7 +186,14 @@ record ServiceReachabilityCheck(
         List<ComponentSpec> neighbours = spec.components().stream()
                 .filter(one -> one.name().equals(component.name()) || decision.copy(one.name(), cluster) != null)
                 .toList();
-        return NetworkPolicyCheck.isolating(component, neighbours, direction)
+        // a policy is beside the component that lists it, and goes with every component that shares it
+        List<JsonNode> objects = spec.components().stream()
+                .flatMap(owner -> owner.manifests().stream()
+                        .filter(object -> neighbours.contains(owner)
+                                || neighbours.stream()
+                                        .anyMatch(one -> one.shared().contains(ObjectIds.of(object)))))
+                .toList();
+        return NetworkPolicyCheck.isolating(component, objects, direction)
                 .map(name -> "NetworkPolicy " + DisplayFormatter.plain(name) + " in " + cluster);
     }
 

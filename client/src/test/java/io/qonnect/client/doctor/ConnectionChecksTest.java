@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.client.publish.ClusterRegistrationEditor;
 import io.qonnect.kb.application.ClusterAffinity;
 import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.SharedObjectFinder;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.ServedApi;
 import io.qonnect.kb.cluster.Tier;
@@ -202,6 +203,19 @@ class ConnectionChecksTest {
                                         + cluster + ", which admits only pods of that cluster: add an ipBlock to it."
                                         + ENTRY)
                         .toList());
+    }
+
+    @Test
+    void namesNetworkPolicyThatGoesWithThePodsOfAnotherComponent() {
+        ObjectNode policy = Json.mapper().createObjectNode().put("kind", "NetworkPolicy");
+        policy.putObject("metadata").put("name", "closed");
+        policy.putObject("spec").putObject("podSelector");
+        placeDetailsInFogAndRatingsInEdge(SharedObjectFinder.resolve(Bookinfo.unconnected().stream()
+                .map(one -> one.name().equals("details") ? with(one, policy) : one)
+                .toList()));
+
+        assertThat(fixture.complaints())
+                .anyMatch(line -> line.contains("dropped by NetworkPolicy closed in edge-cost"));
     }
 
     private static ComponentSpec with(ComponentSpec component, JsonNode object) {

@@ -9,6 +9,7 @@ import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.DecisionBuilder;
 import io.qonnect.kb.decision.DecisionInputs;
 import io.qonnect.kb.decision.DecisionTrigger;
 import io.qonnect.kb.decision.PendingComponent;
@@ -101,17 +102,17 @@ final class Fixture {
     }
 
     void decide(List<Copy> copies, List<PendingComponent> pending) {
-        seq++;
         put(
                 Topics.DECISIONS,
                 Bookinfo.KEY.toString(),
-                Decision.change(new Stamp(EPOCH, seq), "t" + EPOCH, "s", AT, "lead-1")
-                        .application(Bookinfo.KEY, 3)
-                        .copies(copies)
-                        .pending(pending)
-                        .trigger(new DecisionTrigger("WishChanged", "generation 3"))
-                        .cited(new DecisionInputs(3, 1, Map.of()))
-                        .build());
+                nextDecision().copies(copies).pending(pending).build());
+    }
+
+    DecisionBuilder nextDecision() {
+        return Decision.change(new Stamp(EPOCH, ++seq), "t" + EPOCH, "s", AT, "lead-1")
+                .application(Bookinfo.KEY, 3)
+                .trigger(new DecisionTrigger("WishChanged", "generation 3"))
+                .cited(new DecisionInputs(3, 1, Map.of()));
     }
 
     void report(Stamp stamp, CopyCondition condition, @Nullable String message) {

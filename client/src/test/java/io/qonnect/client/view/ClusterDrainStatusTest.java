@@ -108,6 +108,21 @@ class ClusterDrainStatusTest {
                         "It goes on when the Job has finished; drain fog-cost --force ends the Job."));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {PendingComponent.PAUSED, PendingComponent.IN_FORCE})
+    void doesNotWaitForAHoldThatSomebodyMustEnd(String hold) {
+        barrier();
+        decide(
+                "shop",
+                List.of(copy("web", "fog-cost", CopyState.Serving)),
+                List.of(choice("web", "fog-cost")),
+                List.of(new PendingComponent("web", Map.of(hold, 1), "web stays in fog-cost")));
+
+        assertThat(leaving())
+                .isEqualTo(new OperationProgress(
+                        OperationProgress.Outcome.Pending, List.of("shop web is held: web stays in fog-cost")));
+    }
+
     @Test
     void isPendingWhenNoCopyCanMove() {
         barrier();

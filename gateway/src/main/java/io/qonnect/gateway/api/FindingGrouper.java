@@ -66,7 +66,7 @@ final class FindingGrouper {
         }
         state.applications().forEach((key, entry) -> {
             if (request.includes(key) && !isHealthy(entry.status())) {
-                Diagnosis.ofApplication(snapshot, key)
+                Diagnosis.ofApplication(snapshot, entry.status())
                         .forEach(finding -> all.add(new ApplicationFinding(finding, key)));
             }
         });
@@ -81,7 +81,9 @@ final class FindingGrouper {
     }
 
     private static boolean isHealthy(AppStatus status) {
-        return status.state() == AppState.Serving && status.troubles().isEmpty();
+        return status.state() == AppState.Serving
+                && status.reasons().isEmpty()
+                && status.risks().isEmpty();
     }
 
     private static FindingGroup group(List<ApplicationFinding> all) {

@@ -76,6 +76,7 @@ class HealthChecksIT {
                         null,
                         List.of(),
                         List.of(),
+                        List.of(),
                         null),
                 wasReady);
     }

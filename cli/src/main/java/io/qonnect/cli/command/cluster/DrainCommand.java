@@ -68,7 +68,9 @@ public final class DrainCommand extends BaseCommand {
     }
 
     private void printStuckAdvice() {
-        console().message("Copies that no other cluster can take stay here, and move as soon as one can.");
+        console()
+                .message(
+                        "These copies stay here, and move as soon as another cluster can take them and nothing holds them.");
         console().suggestNext("uncordon " + name + "        # ends the drain");
     }
 

@@ -41,13 +41,14 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "get",
-        description = "Lists apps, components, clusters, leads or tenants.",
+        description = "Lists apps, components, claims, clusters, leads or tenants.",
         footer = {
             "",
             "Examples:",
             "  qonnect get apps",
             "  qonnect get app bookinfo -o yaml > app.yaml   # to edit and apply",
             "  qonnect get components bookinfo -w      # watch a move, copy by copy",
+            "  qonnect get claims                      # also deleted ones that are still kept",
             "  qonnect get clusters -o wide",
             "  qonnect get clusters -o name            # one kind/name per line, for scripts",
             "  qonnect get leads --etcd http://etcd.example.org:2379"
@@ -67,7 +68,7 @@ public final class GetCommand extends BaseCommand {
             index = "1..*",
             arity = "0..*",
             paramLabel = "NAME",
-            description = "Names to list; for components, names of applications.")
+            description = "Names to list; for components and claims, names of applications.")
     List<String> more = List.of();
 
     @Mixin
@@ -111,6 +112,7 @@ public final class GetCommand extends BaseCommand {
     public enum ResourceType {
         apps,
         components,
+        claims,
         clusters,
         leads,
         tenants;
@@ -121,7 +123,7 @@ public final class GetCommand extends BaseCommand {
                 // whether the calls of an application arrive depends on the networks of the clusters
                 case apps ->
                     List.of(ViewTopic.Applications, ViewTopic.Decisions, ViewTopic.Reports, ViewTopic.Clusters);
-                case components -> List.of(ViewTopic.Applications, ViewTopic.Decisions, ViewTopic.Reports);
+                case components, claims -> List.of(ViewTopic.Applications, ViewTopic.Decisions, ViewTopic.Reports);
                 case clusters ->
                     List.of(ViewTopic.Clusters, ViewTopic.Profiles, ViewTopic.Decisions, ViewTopic.Reports);
                 case leads -> List.of(ViewTopic.Decisions);
@@ -150,6 +152,16 @@ public final class GetCommand extends BaseCommand {
                         (a, name) -> a.application().equals(namespace.app(name)));
             case components ->
                 show(ResourceListings.COMPONENTS, c -> namespace.matches(c.application()), this::isNamed);
+            case claims ->
+                show(
+                        ResourceListings.CLAIMS,
+                        c -> namespace.matches(c.application()),
+                        (c, name) -> isClaimName(name)
+                                ? ResourceListings.CLAIMS
+                                        .name()
+                                        .apply(c)
+                                        .endsWith("/" + name.replaceFirst("^claim/", ""))
+                                : c.application().equals(namespace.app(name)));
             case tenants ->
                 show(
                         ResourceListings.TENANTS,
@@ -210,6 +222,11 @@ public final class GetCommand extends BaseCommand {
         return component.split("/", -1).length > 2 && !component.matches("application/[^/]+/[^/]+");
     }
 
+    /** Whether a name has the form {@code ns/app/cluster/claim} of {@code -o name}, and so is not an application's. */
+    private static boolean isClaimName(String name) {
+        return name.split("/", -1).length > 3;
+    }
+
     private <T> void show(ResourceListing<T> listing, Predicate<T> byNamespace, BiPredicate<T, String> isNamed) {
         Predicate<T> filter =
                 byNamespace.and(item -> names.isEmpty() || names.stream().anyMatch(n -> isNamed.test(item, n)));
@@ -236,9 +253,10 @@ public final class GetCommand extends BaseCommand {
     }
 
     private String singular() {
-        return what.kind() == ResourceType.components
-                ? "component of application"
-                : what.kind().name().replaceFirst("s$", "");
+        return what.kind().name().replaceFirst("s$", "")
+                + (what.kind() == ResourceType.components || what.kind() == ResourceType.claims
+                        ? " of application"
+                        : "");
     }
 
     /**
@@ -246,7 +264,12 @@ public final class GetCommand extends BaseCommand {
      * requested by name.
      */
     private Object all(FederationView view, List<?> items) {
-        boolean one = names.size() == 1 && (what.kind() != ResourceType.components || isComponentName(names.get(0)));
+        boolean one = names.size() == 1
+                && switch (what.kind()) {
+                    case components -> isComponentName(names.get(0));
+                    case claims -> isClaimName(names.get(0));
+                    default -> true;
+                };
         List<Object> all = items.stream().map(item -> document(view, item)).toList();
         return one && all.size() == 1 ? all.get(0) : Map.of("items", all);
     }
@@ -345,7 +368,7 @@ public final class GetCommand extends BaseCommand {
             case apps -> console().suggestNext(nothingListed ? "publish -f FILE" : "describe app " + app());
             case components -> console().suggestNext("explain " + app());
             case clusters -> console().suggestNext("describe cluster " + (names.isEmpty() ? "CLUSTER" : names.get(0)));
-            case tenants -> console().suggestNext("get apps");
+            case claims, tenants -> console().suggestNext("get apps");
             case leads -> {
                 if (!whyUnknown.isEmpty()) {
                     console()

@@ -1,0 +1,185 @@
+package io.qonnect.client.doctor;
+
+import static io.qonnect.kb.fixture.Documents.claim;
+import static io.qonnect.kb.fixture.Documents.component;
+import static io.qonnect.kb.fixture.Documents.deployment;
+import static io.qonnect.kb.fixture.Documents.spec;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.Objective;
+import io.qonnect.kb.cluster.Resources;
+import io.qonnect.kb.decision.ClusterChoice;
+import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.decision.DecisionBuilder;
+import io.qonnect.kb.decision.Pause;
+import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.fixture.Bookinfo;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.name.Stamp;
+import io.qonnect.kb.record.Json;
+import io.qonnect.kb.report.ComponentReport;
+import io.qonnect.kb.report.CopyCondition;
+import io.qonnect.kb.report.ExpiringClaim;
+import io.qonnect.kb.report.Heartbeat;
+import io.qonnect.kb.report.ObjectNote;
+import io.qonnect.kb.report.Report;
+import io.qonnect.kb.topic.Topics;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ApplicationStatusChecksTest {
+    private static final Stamp STAMP = new Stamp(Fixture.EPOCH, 1);
+    private static final String DENY_ALL = "{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy,"
+            + " metadata: {name: deny-all}, spec: {podSelector: {}}}";
+
+    private final Fixture fixture = Fixture.healthy();
+
+    @ParameterizedTest
+    @ValueSource(strings = {"RunCannotStart", "NoAddress", "DataLost"})
+    void namesUndoneWorkOfAnAvailableCopy(String kind) {
+        report(available()
+                .withNotes(List.of(
+                        new ObjectNote(ObjectNote.Kind.valueOf(kind), "Thing/a", "Thing a is stuck."),
+                        new ObjectNote(ObjectNote.Kind.StillInUse, "ConfigMap/b", "ConfigMap b stays."))));
+
+        assertThat(fixture.complaints())
+                .containsExactly(
+                        "warning applications: bookinfo/details in fog-cost: Thing a is stuck. [" + kind + "]");
+    }
+
+    @Test
+    void namesAPauseAndWhatItHolds() {
+        PendingComponent held =
+                new PendingComponent("details", Map.of(PendingComponent.PAUSED, 1), "details stays in fog-cost");
+        decide(decision("details", "fog-cost").pending(List.of(held)).pause(new Pause(Fixture.AT, "ada")));
+
+        assertThat(fixture.complaints())
+                .containsExactly(
+                        "warning applications: bookinfo: details stays in fog-cost [Paused]",
+                        "warning applications: bookinfo is paused by ada since 2026-01-02T03:04:05Z: changes by hand"
+                                + " are not reverted, and only a failover moves it. [Paused]");
+    }
+
+    @Test
+    void namesUnlistedAndReportedClaimsOfAnEarlierRelease() {
+        ApplicationSpec spec = spec("", component("details", "", deployment("details", "existing")));
+        decide(decision("details", "fog-cost"));
+        report(available().withClaims(List.of("db-1")));
+
+        wish(spec);
+        assertThat(fixture.complaints()).isEmpty();
+
+        wish(asReleased(spec));
+        assertThat(fixture.complaints())
+                .hasSize(2)
+                .allMatch(line -> line.contains("A failover still starts") && line.endsWith("[UnlistedClaim]"))
+                .anyMatch(line -> line.contains("claim existing"))
+                .anyMatch(line -> line.contains("claim db-1"));
+        assertThat(fixture.diagnosis().findings())
+                .filteredOn(finding -> finding.runbook() == RunbookEntry.UNLISTED_CLAIM)
+                .allMatch(finding -> String.valueOf(finding.action()).contains("spec.claims"));
+    }
+
+    @Test
+    void saysNothingOfAFailoverThatAListedClaimPrevents() {
+        wish(asReleased(spec("", component("details", "", claim("own"), deployment("details", "existing")))));
+        decide(decision("details", "fog-cost"));
+
+        assertThat(fixture.complaints()).isEmpty();
+    }
+
+    @Test
+    void namesAPolicyOnlyWhileItIsMissing() {
+        ApplicationSpec spec =
+                spec("", component("base", "", DENY_ALL), component("details", "", deployment("details")));
+        wish(asReleased(spec));
+        decide(decision("base", "fog-energy", "details", "fog-cost"));
+        assertThat(fixture.complaints())
+                .containsExactly("warning applications: bookinfo: NetworkPolicy deny-all applies to the pods of details"
+                        + " in fog-cost, but exists only beside base in fog-energy. [PolicyElsewhere]");
+
+        wish(spec);
+        assertThat(fixture.complaints()).isEmpty();
+
+        wish(asReleased(spec));
+        decide(decision("base", "fog-cost", "details", "fog-cost"));
+        assertThat(fixture.complaints()).isEmpty();
+    }
+
+    @Test
+    void namesComponentsThatShareAClaimAndRunApart() {
+        wish(spec("", component("details", "", claim("data")), component("backup", "", deployment("backup", "data"))));
+        decide(decision("details", "fog-cost", "backup", "fog-energy"));
+        assertThat(fixture.complaints())
+                .singleElement()
+                .asString()
+                .contains("backup in fog-energy mounts the claim data, but details has that claim in fog-cost")
+                .endsWith("[ClaimElsewhere]");
+
+        decide(decision("details", "fog-cost", "backup", "fog-cost"));
+        assertThat(fixture.complaints()).isEmpty();
+    }
+
+    @Test
+    void pointsToKeptClaimsWithoutWarning() {
+        List<ExpiringClaim> kept = List.of(new ExpiringClaim(AppKey.parse("gone"), "data", Fixture.AT));
+        fixture.put(
+                Topics.reports("fog-cost"),
+                Report.EXPIRING_KEY,
+                Report.of("i", 2, new Heartbeat(1000, true, false), kept));
+
+        assertThat(fixture.complaints()).isEmpty();
+        assertThat(fixture.diagnosis().findings())
+                .anyMatch(finding -> finding.found().contains("still kept: 1; `./qonnect get claims`"));
+    }
+
+    /** Returns the specification as a release stored it that knew only what a component lists. */
+    private static ApplicationSpec asReleased(ApplicationSpec spec) {
+        return spec.withComponents(spec.components().stream()
+                        .map(component -> component.withShared(List.of()))
+                        .toList())
+                .withClaims(Map.of(), false);
+    }
+
+    private void wish(ApplicationSpec spec) {
+        ObjectNode wish = Json.mapper().valueToTree(Bookinfo.wish(3, Objective.cost));
+        fixture.put(
+                Topics.APPLICATIONS,
+                Bookinfo.KEY.toString(),
+                wish.set("spec", Json.mapper().valueToTree(spec)));
+    }
+
+    /** Returns a decision in which components serve; each component is followed by its cluster. */
+    private DecisionBuilder decision(String... places) {
+        List<Copy> copies = new ArrayList<>();
+        List<ClusterChoice> choices = new ArrayList<>();
+        for (int i = 0; i < places.length; i += 2) {
+            copies.add(Copy.builder(places[i], places[i + 1], CopyState.Serving, STAMP)
+                    .generation(3)
+                    .size(1, Resources.ZERO)
+                    .build());
+            choices.add(new ClusterChoice(places[i], places[i + 1], null, 1, List.of()));
+        }
+        return fixture.nextDecision().copies(copies).choices(choices);
+    }
+
+    private void decide(DecisionBuilder decision) {
+        fixture.put(Topics.DECISIONS, Bookinfo.KEY.toString(), decision.build());
+    }
+
+    private static ComponentReport available() {
+        return new ComponentReport(
+                Bookinfo.KEY.component("details"), STAMP, 3, CopyCondition.Available, true, 1, 1, null, null);
+    }
+
+    private void report(ComponentReport body) {
+        fixture.put(Topics.reports("fog-cost"), Report.COMPONENT_KEY + body.component(), Report.of("i", 2, body));
+    }
+}
