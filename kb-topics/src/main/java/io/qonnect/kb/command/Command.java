@@ -38,6 +38,7 @@ import org.jspecify.annotations.Nullable;
  * @param paused whether an operator has paused the application, so that the agent does not revert changes by others
  * @param ignoreDifferences the fields that the agent sets when it creates an object, and then leaves to others
  * @param takeOver the objects that the component takes from other applications of its namespace, as {@code ObjectIds} names them, each with the name of that application
+ * @param skipped objects that this version marks as skipped, as {@code ObjectIds} names them. If the component has such an object from an earlier version, the agent leaves the object running and stops managing it
  */
 public record Command(
         ComponentKey component,
@@ -54,7 +55,8 @@ public record Command(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<BuiltImage> images,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean paused,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<IgnoredFields> ignoreDifferences,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> takeOver) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> takeOver,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> skipped) {
 
     /** Creates a command that is not paused, ignores no fields and takes nothing from other applications. */
     public Command(
@@ -85,7 +87,8 @@ public record Command(
                 images,
                 false,
                 List.of(),
-                Map.of());
+                Map.of(),
+                List.of());
     }
 
     /** Creates a command whose lists {@code shared}, {@code keep} and {@code images} are empty. */
@@ -166,6 +169,7 @@ public record Command(
         objects = objects == null ? List.of() : List.copyOf(objects);
         shared = shared == null ? List.of() : List.copyOf(shared);
         keep = keep == null ? List.of() : List.copyOf(keep);
+        skipped = skipped == null ? List.of() : List.copyOf(skipped);
         images = images == null ? List.of() : List.copyOf(images);
         ignoreDifferences = ignoreDifferences == null ? List.of() : List.copyOf(ignoreDifferences);
         takeOver = takeOver == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(takeOver));
@@ -188,22 +192,27 @@ public record Command(
                 images,
                 paused,
                 ignoreDifferences,
-                takeOver);
+                takeOver,
+                skipped);
     }
 
     public Command withPaused(boolean other) {
-        return with(other, ignoreDifferences, takeOver);
+        return with(other, ignoreDifferences, takeOver, skipped);
     }
 
     public Command withIgnoreDifferences(List<IgnoredFields> others) {
-        return with(paused, others, takeOver);
+        return with(paused, others, takeOver, skipped);
     }
 
     public Command withTakeOver(Map<String, String> others) {
-        return with(paused, ignoreDifferences, others);
+        return with(paused, ignoreDifferences, others, skipped);
     }
 
-    private Command with(boolean isPaused, List<IgnoredFields> ignored, Map<String, String> taken) {
+    public Command withSkipped(List<String> others) {
+        return with(paused, ignoreDifferences, takeOver, others);
+    }
+
+    private Command with(boolean isPaused, List<IgnoredFields> ignored, Map<String, String> taken, List<String> skips) {
         return new Command(
                 component,
                 stamp,
@@ -219,6 +228,7 @@ public record Command(
                 images,
                 isPaused,
                 ignored,
-                taken);
+                taken,
+                skips);
     }
 }
