@@ -91,7 +91,12 @@ public final class KafkaAcls {
                         MEMBERS,
                         ORDERS,
                         READINGS);
-            case gateway -> observer(WISHES, MEMBERS, ORDERS);
+            case gateway ->
+                observer(
+                        WISHES,
+                        MEMBERS,
+                        ORDERS,
+                        topic("A hub reports the deletions that it holds.", Topics.EVENTS, "Write"));
             case feed -> List.of(READINGS);
             case publisher -> List.of(topics("What becomes of an application.", ALL, "Read"), WISHES);
             case submitter -> List.of(WISHES);

@@ -32,11 +32,15 @@ class KafkaAclsTest {
     }
 
     @Test
-    void letGatewayWriteOnlyTheChangesOfUsers() {
+    void letGatewayWriteOnlyTheChangesOfUsersAndEvents() {
         assertThat(KafkaAcls.of(Role.gateway, ""))
                 .filteredOn(
                         right -> !Set.of("Read", "Describe", "DescribeConfigs").containsAll(right.operations()))
                 .extracting(right -> right.operations() + " " + right.name())
-                .containsExactly("[Write] " + Topics.SPECS, "[Write] " + Topics.CLUSTERS, "[Write] " + Topics.ORDERS);
+                .containsExactly(
+                        "[Write] " + Topics.SPECS,
+                        "[Write] " + Topics.CLUSTERS,
+                        "[Write] " + Topics.ORDERS,
+                        "[Write] " + Topics.EVENTS);
     }
 }
