@@ -19,6 +19,10 @@ imagePullSecrets: []
 # HOST:PORT near those whom this cluster serves, such as their router: what a connection takes is the cluster's latency.
 latencyTo: ""
 
+# How long a volume claim with data is kept when QONNECT would delete it, such as 24h. An application that uses the claim's name
+# in that time gets the data back. Empty: claims are deleted at once.
+claimRetention: ""
+
 # How this cluster is connected with the others, as it joined (`--connectivity`, `--expose`).
 connectivity:
   # values, service, istio, istio-multicluster or mcs. Any but values gives the agent the driver's rights, and opens its probe

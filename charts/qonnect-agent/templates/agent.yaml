@@ -42,6 +42,9 @@ spec:
             - {name: QONNECT_SYSTEM_ID, value: {{ .Values.systemId | quote }}}
             - {name: QONNECT_READY_FILE, value: /tmp/ready}
             {{- include "qonnect-agent.telemetryEnv" . | nindent 12 }}
+            {{- with .Values.claimRetention }}
+            - {name: QONNECT_CLAIM_RETENTION, value: {{ . | quote }}}
+            {{- end }}
             {{- with .Values.latencyTo }}
             - {name: QONNECT_LATENCY_TO, value: {{ . | quote }}}
             {{- end }}

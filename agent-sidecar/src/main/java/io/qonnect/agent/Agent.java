@@ -116,7 +116,8 @@ final class Agent implements AutoCloseable {
         this.reports = new ReportProducer(
                 settings.kafka(), settings.cluster(), incarnation, this::onHeartbeatAcknowledged, traces);
         OwnershipLabeler labels = new OwnershipLabeler(settings.systemId());
-        ComponentReconciler reconciler = new ComponentReconciler(api, labels, fencing);
+        ComponentReconciler reconciler =
+                new ComponentReconciler(api, labels, fencing, Clock.systemUTC(), settings.claimRetention());
         this.loop = new AgentLoop(reconciler, threads, reports, Clock.systemUTC(), settings.namespaceStays());
         this.watch = new MemberClusterWatch(
                 clients.watches(), threads, loop, this::onWatchesListed, this::onClusterRestored);
@@ -200,6 +201,7 @@ final class Agent implements AutoCloseable {
     private synchronized void startHeartbeats() {
         if (active) {
             heartbeatTimer.start(settings.heartbeat());
+            threads.runInLoop(() -> loop.reportExpiringClaims(claims -> reports.expiring(heartbeat(false), claims)));
         }
     }
 

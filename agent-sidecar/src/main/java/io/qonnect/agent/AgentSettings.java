@@ -4,6 +4,7 @@ import io.qonnect.kb.access.EnvironmentReader;
 import io.qonnect.kb.access.TimeoutProfile;
 import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
 import io.qonnect.kb.name.DnsLabel;
+import io.qonnect.kb.quantity.DurationParser;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param systemId name of the QONNECT installation ({@code QONNECT_SYSTEM_ID}, default {@code qonnect})
  * @param namespaceStays how long an empty namespace is kept after its components moved away, as they may come back: 60
  *     s ({@code QONNECT_NAMESPACE_STAYS_SECONDS})
+ * @param claimRetention how long a volume claim with data is kept instead of being deleted; zero = not at all ({@code QONNECT_CLAIM_RETENTION})
  * @param latencyTo unresolved address near the users of the cluster, to which latency is measured; null = no
  *     measurement ({@code QONNECT_LATENCY_TO})
  * @param probeAddress unresolved address at which the agents of other clusters test their connection to this cluster;
@@ -38,6 +40,7 @@ record AgentSettings(
         Duration heartbeat,
         String systemId,
         Duration namespaceStays,
+        Duration claimRetention,
         @Nullable InetSocketAddress latencyTo,
         @Nullable InetSocketAddress probeAddress,
         @Nullable Path readyFile) {
@@ -59,6 +62,11 @@ record AgentSettings(
         TimeoutProfile profile = TimeoutProfile.of(environment, problems);
         String systemId = reader.systemId();
         Duration namespaceStays = Duration.ofSeconds(reader.number("QONNECT_NAMESPACE_STAYS_SECONDS", 0, 99_999, 60));
+        Duration claimRetention = reader.parse(
+                        "QONNECT_CLAIM_RETENTION",
+                        "a span of time with its unit, such as 24h",
+                        text -> DurationParser.parse(text).value())
+                .orElse(Duration.ZERO);
         Path kubeconfig = reader.path("QONNECT_KUBECONFIG", "a file that can be read", Files::isReadable)
                 .orElse(null);
         InetSocketAddress latencyTo = address(reader, "QONNECT_LATENCY_TO");
@@ -76,6 +84,7 @@ record AgentSettings(
                         heartbeat,
                         systemId,
                         namespaceStays,
+                        claimRetention,
                         latencyTo,
                         probeAddress,
                         readyFile),

@@ -1,5 +1,6 @@
 package io.qonnect.agent.drift;
 
+import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 
@@ -39,5 +40,37 @@ public final class AgentOwnedFields {
         return entry.path("manager").asText().equals(MANAGER)
                 && entry.path("operation").asText().equals("Apply")
                 && entry.path("subresource").asText().isEmpty();
+    }
+
+    /**
+     * Returns whether a field manager other than the agent's owns a field, or a field within it.
+     *
+     * @param field a pointer into the live object
+     */
+    public static boolean isOwnedByOthers(JsonNode live, JsonPointer field) {
+        return live.at("/metadata/managedFields")
+                .valueStream()
+                .anyMatch(entry -> !entry.path("manager").asText().startsWith(MANAGER)
+                        && covers(entry.path("fieldsV1"), live, field));
+    }
+
+    private static boolean covers(JsonNode owned, JsonNode live, JsonPointer field) {
+        if (owned.isMissingNode() || field.matches()) {
+            return !owned.isMissingNode();
+        }
+        if (!live.isArray()) {
+            String name = field.getMatchingProperty();
+            return covers(owned.path("f:" + name), live.path(name), field.tail());
+        }
+        // a list without keys is owned as a whole
+        JsonNode item = live.path(field.getMatchingIndex());
+        return owned.isEmpty()
+                || owned.propertyStream()
+                        .anyMatch(key -> isKeyOf(key.getKey(), item) && covers(key.getValue(), item, field.tail()));
+    }
+
+    /** Whether a key such as {@code k:{"name":"web"}} identifies an item of a list. */
+    private static boolean isKeyOf(String key, JsonNode item) {
+        return item.propertyStream().anyMatch(field -> key.contains('"' + field.getKey() + "\":" + field.getValue()));
     }
 }

@@ -62,4 +62,8 @@ public record AppInventory(
     public AppInventory withVersion(@Nullable String version) {
         return new AppInventory(application, version, namespaceCreated, components, problem);
     }
+
+    public AppInventory withComponents(Map<String, InventoryEntry> others) {
+        return new AppInventory(application, resourceVersion, namespaceCreated, others, problem);
+    }
 }

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param orphaned whether the component was stopped by a deletion that leaves everything running
  * @param unproven whether an autoscaler may scale the component to zero, and no pod of this generation has been
  *     available here yet
+ * @param details further facts about the objects; an earlier release of the agent drops them
  */
 public record InventoryEntry(
         Stamp stamp,
@@ -43,14 +45,42 @@ public record InventoryEntry(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Set<String> claimed,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ObjectRef> givenUp,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean orphaned,
-        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean unproven) {
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean unproven,
+        EntryDetails details) {
     public InventoryEntry {
         objects = objects.stream().sorted().distinct().toList();
+        details = details == null ? EntryDetails.NONE : details;
         jobs = jobs == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(jobs));
         claimed = claimed == null ? Set.of() : Collections.unmodifiableSet(new TreeSet<>(claimed));
         givenUp = givenUp == null
                 ? List.of()
                 : givenUp.stream().sorted().distinct().toList();
+    }
+
+    /** Creates an inventory entry without details. */
+    public InventoryEntry(
+            Stamp stamp,
+            long generation,
+            Command.Action action,
+            List<ObjectRef> objects,
+            @Nullable Instant goneSince,
+            Map<String, CreatedJob> jobs,
+            Set<String> claimed,
+            List<ObjectRef> givenUp,
+            boolean orphaned,
+            boolean unproven) {
+        this(
+                stamp,
+                generation,
+                action,
+                objects,
+                goneSince,
+                jobs,
+                claimed,
+                givenUp,
+                orphaned,
+                unproven,
+                EntryDetails.NONE);
     }
 
     /** Creates an inventory entry for a component that has not given up ownership of any object. */
@@ -62,7 +92,7 @@ public record InventoryEntry(
             @Nullable Instant goneSince,
             Map<String, CreatedJob> jobs,
             Set<String> claimed) {
-        this(stamp, generation, action, objects, goneSince, jobs, claimed, List.of(), false, false);
+        this(stamp, generation, action, objects, goneSince, jobs, claimed, List.of(), false, false, EntryDetails.NONE);
     }
 
     /** Creates an inventory entry without Jobs and volume claims. */
@@ -79,19 +109,19 @@ public record InventoryEntry(
     /** Returns a copy of the inventory entry with the given Jobs. */
     public InventoryEntry withJobs(Map<String, CreatedJob> others) {
         return new InventoryEntry(
-                stamp, generation, action, objects, goneSince, others, claimed, givenUp, orphaned, unproven);
+                stamp, generation, action, objects, goneSince, others, claimed, givenUp, orphaned, unproven, details);
     }
 
     /** Returns a copy of the inventory entry with the given objects. */
     public InventoryEntry withObjects(List<ObjectRef> others) {
         return new InventoryEntry(
-                stamp, generation, action, others, goneSince, jobs, claimed, givenUp, orphaned, unproven);
+                stamp, generation, action, others, goneSince, jobs, claimed, givenUp, orphaned, unproven, details);
     }
 
     /** Returns a copy of the inventory entry with the given name prefixes of volume claims. */
     public InventoryEntry withClaimed(Set<String> others) {
         return new InventoryEntry(
-                stamp, generation, action, objects, goneSince, jobs, others, givenUp, orphaned, unproven);
+                stamp, generation, action, objects, goneSince, jobs, others, givenUp, orphaned, unproven, details);
     }
 
     /** Returns whether this inventory entry lists the object, in any API version. */
@@ -119,7 +149,8 @@ public record InventoryEntry(
                 claimed,
                 Stream.concat(givenUp.stream(), refs.stream()).toList(),
                 orphaned,
-                unproven);
+                unproven,
+                details.withoutClaimsOf(refs));
     }
 
     /**
@@ -142,7 +173,8 @@ public record InventoryEntry(
                 claims.isEmpty() ? Set.of() : claimed,
                 givenUp,
                 orphaned,
-                unproven);
+                unproven,
+                details);
     }
 
     /** Returns the volume claims that were kept when the component was removed. */
@@ -156,6 +188,21 @@ public record InventoryEntry(
      */
     public InventoryEntry withStartupVerified() {
         return new InventoryEntry(
-                stamp, generation, action, objects, goneSince, jobs, claimed, givenUp, orphaned, false);
+                stamp, generation, action, objects, goneSince, jobs, claimed, givenUp, orphaned, false, details);
+    }
+
+    public InventoryEntry withDetails(UnaryOperator<EntryDetails> change) {
+        return new InventoryEntry(
+                stamp,
+                generation,
+                action,
+                objects,
+                goneSince,
+                jobs,
+                claimed,
+                givenUp,
+                orphaned,
+                unproven,
+                change.apply(details));
     }
 }

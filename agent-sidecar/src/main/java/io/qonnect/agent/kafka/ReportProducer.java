@@ -10,6 +10,7 @@ import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.record.RecordHeaders;
 import io.qonnect.kb.report.ComponentReport;
+import io.qonnect.kb.report.ExpiringClaim;
 import io.qonnect.kb.report.Heartbeat;
 import io.qonnect.kb.report.LinkReport;
 import io.qonnect.kb.report.NetworkReport;
@@ -171,6 +172,11 @@ public final class ReportProducer implements ReportSink, AutoCloseable {
         offer(Report.API_KEY, n -> Report.of(incarnation, n, heartbeat, api));
     }
 
+    /** Reports the retained claims, under a key that later heartbeats do not overwrite. */
+    public void expiring(Heartbeat heartbeat, List<ExpiringClaim> claims) {
+        offer(Report.EXPIRING_KEY, n -> Report.of(incarnation, n, heartbeat, claims));
+    }
+
     private synchronized void countUnanswered() {
         if (++unanswered == MAX_UNANSWERED) {
             LOG.warn("Kafka does not answer: reports are queued, and workloads keep running topic={}", topic);
@@ -258,7 +264,7 @@ public final class ReportProducer implements ReportSink, AutoCloseable {
     }
 
     private static boolean hasHeartbeat(String key) {
-        return key.equals(Report.HEARTBEAT_KEY) || key.equals(Report.API_KEY);
+        return key.equals(Report.HEARTBEAT_KEY) || key.equals(Report.API_KEY) || key.equals(Report.EXPIRING_KEY);
     }
 
     private void sendWaiting(String key) {

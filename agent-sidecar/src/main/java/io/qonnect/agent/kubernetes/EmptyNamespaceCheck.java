@@ -113,7 +113,7 @@ final class EmptyNamespaceCheck {
 
     /**
      * Returns whether an object can be skipped because it belongs to a service account or to another object that is
-     * checked anyway. Pods are never skipped.
+     * checked anyway. Pods are never skipped, nor are volume claims that would be lost with the namespace.
      */
     private static boolean isDerived(JsonNode item, String plural) {
         JsonNode metadata = item.path("metadata");
@@ -123,8 +123,11 @@ final class EmptyNamespaceCheck {
         boolean ofAccount = plural.equals(SECRETS)
                 && !account.isEmpty()
                 && (name(item).startsWith(account + "-token-") || name(item).startsWith(account + "-dockercfg-"));
+        boolean holdsData = plural.equals("persistentvolumeclaims") && !metadata.has("deletionTimestamp");
         return ofAccount
-                || (!plural.equals("pods") && !metadata.path("ownerReferences").isEmpty());
+                || (!plural.equals("pods")
+                        && !holdsData
+                        && !metadata.path("ownerReferences").isEmpty());
     }
 
     /**

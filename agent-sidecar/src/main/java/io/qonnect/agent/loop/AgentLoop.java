@@ -12,6 +12,7 @@ import io.qonnect.agent.operators.OperatorManagedKinds;
 import io.qonnect.agent.reconcile.CommandOutcome;
 import io.qonnect.agent.reconcile.CommandOutcome.Phase;
 import io.qonnect.agent.reconcile.ComponentReconciler;
+import io.qonnect.agent.reconcile.ReconcileContext;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.kb.command.Command;
@@ -20,10 +21,12 @@ import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.KeyRanges;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.report.ComponentReport;
+import io.qonnect.kb.report.ExpiringClaim;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.OptionalDouble;
@@ -31,6 +34,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.locks.Lock;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,6 +46,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class AgentLoop {
     private static final Logger LOG = LoggerFactory.getLogger(AgentLoop.class);
+    /** Longest time for which a restarted agent delays the first report of a component until its kinds are listed. */
+    private static final long LISTING_MILLIS = 10_000;
+
     private final ComponentReconciler reconciler;
     private final AgentTaskExecutor taskExecutor;
     private final Clock clock;
@@ -55,10 +62,14 @@ public final class AgentLoop {
     private final ComponentReporter reporter;
     private final JobResultRecorder jobResults;
     private final ComponentInspector inspector;
+    private final ObjectSurveyor surveyor;
+    private final RetainedClaimCleanup retainedClaims;
+    private final ApplicationHandoverCoordinator handovers;
     private final NavigableMap<AppKey, AppInventory> inventories = new TreeMap<>();
     private final NavigableMap<ComponentKey, ComponentState> components = new TreeMap<>();
     private ApplicationReconcileListener listener = application -> {};
     private boolean listed;
+    private boolean listingOverdue;
 
     /**
      * Creates the event loop.
@@ -86,13 +97,28 @@ public final class AgentLoop {
                 clock,
                 drift,
                 jobResults,
-                new BlockingPodRemover(reconciler, taskExecutor, observed),
+                new BlockingPodRemover(reconciler, taskExecutor, observed, clock, this::reportIfChanged),
                 new ScaleToZeroController(
                         reconciler, taskExecutor, clock, observed, inventories, this::reportIfChanged),
                 new BuildAndCrashInspector(
-                        reconciler.api(), taskExecutor, observed, this::reportIfChanged, this::correctDrift));
-        this.droppedObjects =
-                new ObsoleteObjectPruner(taskExecutor, clock, drift, this::reportIfChanged, this::correctDrift);
+                        reconciler.api(), taskExecutor, observed, this::reportIfChanged, this::correctDrift),
+                new ObjectNoteFilter(taskExecutor, clock, this::reportIfChanged));
+        this.droppedObjects = new ObsoleteObjectPruner(
+                taskExecutor, clock, observed, drift, this::reportIfChanged, this::correctDrift);
+        this.surveyor = new ObjectSurveyor(
+                reconciler,
+                taskExecutor,
+                inventories,
+                components,
+                this::reportIfChanged,
+                key -> startWork(key, state(key)));
+        this.handovers =
+                new ApplicationHandoverCoordinator(reconciler, taskExecutor, inventories, components, this::runAgain);
+        this.retainedClaims = new RetainedClaimCleanup(
+                reconciler.retention(), taskExecutor, clock, components, key -> startWork(key, state(key)), key -> {
+                    reportIfChanged(key);
+                    namespaces.left(key.application().namespace(), true);
+                });
     }
 
     /** Loads the inventories stored in the cluster. Called once at the start, before the first command. */
@@ -100,7 +126,10 @@ public final class AgentLoop {
         for (AppInventory inventory : stored) {
             inventories.put(inventory.application(), inventory);
             jobResults.remember(inventory);
-            inventory.components().keySet().forEach(c -> state(new ComponentKey(inventory.application(), c)));
+            inventory
+                    .components()
+                    .keySet()
+                    .forEach(c -> state(new ComponentKey(inventory.application(), c)).inherited = true);
         }
     }
 
@@ -146,6 +175,32 @@ public final class AgentLoop {
         inventories.keySet().forEach(application -> known.add(application.namespace()));
         known.forEach(namespace -> namespaces.left(namespace, false));
         inventoryCleanup.begin();
+        retainedClaims.begin();
+        if (components.values().stream().anyMatch(state -> state.inherited)) {
+            taskExecutor.later(LISTING_MILLIS, () -> {
+                listingOverdue = true;
+                kindListed();
+            });
+        }
+    }
+
+    /** Reports the components that have waited for the first list of a kind. */
+    public void kindListed() {
+        components.entrySet().stream()
+                .filter(each -> each.getValue().inherited)
+                .map(Map.Entry::getKey)
+                .toList()
+                .forEach(this::reportIfChanged);
+    }
+
+    /** Passes the retained claims to a receiver, now and whenever they change. */
+    public void reportExpiringClaims(Consumer<List<ExpiringClaim>> receiver) {
+        retainedClaims.reportTo(receiver);
+    }
+
+    /** Looks for the claims of operators, after a pod with claims was created or scheduled. */
+    public void claimMounted(ObjectOwner owner) {
+        surveyor.claimMounted(owner);
     }
 
     /**
@@ -162,8 +217,8 @@ public final class AgentLoop {
         if (newest == null || command.stamp().isAbove(newest.stamp())) {
             state.phaseTimeout = new CommandPhaseTimer();
             state.scaleState = new ScaleToZeroController.ScaleToZeroState();
-            state.droppedKeptSince = -1;
-            state.removeDropped = false;
+            state.pruneState = new ObsoleteObjectPruner.PruneState();
+            reconciler.actions().dropOld(command.component());
         }
         state.command = command;
         state.attempts = 0;
@@ -204,21 +259,27 @@ public final class AgentLoop {
         state.rerunRequested = false;
         state.workRound++;
         drift.onApplyStarted(command);
-        boolean pruneAll = state.removeDropped;
+
         taskExecutor.work(key.application(), () -> {
-            CommandOutcome outcome = reconcile(command, pruneAll);
+            CommandOutcome outcome = reconcile(command, state);
             taskExecutor.runInLoop(() -> reconciled(key, command, outcome));
         });
     }
 
     /** Executes a command. Called by a worker. */
-    private CommandOutcome reconcile(Command command, boolean pruneAll) {
+    private CommandOutcome reconcile(Command command, ComponentState state) {
         AppKey application = command.component().application();
         AppInventory known = taskExecutor.read(() -> inventory(application));
+        ReconcileContext context = taskExecutor.read(() -> new ReconcileContext(
+                command.equals(state.command) && state.pruneState.isAvailable(),
+                droppedObjects.wantedElsewhere(
+                        command.component(),
+                        known.components().get(command.component().component())),
+                handovers.promisedBy(application)));
         Lock shared = namespaceLocks.shared(application.namespace());
         shared.lock();
         try {
-            return reconciler.reconcile(command, known, pruneAll);
+            return reconciler.reconcile(command, known, context);
         } finally {
             shared.unlock();
         }
@@ -244,6 +305,9 @@ public final class AgentLoop {
         if (outcome.phase() == Phase.Applied || outcome.phase() == Phase.ObjectsGone) {
             drift.applied(command, outcome);
         }
+        if (!command.takeOver().isEmpty()) {
+            jobResults.remember(outcome.inventory());
+        }
         if (outcome.phase() == Phase.ObjectsGone && !inspector.isGone(key, outcome)) {
             taskExecutor.later(CommandPhaseTimer.DELETION_MILLIS, () -> reportIfChanged(key));
         }
@@ -254,6 +318,11 @@ public final class AgentLoop {
             retryLater(key, state, last, outcome);
         }
         reportIfChanged(key);
+        handovers.refreshGivers(command);
+        retainedClaims.update();
+        if (outcome.phase() == Phase.Applied) {
+            surveyor.survey(key);
+        }
     }
 
     private void retryLater(
@@ -289,6 +358,7 @@ public final class AgentLoop {
     /** Checks an added or modified object for changes by others, and schedules their correction. */
     public void onObserved(ObjectRef ref, ObjectFingerprint fingerprint) {
         drift.onObserved(ref, fingerprint);
+        surveyor.objectChanged(ref);
     }
 
     /**
@@ -346,8 +416,18 @@ public final class AgentLoop {
             recordGone(key, state); // the component is reported once the inventory records it as gone
             return;
         }
+        if (state.inherited
+                && entry != null
+                && entry.action() == Command.Action.Run
+                && !listingOverdue
+                && !observed.areListed(entry.objects())) {
+            // the previous agent's report stays in force; this one would show objects as missing that are only not
+            // listed yet
+            return;
+        }
         Instant inspectedAt = clock.instant();
         ComponentReport seen = inspector.inspect(key, state, entry);
+        state.inherited = false;
         if (seen != null && entry != null && ComponentReporter.isAwaitingStability(seen)) {
             reporter.checkAt(key, state, inspector.nextStabilityEnd(key, entry, inspectedAt));
         }
@@ -355,7 +435,7 @@ public final class AgentLoop {
             reporter.checkLater(key, state);
         }
         if (seen != null) {
-            reporter.report(state, seen);
+            reporter.report(state, seen.withActions(reconciler.actions().of(key)));
             droppedObjects.seen(state, entry, seen);
         }
     }
@@ -421,6 +501,7 @@ public final class AgentLoop {
         if (state != null && !state.working) {
             components.remove(key);
             reporter.forget(key);
+            reconciler.actions().forget(key);
             observed.forgetCronJobs(OwnershipLabeler.owner(key));
         }
     }

@@ -8,9 +8,16 @@ import io.qonnect.agent.observe.PodView;
 import io.qonnect.agent.reconcile.ComponentReconciler;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.kb.name.ComponentKey;
+import java.time.Clock;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,14 +29,30 @@ import org.slf4j.LoggerFactory;
 final class BlockingPodRemover {
     private static final Logger LOG = LoggerFactory.getLogger(BlockingPodRemover.class);
 
+    /** Time for which a running pod may fail its readiness probe before it counts as broken. Until then it may be the last that works. */
+    private static final long UNREADY_MILLIS = 30_000;
+
     private final ComponentReconciler reconciler;
+    private final Clock clock;
+    private final Consumer<ComponentKey> recheck;
+
+    /** For each component, since when its blocking pods have been unready, in milliseconds. */
+    private final Map<ComponentKey, Map<ObjectRef, Long>> unreadySince = new HashMap<>();
+
     private final AgentTaskExecutor taskExecutor;
     private final ObservedCluster observed;
 
     /** Pods whose deletion is under way or was forbidden. */
     private final Set<ObjectRef> requested = new HashSet<>();
 
-    BlockingPodRemover(ComponentReconciler reconciler, AgentTaskExecutor taskExecutor, ObservedCluster observed) {
+    BlockingPodRemover(
+            ComponentReconciler reconciler,
+            AgentTaskExecutor taskExecutor,
+            ObservedCluster observed,
+            Clock clock,
+            Consumer<ComponentKey> recheck) {
+        this.clock = clock;
+        this.recheck = recheck;
         this.reconciler = reconciler;
         this.taskExecutor = taskExecutor;
         this.observed = observed;
@@ -41,18 +64,37 @@ final class BlockingPodRemover {
      * @param objects objects of the component
      */
     void replace(ComponentKey component, Collection<ObjectRef> objects) {
+        Map<ObjectRef, Long> before = unreadySince.getOrDefault(component, Map.of());
+        Map<ObjectRef, Long> since = new HashMap<>();
+        List<PodView> broken = new ArrayList<>();
         for (PodView pod : ComponentConditionEvaluator.blockingPods(observed, objects)) {
+            long first = before.getOrDefault(pod.ref(), clock.millis());
+            since.put(pod.ref(), first);
+            if (!pod.runs() || clock.millis() - first >= UNREADY_MILLIS) {
+                broken.add(pod);
+            } else if (!before.containsKey(pod.ref())) {
+                taskExecutor.later(UNREADY_MILLIS + 100, () -> recheck.accept(component));
+            }
+        }
+        unreadySince.compute(component, (key, old) -> since.isEmpty() ? null : since);
+        for (PodView pod : broken) {
             if (requested.add(pod.ref())) {
-                taskExecutor.work(component.application(), () -> delete(pod));
+                taskExecutor.work(component.application(), () -> delete(component, pod));
             }
         }
     }
 
-    private void delete(PodView pod) {
+    private void delete(ComponentKey component, PodView pod) {
         boolean shouldRetry = true;
         try {
-            reconciler.deletePod(pod.ref(), now -> isStillBlocking(pod, now));
-            LOG.info("deleted an old pod that was not ready and blocked the rollout pod={}", pod.id());
+            Optional<JsonNode> live = reconciler.api().get(pod.ref()).filter(now -> isStillBlocking(pod, now));
+            if (live.isPresent()) {
+                reconciler.api().delete(pod.ref(), live.get());
+                reconciler
+                        .actions()
+                        .recordDeletion(
+                                component, pod.ref(), "it was not ready and blocked the roll-out of its StatefulSet");
+            }
         } catch (ApiFailure failure) {
             shouldRetry = !failure.isForbidden();
             LOG.warn("an old pod that is not ready cannot be deleted pod={} why={}", pod.id(), failure.getMessage());

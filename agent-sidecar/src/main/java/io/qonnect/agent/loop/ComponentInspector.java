@@ -4,6 +4,7 @@ import io.qonnect.agent.inventory.InventoryEntry;
 import io.qonnect.agent.observe.BatchJobFinder;
 import io.qonnect.agent.observe.EntryPointAddressFinder;
 import io.qonnect.agent.observe.JobCompletionEvaluator;
+import io.qonnect.agent.observe.ObjectNoteFinder;
 import io.qonnect.agent.observe.ObjectOwner;
 import io.qonnect.agent.observe.ObservedCluster;
 import io.qonnect.agent.observe.PodView;
@@ -12,6 +13,7 @@ import io.qonnect.agent.operators.OperatorManagedKinds;
 import io.qonnect.agent.reconcile.CommandOutcome;
 import io.qonnect.agent.reconcile.CommandOutcome.Phase;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
+import io.qonnect.agent.reconcile.fields.CronJobSuspension;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.report.ComponentReport;
@@ -34,6 +36,7 @@ final class ComponentInspector {
     private final BlockingPodRemover blockingPods;
     private final ScaleToZeroController scaleToZero;
     private final BuildAndCrashInspector operators;
+    private final ObjectNoteFilter notes;
 
     ComponentInspector(
             ObservedCluster observed,
@@ -42,7 +45,9 @@ final class ComponentInspector {
             JobResultRecorder jobResults,
             BlockingPodRemover blockingPods,
             ScaleToZeroController scaleToZero,
-            BuildAndCrashInspector operators) {
+            BuildAndCrashInspector operators,
+            ObjectNoteFilter notes) {
+        this.notes = notes;
         this.observed = observed;
         this.clock = clock;
         this.drift = drift;
@@ -64,8 +69,19 @@ final class ComponentInspector {
                     .withWork(BatchJobFinder.stopped(observed, OwnershipLabeler.owner(key)));
         }
         List<String> kept = state.command == null ? List.of() : state.command.keep();
-        return (unrecorded == null ? running(key, state, entry) : unrecorded)
-                .withWork(BatchJobFinder.running(observed, OwnershipLabeler.owner(key), entry, kept));
+        ObjectOwner owner = OwnershipLabeler.owner(key);
+        InventoryEntry expected = drift.expected(key, entry);
+        ComponentReport report = unrecorded == null ? running(key, state, entry, expected) : unrecorded;
+        Command command = state.command;
+        return report.withWork(BatchJobFinder.running(
+                        observed,
+                        owner,
+                        entry,
+                        kept,
+                        job -> JobCompletionEvaluator.isUnconfirmed(job, report, expected.objects(), observed),
+                        cronJob -> command != null && CronJobSuspension.isEnforced(command, cronJob)))
+                .withClaims(List.copyOf(entry.details().operatorClaims().keySet()))
+                .withNotes(notes.filter(key, state, ObjectNoteFinder.of(observed, owner, entry, expected.objects())));
     }
 
     /**
@@ -97,12 +113,14 @@ final class ComponentInspector {
                 : ComponentReportFactory.forUnrecordedCommand(key, state.tried, outcome, entry, observed);
     }
 
-    private ComponentReport running(ComponentKey key, ComponentState state, InventoryEntry entry) {
-        InventoryEntry expected = drift.expected(key, entry);
+    private ComponentReport running(
+            ComponentKey key, ComponentState state, InventoryEntry entry, InventoryEntry expected) {
         ComponentReport report = ComponentReportFactory.running(
                 key, state.command, state.outcome, expected, observed, drift.noticeFor(key));
         jobResults.storeNewResults(key, entry, expected.objects());
-        blockingPods.replace(key, expected.objects());
+        if (state.command != null && !state.command.paused()) {
+            blockingPods.replace(key, expected.objects());
+        }
         report = JobCompletionEvaluator.withCompletion(report, entry.objects(), expected.objects(), observed)
                 .withEntries(EntryPointAddressFinder.of(expected.objects(), state.command, observed));
         return operators.inspect(scaleToZero.evaluate(state, entry, report), entry, state.command);

@@ -6,6 +6,7 @@ import io.qonnect.kb.kubernetes.SecretValueRedactor;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;
+import io.qonnect.kb.report.ObjectNote;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -75,13 +76,19 @@ final class ComponentReporter {
     /** Hides the values of the component's Secrets in the message, which may quote a container or the kubelet. */
     private static ComponentReport withoutSecrets(ComponentReport report, @Nullable Command command) {
         String message = report.message();
-        if (message == null || command == null) {
+        if ((message == null && report.notes().isEmpty()) || command == null) {
             return report;
         }
         List<JsonNode> objects = Stream.concat(command.objects().stream(), command.shared().stream())
                 .toList();
-        return report.withReason(
-                report.reason(), SecretValueRedactor.of(objects).redact(message));
+        SecretValueRedactor redactor = SecretValueRedactor.of(objects);
+        // only this kind of note quotes anything
+        ComponentReport noted = report.withNotes(report.notes().stream()
+                .map(note -> note.kind() == ObjectNote.Kind.RunCannotStart
+                        ? new ObjectNote(note.kind(), note.object(), redactor.redact(note.message()))
+                        : note)
+                .toList());
+        return message == null ? noted : noted.withReason(report.reason(), redactor.redact(message));
     }
 
     void forget(ComponentKey component) {

@@ -3,6 +3,8 @@ package io.qonnect.agent.loop;
 import io.qonnect.agent.reconcile.CommandOutcome;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.report.ComponentReport;
+import java.util.HashMap;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** State of one component in the agent's event loop. Not thread safe. */
@@ -22,14 +24,13 @@ final class ComponentState {
     CommandPhaseTimer phaseTimeout = new CommandPhaseTimer();
     ScaleToZeroController.ScaleToZeroState scaleState = new ScaleToZeroController.ScaleToZeroState();
 
-    /**
-     * Time in milliseconds at which the agent began to keep dropped objects running; -1 = there are none. Dropped
-     * objects are those that the newest command no longer lists.
-     */
-    long droppedKeptSince = -1;
+    ObsoleteObjectPruner.PruneState pruneState = new ObsoleteObjectPruner.PruneState();
 
-    /** Whether the objects that the newest command no longer lists are to be removed now. */
-    boolean removeDropped;
+    /** For each present note, when its grace period began, in milliseconds. */
+    final Map<String, Long> notedSince = new HashMap<>();
+
+    /** Whether the component ran before this agent started, and has not been reported since. */
+    boolean inherited;
 
     /** Last report sent. */
     @Nullable

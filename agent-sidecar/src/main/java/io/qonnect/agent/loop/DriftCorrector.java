@@ -9,6 +9,7 @@ import io.qonnect.agent.observe.ObservedCluster;
 import io.qonnect.agent.reconcile.CommandOutcome;
 import io.qonnect.agent.reconcile.ComponentReconciler;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
+import io.qonnect.agent.reconcile.claims.VolumeClaimManager;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.event.EventReasons;
 import io.qonnect.kb.name.ComponentKey;
@@ -21,6 +22,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -112,10 +115,12 @@ final class DriftCorrector {
 
     /**
      * Returns the inventory entry without the objects that are not expected to exist. These are Jobs that have already
-     * run and were deleted, and objects whose kind the cluster no longer serves.
+     * run and were deleted, objects whose kind the cluster no longer serves, and objects of earlier versions.
      */
     InventoryEntry expected(ComponentKey component, InventoryEntry entry) {
+        Set<String> dropped = entry.details().stillInUse();
         return entry.withObjects(entry.objects().stream()
+                .filter(ref -> !dropped.contains(ref.id()))
                 .filter(ref -> entry.hasCreatedJob(ref)
                         ? observed.workload(ref) != null || !detector.isGone(ref)
                         : !detector.isLeftOut(component, ref))
@@ -139,11 +144,13 @@ final class DriftCorrector {
     void applied(Command command, CommandOutcome outcome) {
         ComponentKey component = command.component();
         List<String> found = new ArrayList<>(outcome.found());
+        List<String> emptied = new ArrayList<>();
         List<ObjectRef> recreated = detector.applied(component, outcome.left());
         // a recreated object shows a deletion by others only if the same command ran again: a new command may itself
         // recreate objects that cannot be updated
-        if (command.stamp().equals(stamps.put(component, command.stamp()))) {
-            recreated.forEach(ref -> found.add(ref.text() + " had been deleted"));
+        if (command.stamp().equals(stamps.put(component, command.stamp())) && !command.paused()) {
+            recreated.forEach(
+                    ref -> (VolumeClaimManager.isClaim(ref) ? emptied : found).add(ref.text() + " had been deleted"));
         }
         outcome.left().keySet().forEach(observed::ensureWatched);
         if (outcome.phase() == CommandOutcome.Phase.ObjectsGone) {
@@ -153,8 +160,16 @@ final class DriftCorrector {
             correctionLimiters.remove(component);
             notices.remove(component);
             stamps.remove(component);
-        } else if (!found.isEmpty()) {
-            recordCorrected(component, String.join("; ", found));
+        } else if (!found.isEmpty() || !emptied.isEmpty()) {
+            recordCorrected(
+                    component,
+                    Stream.concat(
+                                    emptied.stream()
+                                            .map(claim -> claim + ", and a new claim was created without its data"),
+                                    found.isEmpty()
+                                            ? Stream.empty()
+                                            : Stream.of(String.join("; ", found) + "; it was put back"))
+                            .collect(Collectors.joining("; ")));
         }
         if (Command.NOTHING_ADOPTED.equals(outcome.reason())) {
             DriftNotice notice =
@@ -175,10 +190,9 @@ final class DriftCorrector {
         DriftNotice notice = contested
                 ? new DriftNotice(
                         EventReasons.CONTESTED,
-                        found + "; it was put back and is changed again and again, so that it will be put back less and"
-                                + " less often",
+                        found + " and is changed again and again, so that it will be put back less and" + " less often",
                         now)
-                : new DriftNotice(EventReasons.DRIFT_CORRECTED, found + "; it was put back", now);
+                : new DriftNotice(EventReasons.DRIFT_CORRECTED, found, now);
         LOG.warn("drift component={} reason={} found={}", component, notice.reason(), found);
         notices.put(component, notice);
         taskExecutor.later(

@@ -2,43 +2,61 @@ package io.qonnect.agent.loop;
 
 import io.qonnect.agent.inventory.InventoryEntry;
 import io.qonnect.agent.inventory.ObjectRef;
-import io.qonnect.agent.reconcile.CommandOutcome.Phase;
-import io.qonnect.agent.reconcile.ObsoleteObjectFinder;
-import io.qonnect.kb.application.ObjectIds;
+import io.qonnect.agent.observe.ObservedCluster;
+import io.qonnect.agent.observe.PodView;
+import io.qonnect.agent.reconcile.CommandOutcome;
+import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.name.ComponentKey;
+import io.qonnect.kb.report.BatchJobStatus;
 import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;
 import java.time.Clock;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Removes the objects that a component's newest command no longer lists, once the component is Available without them.
- * Until then these old objects may be the only ones that serve requests. Used only in the event loop's thread.
+ * Executes a component's command again when an object that the command no longer lists may have become unnecessary. A worker
+ * then decides by {@link DroppedObjectPolicy}; no timer does. Used only in the event loop's thread.
  */
 final class ObsoleteObjectPruner {
     private static final long CHECK_MILLIS = 5_000;
 
-    /**
-     * Time after which the old objects are removed if the new pods are unschedulable, as the new pods may fit once the
-     * old pods are gone. The time is short, since some components have only 15 s in total to become Available.
-     */
-    private static final long UNSCHEDULABLE_MILLIS = 5_000;
-
-    /**
-     * Longest time for which the old objects are kept, equal to Kubernetes' default deadline for a rollout. After this
-     * time the old objects may themselves be blocking the new ones, for example by holding a lock.
-     */
-    private static final long MAX_WAIT_MILLIS = 600_000;
+    /** Longest pause between two attempts while no watch shows a change. Pods of others may use an object, too. */
+    private static final long MAX_PAUSE_MILLIS = 300_000;
 
     private final AgentTaskExecutor taskExecutor;
     private final Clock clock;
+    private final ObservedCluster observed;
     private final DriftCorrector drift;
     private final Consumer<ComponentKey> recheck;
     private final Consumer<ComponentKey> requeue;
+
+    /** The state of one component's dropped objects, valid for its newest command. */
+    static final class PruneState {
+        private boolean available;
+        private boolean checkScheduled;
+        private long pause = CHECK_MILLIS;
+        private long nextAttempt;
+        private @Nullable Situation last;
+
+        /** Returns whether the component was Available with its newest command when it was last inspected. */
+        boolean isAvailable() {
+            return available;
+        }
+    }
+
+    /** Everything that the watches show and that can make a dropped object unnecessary. */
+    private record Situation(
+            boolean available,
+            List<String> pods,
+            Map<String, List<String>> addresses,
+            BatchJobStatus work,
+            Set<String> wantedElsewhere) {}
 
     /**
      * Creates the pruner.
@@ -49,78 +67,80 @@ final class ObsoleteObjectPruner {
     ObsoleteObjectPruner(
             AgentTaskExecutor taskExecutor,
             Clock clock,
+            ObservedCluster observed,
             DriftCorrector drift,
             Consumer<ComponentKey> recheck,
             Consumer<ComponentKey> requeue) {
         this.taskExecutor = taskExecutor;
         this.clock = clock;
+        this.observed = observed;
         this.drift = drift;
         this.recheck = recheck;
         this.requeue = requeue;
     }
 
+    /** Returns the dropped objects of a component that another application waits to create. */
+    Set<String> wantedElsewhere(ComponentKey component, @Nullable InventoryEntry entry) {
+        return entry == null
+                ? Set.of()
+                : entry.objects().stream()
+                        .filter(ref -> drift.isOwnedByOtherApplication(component, ref))
+                        .map(ObjectRef::id)
+                        .filter(entry.details().stillInUse()::contains)
+                        .collect(Collectors.toSet());
+    }
+
     /**
-     * Starts removing the objects that the component's newest command no longer lists, if it is time. That is normally
-     * when the report {@code seen} is Available. They are also removed after a timeout, or when another application
-     * needs one of them.
+     * Starts another attempt to remove a component's dropped objects, if the situation has changed in their favour.
      *
      * @param entry the component's inventory entry; null = there is none
      */
     void seen(ComponentState state, @Nullable InventoryEntry entry, ComponentReport seen) {
+        PruneState prune = state.pruneState;
         Command command = state.command;
-        if (command == null || entry == null || state.removeDropped || !isApplied(state, command, entry)) {
+        prune.available =
+                command != null && seen.stamp().equals(command.stamp()) && seen.condition() == CopyCondition.Available;
+        if (entry == null
+                || entry.details().stillInUse().isEmpty()
+                || state.working
+                || state.outcome == null
+                || state.outcome.phase() != CommandOutcome.Phase.Applied) {
             return;
         }
-        // objects that the agent itself added to the command, such as the copy of a changed immutable ConfigMap, must
-        // not count as dropped
-        Set<ObjectRef> applied =
-                state.outcome == null ? Set.of() : state.outcome.left().keySet();
-        List<ObjectRef> dropped = ObsoleteObjectFinder.of(command, entry).stream()
-                .filter(ref -> !applied.contains(ref))
-                .toList();
-        if (dropped.isEmpty()) {
-            return;
+        ComponentKey key = seen.component();
+        Situation now = new Situation(
+                prune.available,
+                observed.podsOf(OwnershipLabeler.owner(key)).stream()
+                        .map(PodView::name)
+                        .toList(),
+                seen.entries(),
+                seen.workOrNone(),
+                wantedElsewhere(key, entry));
+        Situation last = prune.last;
+        prune.last = now;
+        boolean changed = !now.equals(last)
+                && (now.available()
+                        || !now.wantedElsewhere().isEmpty()
+                        || (last != null && !now.pods().containsAll(last.pods())));
+        boolean due = last != null && clock.millis() >= prune.nextAttempt;
+        if (changed || due || last == null) {
+            prune.pause = due && !changed ? Math.min(MAX_PAUSE_MILLIS, prune.pause * 2) : CHECK_MILLIS;
+            prune.nextAttempt = clock.millis() + prune.pause;
         }
-        if (state.droppedKeptSince < 0) {
-            state.droppedKeptSince = clock.millis();
-            scheduleRecheck(state, command);
-        }
-        if (isOver(seen, dropped, clock.millis() - state.droppedKeptSince)) {
-            state.removeDropped = true;
-            requeue.accept(command.component());
+        scheduleCheck(key, prune);
+        if (changed || due) {
+            requeue.accept(key);
         }
     }
 
-    private static boolean isApplied(ComponentState state, Command command, InventoryEntry entry) {
-        return !state.working
-                && state.outcome != null
-                && state.outcome.phase() == Phase.Applied
-                && entry.stamp().equals(command.stamp());
-    }
-
-    private boolean isOver(ComponentReport seen, List<ObjectRef> dropped, long waited) {
-        boolean noRoom =
-                "Unschedulable".equals(seen.reason()) && dropped.stream().anyMatch(ObsoleteObjectFinder::isWorkload);
-        // keep dropped configuration while a Job runs: the Job keeps its pod template, and may start further pods that
-        // read the old configuration
-        boolean read = !seen.workOrNone().runs().isEmpty()
-                && dropped.stream().allMatch(ref -> ObjectIds.isShareable(ref.id()));
-        return (seen.condition() == CopyCondition.Available && !read)
-                || waited >= (noRoom ? UNSCHEDULABLE_MILLIS : MAX_WAIT_MILLIS)
-                || dropped.stream().anyMatch(ref -> drift.isOwnedByOtherApplication(seen.component(), ref));
-    }
-
-    /**
-     * Checks the component regularly, because no event signals that a timeout has expired or that another application
-     * needs one of the component's objects.
-     */
-    private void scheduleRecheck(ComponentState state, Command command) {
-        taskExecutor.later(CHECK_MILLIS, () -> {
-            Command newest = state.command;
-            if (!state.removeDropped && newest != null && newest.stamp().equals(command.stamp())) {
-                recheck.accept(command.component());
-                scheduleRecheck(state, command);
-            }
-        });
+    /** Checks the component regularly, because no event signals that another application needs one of its objects. */
+    private void scheduleCheck(ComponentKey key, PruneState prune) {
+        if (!prune.checkScheduled) {
+            prune.checkScheduled = true;
+            taskExecutor.later(CHECK_MILLIS, () -> {
+                prune.checkScheduled = false;
+                recheck.accept(key);
+            });
+        }
     }
 }

@@ -4,12 +4,14 @@ import io.qonnect.agent.inventory.CreatedJob;
 import io.qonnect.agent.inventory.InventoryEntry;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.kb.report.BatchJobStatus;
+import io.qonnect.kb.report.ObjectNote;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -60,9 +62,16 @@ public final class BatchJobFinder {
      *
      * @param kept ids of objects that stay only until another component takes them over, and so need not have been
      *     applied by the newest command
+     * @param unconfirmed the Jobs that count as running unless they are seen suspended or failed, because the report cannot say yet that they are complete
+     * @param enforced whether the agent reverts a suspension of a CronJob by others
      */
     public static BatchJobStatus running(
-            ObservedCluster observed, ObjectOwner owner, InventoryEntry entry, List<String> kept) {
+            ObservedCluster observed,
+            ObjectOwner owner,
+            InventoryEntry entry,
+            List<String> kept,
+            Predicate<ObjectRef> unconfirmed,
+            Predicate<ObjectRef> enforced) {
         BatchJobFinder work = new BatchJobFinder(
                 observed,
                 owner,
@@ -75,12 +84,13 @@ public final class BatchJobFinder {
                             seen,
                             seen != null
                                     && (seen.isAt(entry.stamp().text()) || kept.contains(ref.id()))
-                                    && work.isSettled(ref));
+                                    && work.isSettled(ref),
+                            !enforced.test(ref));
                 })
                 .toList();
         return new BatchJobStatus(
                 schedules,
-                Stream.concat(work.scheduledRuns(), work.listedRuns(entry))
+                Stream.concat(work.scheduledRuns(), work.listedRuns(entry, unconfirmed))
                         .sorted(Comparator.comparing(BatchJobStatus.Run::name))
                         .toList());
     }
@@ -96,7 +106,10 @@ public final class BatchJobFinder {
         return new BatchJobStatus(
                 last.stream()
                         .map(seen -> work.schedule(
-                                seen.ref(), seen, observed.object(seen.ref()) == null || work.isSettled(seen.ref())))
+                                seen.ref(),
+                                seen,
+                                observed.object(seen.ref()) == null || work.isSettled(seen.ref()),
+                                true))
                         .toList(),
                 List.of());
     }
@@ -139,11 +152,11 @@ public final class BatchJobFinder {
     }
 
     /**
-     * Returns whether a Job is still active. A Job that wants no pods and has not finished does not count: it is
-     * suspended or about to finish.
+     * Returns whether a Job runs, which it does until it is Complete or Failed, also while it has no pod. A Job that waits
+     * suspended and has done nothing yet does not count.
      */
     private static boolean isUnfinished(WorkloadView job) {
-        return !job.finished() && !job.deleting() && (job.wanted() > 0 || job.total() > 0);
+        return !job.finished() && !job.deleting() && (job.stage() != WorkloadView.Stage.Suspended || job.total() > 0);
     }
 
     private @Nullable String cronJobOf(String job) {
@@ -153,7 +166,8 @@ public final class BatchJobFinder {
                 : null;
     }
 
-    private BatchJobStatus.Schedule schedule(ObjectRef ref, @Nullable ObjectView seen, boolean suspended) {
+    private BatchJobStatus.Schedule schedule(
+            ObjectRef ref, @Nullable ObjectView seen, boolean suspended, boolean mayBeByHand) {
         CronJobView cronJob = seen == null ? null : seen.cronJob();
         if (cronJob == null) {
             return new BatchJobStatus.Schedule(ref.name(), false, null, null);
@@ -166,7 +180,8 @@ public final class BatchJobFinder {
         Instant lastRun = Stream.concat(Stream.ofNullable(cronJob.lastRun()), byName)
                 .max(Comparator.naturalOrder())
                 .orElse(null);
-        return new BatchJobStatus.Schedule(ref.name(), suspended, lastRun, cronJob.created());
+        return new BatchJobStatus.Schedule(
+                ref.name(), suspended, lastRun, cronJob.created(), mayBeByHand && cronJob.suspendedByHand());
     }
 
     private Stream<BatchJobStatus.Run> scheduledRuns() {
@@ -175,14 +190,36 @@ public final class BatchJobFinder {
                 .map(job -> new BatchJobStatus.Run(job.getKey(), cronJobOf(job.getKey()), null, isStuck(job.getKey())));
     }
 
-    private Stream<BatchJobStatus.Run> listedRuns(InventoryEntry entry) {
+    private Stream<BatchJobStatus.Run> listedRuns(InventoryEntry entry, Predicate<ObjectRef> unconfirmed) {
         return entry.objects().stream().filter(entry::hasCreatedJob).flatMap(ref -> {
             WorkloadView job = observed.workload(ref);
             CreatedJob createdJob = entry.jobs().get(ref.name());
-            return job != null && createdJob != null && isUnfinished(job)
+            boolean runs = (job == null || job.complete()) ? unconfirmed.test(ref) : isUnfinished(job);
+            return createdJob != null && runs
                     ? Stream.of(new BatchJobStatus.Run(ref.name(), null, createdJob.manifest(), isStuck(ref.name())))
                     : Stream.empty();
         });
+    }
+
+    /** Returns a note for each CronJob that has a run whose pod cannot be created or cannot start. */
+    public static List<ObjectNote> blockedRuns(ObservedCluster observed, ObjectOwner owner, List<ObjectRef> objects) {
+        BatchJobFinder work = new BatchJobFinder(
+                observed, owner, objects.stream().filter(ObjectView::isCronJob).toList());
+        Map<String, ObjectNote> notes = new TreeMap<>();
+        work.scheduledRuns().filter(run -> run.cronJob() != null).forEach(run -> {
+            WorkloadView job = observed.workload(new ObjectRef("batch/v1", "Job", owner.namespace(), run.name()));
+            HealthIssue issue = job == null ? null : new WorkloadPodEvaluator(job, observed).startFailure();
+            String id = "CronJob/" + run.cronJob();
+            if (issue != null) {
+                notes.putIfAbsent(
+                        id,
+                        new ObjectNote(
+                                ObjectNote.Kind.RunCannotStart,
+                                id,
+                                "the run " + run.name() + " of " + id + " cannot start: " + issue.message()));
+            }
+        });
+        return List.copyOf(notes.values());
     }
 
     /** Returns whether a Job has pods, and none of them can start. */

@@ -1,6 +1,7 @@
 package io.qonnect.agent.observe;
 
 import io.qonnect.agent.inventory.ObjectRef;
+import io.qonnect.kb.application.ObjectIds;
 import io.qonnect.kb.application.reading.manifest.ManifestKind;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.report.CopyCondition;
@@ -85,6 +86,10 @@ public final class ComponentConditionEvaluator {
         boolean failed = verdict.condition() == CopyCondition.Failed;
         for (ObjectRef ref : refs) {
             ObjectView seen = observed.object(ref);
+            if (seen != null && ObjectIds.isShareable(ref.id()) && !seen.owner().equals(owner)) {
+                // another component has written the shared object since, and waits for it
+                continue;
+            }
             boolean isCurrent = seen != null && seen.isAt(stamp);
             if (isCurrent && seen != null && isAvailable && seen.isClaimWithoutPod()) {
                 continue;

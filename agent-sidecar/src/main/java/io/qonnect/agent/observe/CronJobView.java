@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param created when it was created
  * @param lastRun scheduled time of its newest run, by its status; null = none
  * @param active names of its unfinished Jobs, by its status
+ * @param suspendedByHand whether somebody other than QONNECT has suspended it
  */
 public record CronJobView(
-        boolean suspended, Instant created, @Nullable Instant lastRun, List<String> active) {}
+        boolean suspended, Instant created, @Nullable Instant lastRun, List<String> active, boolean suspendedByHand) {}

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds the addresses at which users reach a component. */
 public final class EntryPointAddressFinder {
-    private static final Set<String> KINDS = Set.of("Service", "Ingress", "Gateway");
+    static final Set<String> KINDS = Set.of("Service", "Ingress", "Gateway");
 
     private EntryPointAddressFinder() {}
 

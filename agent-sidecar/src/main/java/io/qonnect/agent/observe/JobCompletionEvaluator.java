@@ -3,6 +3,7 @@ package io.qonnect.agent.observe;
 import io.qonnect.agent.inventory.CreatedJob;
 import io.qonnect.agent.inventory.InventoryEntry;
 import io.qonnect.agent.inventory.ObjectRef;
+import io.qonnect.kb.application.PodPolicyMatcher;
 import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;
 import java.util.List;
@@ -45,7 +46,7 @@ public final class JobCompletionEvaluator {
             return failed(report, failure.get());
         }
         boolean done = !jobs.isEmpty()
-                && objects.stream().allMatch(ref -> isJob(ref) || !doesOngoingWork(ref))
+                && runsOnlyJobs(objects)
                 && jobs.stream()
                         .allMatch(job -> job.filter(WorkloadView::complete).isPresent());
         return done ? report.complete() : report;
@@ -73,6 +74,23 @@ public final class JobCompletionEvaluator {
         return entry.withJobs(jobs);
     }
 
+    /**
+     * Returns whether a Job has to count as running in a report although it is not seen to run. Otherwise there would be reports
+     * with neither a run nor {@code completed}, on which the lead would start the Job elsewhere. That concerns a Job that the watch
+     * has yet to show, and a complete Job of a component that is not Available for the moment.
+     */
+    public static boolean isUnconfirmed(
+            ObjectRef job, ComponentReport report, List<ObjectRef> existing, ObservedCluster observed) {
+        WorkloadView seen = existing.contains(job) ? observed.workload(job) : observed.finished(job);
+        return seen == null
+                ? existing.contains(job)
+                : seen.complete() && report.condition() == CopyCondition.Progressing && runsOnlyJobs(existing);
+    }
+
+    private static boolean runsOnlyJobs(List<ObjectRef> objects) {
+        return objects.stream().allMatch(ref -> isJob(ref) || !doesOngoingWork(ref));
+    }
+
     private static ComponentReport failed(ComponentReport report, HealthIssue failure) {
         return new ComponentReport(
                 report.component(),
@@ -97,6 +115,8 @@ public final class JobCompletionEvaluator {
     private static boolean doesOngoingWork(ObjectRef ref) {
         return ComponentConditionEvaluator.WORKLOADS.contains(ref.kind())
                 || ref.kind().equals("CronJob")
-                || (ObjectView.isWaitedFor(ref) && !ref.kind().equals("PersistentVolumeClaim"));
+                || (ObjectView.isWaitedFor(ref)
+                        && !ref.kind().equals("PersistentVolumeClaim")
+                        && !PodPolicyMatcher.isPolicy(ref.id()));
     }
 }

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param operated the pods that its operator creates; null = the agent knows of no such pods
  * @param issue why it is not healthy; null = unknown
  * @param addresses addresses at which users reach it; null = the object is not a load balancer, Ingress or Gateway
+ * @param awaitsAddress whether it needs an address and has none
  * @param cronJob state of a CronJob; null = the object is not a CronJob
  */
 public record ObjectView(
@@ -29,6 +30,7 @@ public record ObjectView(
         @Nullable OperatorManagedPods operated,
         @Nullable HealthIssue issue,
         @Nullable List<String> addresses,
+        boolean awaitsAddress,
         @Nullable CronJobView cronJob) {
     /** Built-in kinds that are healthy as soon as they exist. */
     private static final Set<String> HEALTHY_ONCE_CREATED = ManifestKind.names(ManifestKind::isHealthyOnceCreated);

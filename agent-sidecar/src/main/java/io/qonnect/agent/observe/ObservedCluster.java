@@ -37,6 +37,7 @@ public final class ObservedCluster {
     private final Map<ObjectRef, ImageBuildResult> builds = new HashMap<>();
     private final Map<String, Optional<HealthIssue>> causes = new HashMap<>();
     private final Set<String> kinds = new HashSet<>();
+    private final Set<String> listing = new HashSet<>();
     private final Map<ObjectRef, List<EventMessage>> events = new HashMap<>();
     private BiConsumer<String, String> onKind = (apiVersion, kind) -> {};
     private Duration minStability = DEFAULT_STABILITY;
@@ -154,14 +155,31 @@ public final class ObservedCluster {
         onKind = listener;
     }
 
-    public void object(ObjectView observed) {
-        objects.put(observed.ref(), observed);
+    /** Records whether the watch of a kind is still waiting for its first list. */
+    public void setListing(String apiVersion, String kind, boolean waiting) {
+        if (waiting) {
+            listing.add(apiVersion + " " + kind);
+        } else {
+            listing.remove(apiVersion + " " + kind);
+        }
+    }
+
+    /** Returns whether the watches of these objects have listed them, and starts the watches that do not run yet. */
+    public boolean areListed(Collection<ObjectRef> refs) {
+        refs.forEach(this::ensureWatched);
+        return refs.stream().noneMatch(ref -> listing.contains(ref.apiVersion() + " " + ref.kind()));
+    }
+
+    /** Stores an object that is not a workload, and returns its previous state. */
+    public @Nullable ObjectView object(ObjectView observed) {
+        ObjectView before = objects.put(observed.ref(), observed);
         CronJobView cronJob = observed.cronJob();
         if (cronJob != null) {
             cronJobs.put(observed.ref(), observed);
             suspendedSince.compute(
                     observed.ref(), (ref, since) -> !cronJob.suspended() ? null : since == null ? now() : since);
         }
+        return before;
     }
 
     /** Returns since when a CronJob has been seen suspended; null = it is not. */

@@ -45,9 +45,7 @@ final class PodIndex {
 
     /** Assigns the pods of a workload to its owner. A watch may deliver the pods before their workload. */
     void assignPodsOf(WorkloadView workload) {
-        Stream.of("", workload.owner().application())
-                .distinct()
-                .flatMap(application -> podGroups(workload.owner().namespace(), application))
+        podGroups(workload.owner().namespace())
                 .filter(group ->
                         !group.getKey().equals(workload.owner()) && mayBelongTo(group.getKey(), workload.owner()))
                 .flatMap(group -> group.getValue().values().stream())
@@ -90,21 +88,21 @@ final class PodIndex {
         return requestedByNode.getOrDefault(node, Resources.ZERO);
     }
 
-    /** Returns the pods of an application by owner, without visiting those of other applications. */
-    private Stream<Map.Entry<ObjectOwner, Map<String, PodView>>> podGroups(String namespace, String application) {
+    /** Returns the pods of a namespace by owner, without visiting those of other namespaces. */
+    private Stream<Map.Entry<ObjectOwner, Map<String, PodView>>> podGroups(String namespace) {
         return podsByOwner
-                .subMap(new ObjectOwner(namespace, application, ""), new ObjectOwner(namespace, application + '\0', ""))
+                .subMap(new ObjectOwner(namespace, "", ""), new ObjectOwner(namespace + '\0', "", ""))
                 .entrySet()
                 .stream();
     }
 
     /**
-     * Returns whether a pod can belong to a workload of {@code owner}. The pod must be in the same namespace, and its
-     * labels ({@code labelled}) must name either the same application or no owner.
+     * Returns whether a pod can belong to a workload of {@code owner}. The pod must be in the same namespace, and its labels
+     * ({@code labelled}) must not name an operator's object. They may name another application, from which the workload came.
      */
     private static boolean mayBelongTo(ObjectOwner labelled, ObjectOwner owner) {
         return labelled.namespace().equals(owner.namespace())
-                && (labelled.isNobody() || labelled.application().equals(owner.application()));
+                && (labelled.isNobody() || !labelled.application().isEmpty());
     }
 
     /**

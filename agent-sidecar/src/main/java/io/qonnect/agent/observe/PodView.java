@@ -145,7 +145,7 @@ public record PodView(
     }
 
     /** Returns whether any of its containers is running. */
-    boolean runs() {
+    public boolean runs() {
         return !trials.isEmpty();
     }
 

@@ -4,10 +4,14 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Judges the pods of one workload: whether they are stable, and if not, why. */
 final class WorkloadPodEvaluator {
+    /** Reasons of a container that did start. */
+    private static final Set<String> CRASHES = Set.of("CrashLoopBackOff", "OOMKilled");
+
     private final WorkloadView workload;
     private final ObservedCluster observed;
     private final Instant now;
@@ -47,15 +51,28 @@ final class WorkloadPodEvaluator {
         return workload.complete()
                 || (workload.rolledOut()
                         && live.stream().allMatch(pod -> pod.isReadyAndStable(last, now, observed.minStability())))
-                || (isBetweenTasks() && live.stream().allMatch(pod -> PodDiagnoser.of(pod, last, observed) == null));
+                || isJobAtWork();
     }
 
     /**
-     * Returns whether the workload is a Job that is between two pods: the last pod succeeded, and the Job controller
-     * has not yet counted that pod or started the next one.
+     * Returns whether the workload is a Job that works, whatever its counts say. They lag behind the pods whenever one pod ends
+     * and the next starts. After a success, the next pod may take its time to start, unless it shows a fault.
      */
-    private boolean isBetweenTasks() {
-        return workload.ref().kind().equals("Job") && last != null && last.failure() == null;
+    private boolean isJobAtWork() {
+        if (!workload.ref().kind().equals("Job") || workload.finished()) {
+            return false;
+        }
+        boolean succeeded = last == null
+                ? workload.stage() == WorkloadView.Stage.PartlyDone && live.size() >= workload.total()
+                : last.failure() == null;
+        return succeeded
+                ? live.stream()
+                        .filter(pod -> pod.end() == null)
+                        .map(pod -> PodDiagnoser.of(pod, last, observed))
+                        .allMatch(issue -> issue == null || issue.pausing())
+                : !live.isEmpty()
+                        && live.size() >= workload.wanted()
+                        && live.stream().allMatch(pod -> pod.isReadyAndStable(last, now, observed.minStability()));
     }
 
     /** Returns why the workload is not available; null = unknown. */
@@ -94,6 +111,21 @@ final class WorkloadPodEvaluator {
                 .filter(EventMessage::warning)
                 .map(event -> new HealthIssue(event.reason(), workload.ref().text() + ": " + event.message(), false))
                 .orElse(null);
+    }
+
+    /** Returns why no pod of a Job starts; null = a pod runs or has run, or nothing is known to be wrong. */
+    @Nullable
+    HealthIssue startFailure() {
+        if (live.isEmpty()) {
+            return last == null ? creationFailure() : null;
+        }
+        return live.stream().anyMatch(pod -> pod.runs() || pod.end() != null)
+                ? null
+                : live.stream()
+                        .map(pod -> PodDiagnoser.of(pod, null, observed))
+                        .filter(issue -> issue != null && !issue.pausing() && !CRASHES.contains(issue.reason()))
+                        .findFirst()
+                        .orElse(null);
     }
 
     /**

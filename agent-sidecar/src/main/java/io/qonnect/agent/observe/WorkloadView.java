@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param heldByOldPods whether an old pod is replaced only once it is ready
  * @param failure issue that its controller reports; for a Job, its failure; for a workload that is being deleted, the
  *     blocking finalizer; null = nothing is known
+ * @param stage what the pod counts do not show
  */
 public record WorkloadView(
         ObjectRef ref,
@@ -40,7 +41,52 @@ public record WorkloadView(
         boolean complete,
         String revision,
         boolean heldByOldPods,
-        @Nullable HealthIssue failure) {
+        @Nullable HealthIssue failure,
+        Stage stage) {
+    /** The states of a workload that its pod counts do not show. */
+    public enum Stage {
+        Normal,
+        /** A Job is suspended, and has done none of its work. */
+        Suspended,
+        /** A pod of a Job has succeeded. */
+        PartlyDone,
+        /** Some pods keep an earlier revision, because of a partition or the strategy OnDelete. */
+        PartialRollout
+    }
+
+    /** Creates the view of a workload in the stage {@link Stage#Normal}. */
+    public WorkloadView(
+            ObjectRef ref,
+            ObjectOwner owner,
+            String stamp,
+            boolean deleting,
+            boolean observed,
+            int wanted,
+            int total,
+            int updated,
+            int ready,
+            int available,
+            boolean complete,
+            String revision,
+            boolean heldByOldPods,
+            @Nullable HealthIssue failure) {
+        this(
+                ref,
+                owner,
+                stamp,
+                deleting,
+                observed,
+                wanted,
+                total,
+                updated,
+                ready,
+                available,
+                complete,
+                revision,
+                heldByOldPods,
+                failure,
+                Stage.Normal);
+    }
 
     /**
      * Returns whether the workload is a finished Job, which the cluster may delete ({@code ttlSecondsAfterFinished}).

@@ -7,6 +7,7 @@ import io.qonnect.agent.reconcile.CommandOutcome.Phase;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.agent.reconcile.api.MemberClusterApi;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
+import io.qonnect.agent.reconcile.handover.ApplicationHandover;
 import io.qonnect.agent.reconcile.handover.ObjectAdopter;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.name.AppKey;
@@ -53,6 +54,7 @@ final class CommandConflictChecker {
         AppKey application = command.component().application();
         boolean taken = objectLabels.isOf(live, application)
                 || objectLabels.isReleasedBy(live, application)
+                || new ApplicationHandover(api, objectLabels, command).isToBeTaken(live)
                 || new ObjectAdopter(api.changes(), objectLabels, command).shouldAdopt(live);
         if (!taken && !isAvailable(ref, live)) {
             // if the object belongs to another QONNECT application, wait instead of failing, as that application may be

@@ -3,18 +3,19 @@ package io.qonnect.agent.reconcile;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.agent.drift.ObjectFingerprint;
-import io.qonnect.agent.inventory.AppInventory;
 import io.qonnect.agent.inventory.CreatedJob;
 import io.qonnect.agent.inventory.InventoryEntry;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.agent.reconcile.api.FencedWorkloadMarker;
 import io.qonnect.agent.reconcile.api.MemberClusterApi;
-import io.qonnect.agent.reconcile.api.MemberClusterApi.WriteResult;
 import io.qonnect.agent.reconcile.api.ObjectUpdateApi;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.agent.reconcile.claims.VolumeClaimManager;
+import io.qonnect.agent.reconcile.fields.IgnoredFieldPreserver;
+import io.qonnect.agent.reconcile.fields.PausedObjectFilter;
 import io.qonnect.agent.reconcile.handover.AdoptedPodTemplatePreserver;
+import io.qonnect.agent.reconcile.handover.ApplicationHandover;
 import io.qonnect.agent.reconcile.handover.InheritedPodTemplatePreserver;
 import io.qonnect.agent.reconcile.handover.ObjectAdopter;
 import io.qonnect.agent.reconcile.handover.ObjectOwnershipTransfer;
@@ -42,7 +43,7 @@ final class ComponentApplier {
     private final OwnershipLabeler objectLabels;
     private final ExclusiveWorkloadStartGuard exclusive;
     private final CommandConflictChecker preflightCheck;
-    private final InventoryWriter inventoryWriter;
+
     private final StandInServiceRegistry linked;
 
     ComponentApplier(
@@ -55,7 +56,6 @@ final class ComponentApplier {
         this.objectLabels = objectLabels;
         this.exclusive = new ExclusiveWorkloadStartGuard(api, objectLabels, permit);
         this.preflightCheck = new CommandConflictChecker(api, objectLabels);
-        this.inventoryWriter = new InventoryWriter(api);
     }
 
     /** Returns whether any object of a component that was started here still exists. */
@@ -73,8 +73,14 @@ final class ComponentApplier {
         return false;
     }
 
-    Attempt attempt(Command command, WriteResult written) {
-        return new Attempt(command, written);
+    /**
+     * Prepares an attempt to apply a command.
+     *
+     * @param read the objects that were read already; empty = the object does not exist
+     */
+    Attempt attempt(
+            Command command, Map<ObjectRef, Optional<JsonNode>> read, InventoryEditor editor, ObjectDeleter deleter) {
+        return new Attempt(command, read, editor, deleter);
     }
 
     /** One attempt to apply one command. */
@@ -87,26 +93,26 @@ final class ComponentApplier {
         private final ObjectAdopter adoption;
         private final ComponentUpdatePreparer preparer;
         private final KubeObjectWriter writer;
-        private AppInventory inventory;
+        private final InventoryEditor editor;
+        private final ObjectDeleter deleter;
         private boolean foundNothing;
 
-        private Attempt(Command command, WriteResult written) {
+        private Attempt(
+                Command command,
+                Map<ObjectRef, Optional<JsonNode>> read,
+                InventoryEditor editor,
+                ObjectDeleter deleter) {
             this.command = command;
-            this.read = written.read();
-            this.inventory = written.inventory();
+            this.read = read;
+            this.editor = editor;
+            this.deleter = deleter;
             ObjectUpdateApi updateApi = api.changes();
             this.adoption = new ObjectAdopter(updateApi, objectLabels, command);
-            ReplicaCountPreserver autoscaled = new ReplicaCountPreserver(api, updateApi, command, this::inventoryEntry);
-            ObjectReplacer replacing =
-                    new ObjectReplacer(api, updateApi, objectLabels, this::inventoryEntry, this::mayExist);
+            ReplicaCountPreserver autoscaled = new ReplicaCountPreserver(api, updateApi, command, editor);
+            ObjectReplacer replacing = new ObjectReplacer(api, updateApi, objectLabels, editor, deleter);
             this.preparer = new ComponentUpdatePreparer(
                     api, updateApi, objectLabels, exclusive, replacing, autoscaled, command);
-            this.writer = new KubeObjectWriter(api, adoption, preparer, found, kept);
-        }
-
-        /** Returns the application's inventory as stored now. */
-        AppInventory inventory() {
-            return inventory;
+            this.writer = new KubeObjectWriter(api, adoption, preparer, deleter, found, kept);
         }
 
         /** Returns each object's fingerprint after the apply, used to detect later changes by others. */
@@ -135,12 +141,15 @@ final class ComponentApplier {
          */
         Optional<CommandOutcome> apply() throws ApiFailure {
             Map<ObjectRef, Optional<JsonNode>> live = readObjects();
+            left.putAll(new PausedObjectFilter(api, objectLabels, command)
+                    .leaveAlone(live, editor.entry().details()));
             skipSharedObjects(live);
             new OperatorServiceAdopter(api, objectLabels, command).take(live);
-            foundNothing = live.values().stream().allMatch(Optional::isEmpty);
+            foundNothing = left.isEmpty() && live.values().stream().allMatch(Optional::isEmpty);
             Optional<CommandOutcome> blockingOutcome =
-                    preflightCheck.first(command, inventory, live).or(() -> fenceObstacle(live));
+                    preflightCheck.first(command, editor.inventory(), live).or(() -> fenceObstacle(live));
             if (blockingOutcome.isEmpty()) {
+                new ApplicationHandover(api, objectLabels, command).take(live, editor);
                 adoption.prepare(live);
                 preparer.prepare(live, newJobsAndClaims(live));
                 if (foundNothing) {
@@ -197,14 +206,14 @@ final class ComponentApplier {
 
         private boolean isWrittenByAnother(JsonNode live) {
             return objectLabels.belongsToAnyComponent(live, command.component().application())
-                    && ObjectOwnershipTransfer.isOwnedByOtherComponent(live, command.component(), inventory)
+                    && ObjectOwnershipTransfer.isOwnedByOtherComponent(live, command.component(), editor.inventory())
                     && !objectLabels.stampOf(live).isBelow(command.stamp());
         }
 
         private boolean isProvided(ObjectRef ref, JsonNode live) throws ApiFailure {
             return command.shared().stream().map(ObjectRef::of).anyMatch(ref::equals)
                     && preflightCheck
-                            .first(command, inventory, Map.of(ref, Optional.of(live)))
+                            .first(command, editor.inventory(), Map.of(ref, Optional.of(live)))
                             .filter(obstacle -> obstacle.phase() == CommandOutcome.Phase.Blocked)
                             .isPresent();
         }
@@ -214,9 +223,13 @@ final class ComponentApplier {
             List<JsonNode> created = new ArrayList<>();
             for (JsonNode object : command.objects()) {
                 ObjectRef ref = ObjectRef.of(object);
-                Optional<JsonNode> existing = live.getOrDefault(ref, Optional.empty());
+                Optional<JsonNode> existing = live.get(ref);
+                if (existing == null) {
+                    continue;
+                }
                 if (JobRunPolicy.isJob(ref)
-                        ? !JobRunPolicy.hasAlreadyRun(object, command, entry()) && !isStartedJob(object, existing)
+                        ? !JobRunPolicy.hasAlreadyRun(object, command, editor.entry())
+                                && !isStartedJob(object, existing)
                         : VolumeClaimManager.isClaim(ref) && existing.isEmpty()) {
                     created.add(object);
                 }
@@ -233,17 +246,9 @@ final class ComponentApplier {
                     .filter(each -> each.getValue()
                             .filter(FencedWorkloadMarker::isExclusive)
                             .isPresent())
-                    .flatMap(each -> exclusive.obstacle(command, inventory, each.getKey(), each.getValue()).stream())
+                    .flatMap(each ->
+                            exclusive.obstacle(command, editor.inventory(), each.getKey(), each.getValue()).stream())
                     .findFirst();
-        }
-
-        private void mayExist(ObjectRef ref) throws ApiFailure {
-            InventoryEntry entry = entry();
-            if (entry != null) {
-                List<ObjectRef> objects = new ArrayList<>(entry.objects());
-                objects.add(ref);
-                inventory = inventoryWriter.write(command.component(), inventory, entry.withObjects(objects));
-            }
         }
 
         /**
@@ -281,13 +286,11 @@ final class ComponentApplier {
          * cluster must have served all of the command's kinds at that time, because nothing is applied otherwise.
          */
         private boolean wasApplied(Collection<Optional<JsonNode>> live) {
-            InventoryEntry entry = entry();
+            InventoryEntry entry = editor.entry();
             return live.stream()
                             .flatMap(Optional::stream)
                             .anyMatch(existing -> objectLabels.hasStamp(existing, command.stamp()))
-                    || (entry != null
-                            && entry.jobs().values().stream()
-                                    .anyMatch(job -> job.generation() == command.generation()));
+                    || entry.jobs().values().stream().anyMatch(job -> job.generation() == command.generation());
         }
 
         /**
@@ -296,20 +299,12 @@ final class ComponentApplier {
          */
         private void recordJob(JsonNode object) throws ApiFailure {
             ObjectRef ref = ObjectRef.of(object);
-            InventoryEntry entry = entry();
-            if (entry != null && JobRunPolicy.isJob(ref) && left.containsKey(ref)) {
+            InventoryEntry entry = editor.entry();
+            if (JobRunPolicy.isJob(ref) && left.containsKey(ref)) {
                 Map<String, CreatedJob> jobs = new TreeMap<>(entry.jobs());
                 jobs.put(ref.name(), JobRunPolicy.toInventory(command, object, entry));
-                inventory = inventoryWriter.write(command.component(), inventory, entry.withJobs(jobs));
+                editor.update(now -> now.withJobs(jobs));
             }
-        }
-
-        private Optional<InventoryEntry> inventoryEntry() {
-            return Optional.ofNullable(entry());
-        }
-
-        private @Nullable InventoryEntry entry() {
-            return inventory.components().get(command.component().component());
         }
 
         /**
@@ -331,14 +326,18 @@ final class ComponentApplier {
             }
             ObjectRef ref = ObjectRef.of(object);
             Optional<JsonNode> now = api.get(ref);
-            Optional<CommandOutcome> obstacle = preflightCheck.first(command, inventory, Map.of(ref, now));
+            Optional<CommandOutcome> obstacle = preflightCheck.first(command, editor.inventory(), Map.of(ref, now));
             return obstacle.isPresent() ? obstacle : applyOn(now, object);
         }
 
         private Optional<CommandOutcome> applyOn(Optional<JsonNode> live, JsonNode object) throws ApiFailure {
             ObjectRef ref = ObjectRef.of(object);
-            ObjectNode marked = objectLabels.mark(object, command.component(), command.stamp());
-            boolean alreadyRan = JobRunPolicy.hasAlreadyRun(object, command, entry()) || isStartedJob(object, live);
+            ObjectNode marked = objectLabels.mark(
+                    IgnoredFieldPreserver.preserve(object, live.orElse(null), command),
+                    command.component(),
+                    command.stamp());
+            boolean alreadyRan =
+                    JobRunPolicy.hasAlreadyRun(object, command, editor.entry()) || isStartedJob(object, live);
             if (live.isEmpty() && alreadyRan) {
                 return Optional.empty();
             }
@@ -348,7 +347,7 @@ final class ComponentApplier {
                 InheritedPodTemplatePreserver.keep(marked, live.get(), api.changes());
             }
             if (FencedWorkloadMarker.isExclusive(object)) {
-                Optional<CommandOutcome> blockingOutcome = exclusive.obstacle(command, inventory, ref, live);
+                Optional<CommandOutcome> blockingOutcome = exclusive.obstacle(command, editor.inventory(), ref, live);
                 if (blockingOutcome.isPresent()) {
                     return blockingOutcome;
                 }
@@ -363,11 +362,12 @@ final class ComponentApplier {
                 left.put(
                         ref,
                         ObjectFingerprint.of(writer.applySameStamp(
-                                new JobApplier(api, marked, live.get(), alreadyRan), marked, live.get())));
+                                new JobApplier(api, deleter, marked, live.get(), alreadyRan), marked, live.get())));
                 return Optional.empty();
             }
             JsonNode existing = live.orElse(null);
-            JsonNode stored = writer.applyNewStamp(new JobApplier(api, marked, existing, alreadyRan), marked, existing);
+            JsonNode stored =
+                    writer.applyNewStamp(new JobApplier(api, deleter, marked, existing, alreadyRan), marked, existing);
             left.put(
                     ref, ObjectFingerprint.of(existing == null ? preparer.setInitialReplicas(marked, stored) : stored));
             return Optional.empty();

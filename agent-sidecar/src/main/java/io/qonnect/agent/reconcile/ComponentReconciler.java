@@ -2,7 +2,7 @@ package io.qonnect.agent.reconcile;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.agent.inventory.AppInventory;
-import io.qonnect.agent.inventory.CreatedJob;
+import io.qonnect.agent.inventory.EntryDetails;
 import io.qonnect.agent.inventory.InventoryEntry;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.operators.OperatorManagedKind;
@@ -13,22 +13,26 @@ import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.agent.reconcile.api.MemberClusterApi;
 import io.qonnect.agent.reconcile.api.MemberClusterApi.WriteResult;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
+import io.qonnect.agent.reconcile.claims.ClaimRetention;
 import io.qonnect.agent.reconcile.claims.VolumeClaimManager;
+import io.qonnect.agent.reconcile.fields.CommandChangeTracker;
+import io.qonnect.agent.reconcile.fields.IgnoredFieldPreserver;
 import io.qonnect.agent.reconcile.handover.ObjectOwnershipTransfer;
-import io.qonnect.agent.reconcile.jobs.JobRunPolicy;
 import io.qonnect.agent.reconcile.links.StandInServiceRegistry;
+import io.qonnect.agent.reconcile.prune.DroppedObjectInspector;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
+import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,6 +50,10 @@ public final class ComponentReconciler {
     private final OwnershipLabeler objectLabels;
     private final VolumeClaimManager claims;
     private final ComponentApplier components;
+    private final ActionLog actions;
+    private final ClaimRetention retention;
+    private final IgnoredFieldPreserver ignoredFields = new IgnoredFieldPreserver();
+    private final CommandChangeTracker changes = new CommandChangeTracker();
     private final StandInServiceRegistry linked = new StandInServiceRegistry();
 
     /** Creates a reconciler that skips the heartbeat checks of {@link ExclusiveComponentWriteGuard}. */
@@ -55,7 +63,23 @@ public final class ComponentReconciler {
 
     public ComponentReconciler(
             MemberClusterApi api, OwnershipLabeler objectLabels, ExclusiveComponentWriteGuard permit) {
+        this(api, objectLabels, permit, Clock.systemUTC(), Duration.ZERO);
+    }
+
+    /**
+     * Creates a reconciler.
+     *
+     * @param claimRetention how long a claim with data is kept instead of being deleted; zero = not at all
+     */
+    public ComponentReconciler(
+            MemberClusterApi api,
+            OwnershipLabeler objectLabels,
+            ExclusiveComponentWriteGuard permit,
+            Clock clock,
+            Duration claimRetention) {
         this.api = api;
+        this.actions = new ActionLog(clock);
+        this.retention = new ClaimRetention(api, objectLabels, actions, clock, claimRetention);
         this.namespaces = new ApplicationNamespaceManager(api);
         this.inventoryWriter = new InventoryWriter(api);
         this.claims = new VolumeClaimManager(api, objectLabels);
@@ -76,27 +100,39 @@ public final class ComponentReconciler {
         return linked;
     }
 
-    /** Executes a command and removes all objects that it does not list. */
+    public ActionLog actions() {
+        return actions;
+    }
+
+    public ClaimRetention retention() {
+        return retention;
+    }
+
+    /** Executes a command of a component that is Available, so that only objects in use outlast the command. */
     public CommandOutcome reconcile(Command command, AppInventory known) {
-        return reconcile(command, known, true);
+        return reconcile(command, known, ReconcileContext.alone(true));
     }
 
     /**
      * Executes a command. Executing the same command again changes nothing.
      *
      * @param known the application's inventory as last read or written
-     * @param pruneAll whether to remove all objects that the command no longer lists; if not, those that may still serve
-     *     are kept, and stay in the inventory
      */
-    public CommandOutcome reconcile(Command command, AppInventory known, boolean pruneAll) {
-        return known.problem() == null
-                ? executeCommand(command, known, pruneAll)
-                // read the inventory again: somebody may have repaired it, and there is no event for that
-                : executeCommand(command, stored(command.component().application(), known), pruneAll);
+    public CommandOutcome reconcile(Command command, AppInventory known, ReconcileContext context) {
+        // read an unreadable inventory again: somebody may have repaired it, and there is no event for that
+        CommandOutcome outcome = executeCommand(
+                command,
+                known.problem() == null ? known : stored(command.component().application(), known),
+                context);
+        if (outcome.phase() == Phase.Applied || outcome.phase() == Phase.ObjectsGone) {
+            ignoredFields.forget(command.component());
+            changes.forget(command.component());
+        }
+        return outcome;
     }
 
-    private CommandOutcome executeCommand(Command command, AppInventory known, boolean pruneAll) {
-        AppInventory current = known;
+    private CommandOutcome executeCommand(Command command, AppInventory known, ReconcileContext context) {
+        InventoryEditor editor = new InventoryEditor(api, command.component(), known);
         try {
             if (known.problem() != null) {
                 return new CommandOutcome(Phase.Blocked, known, "InventoryUnreadable", known.problem());
@@ -120,18 +156,42 @@ public final class ComponentReconciler {
             boolean namespaceMissing = namespaceState == NamespaceState.Missing;
             Map<ObjectRef, Optional<JsonNode>> read = new TreeMap<>();
             Command effective = ObjectOwnershipTransfer.effective(command, known);
+            EntryDetails details = detailsAhead(effective, before);
             if (command.action() == Command.Action.Run) {
-                effective = LocalCommandAdjuster.complete(effective, before, api, objectLabels, read);
+                retention.restore(effective);
+                effective = LocalCommandAdjuster.complete(
+                        ignoredFields.withLiveValues(effective, api), before, api, objectLabels, read);
             }
-            WriteResult written = inventoryWriter.writeAhead(effective, known, before, namespaceMissing, read.keySet());
-            current = written.inventory();
+            WriteResult written =
+                    inventoryWriter.writeAhead(effective, known, before, namespaceMissing, read.keySet(), details);
+            editor = new InventoryEditor(api, command.component(), written.inventory());
             read.putAll(written.read());
-            return command.action() == Command.Action.Run
-                    ? run(effective, new WriteResult(current, read), namespaceMissing, pruneAll)
-                    : stop(command, current);
+            ObjectDeleter deleter = new ObjectDeleter(api, retention, actions, editor);
+            ComponentObjectRemover remover =
+                    new ComponentObjectRemover(api, objectLabels, effective, editor, deleter, context);
+            if (command.action() != Command.Action.Run) {
+                return remover.stop();
+            }
+            if (namespaceMissing && !(command.paused() && details.due().isEmpty())) {
+                namespaces.create(namespace);
+            }
+            return run(effective, components.attempt(effective, read, editor, deleter), editor, remover, context);
         } catch (ApiFailure | RuntimeException failure) {
-            return failed(ApiFailure.of(failure), current, command);
+            return failed(ApiFailure.of(failure), editor.inventory(), command);
         }
+    }
+
+    /** Returns the details that are recorded with a command. */
+    private EntryDetails detailsAhead(Command command, @Nullable InventoryEntry before) {
+        EntryDetails details = before == null ? EntryDetails.NONE : before.details();
+        if (command.action() != Command.Action.Run) {
+            return details.ofClaims();
+        }
+        InventoryEntry running = before != null && before.action() == Command.Action.Run ? before : null;
+        boolean sameVersion = running != null && running.generation() == command.generation();
+        return changes.record(command, running, details)
+                .withEntriesSince(DroppedObjectInspector.entriesSince(command, details))
+                .withHandedOver(sameVersion ? details.handedOver() : Set.of());
     }
 
     private CommandOutcome failed(ApiFailure failure, AppInventory current, Command command) {
@@ -166,14 +226,6 @@ public final class ComponentReconciler {
         }
     }
 
-    /** Deletes a pod if it still exists and meets the condition. */
-    public void deletePod(ObjectRef pod, Predicate<JsonNode> condition) throws ApiFailure {
-        Optional<JsonNode> read = api.get(pod).filter(condition);
-        if (read.isPresent()) {
-            api.delete(pod, read.get());
-        }
-    }
-
     /** Returns whether the object is being deleted. */
     public static boolean isDeleted(JsonNode object) {
         return object.path("metadata").has("deletionTimestamp");
@@ -187,82 +239,27 @@ public final class ComponentReconciler {
                 .toList();
     }
 
-    private CommandOutcome run(Command command, WriteResult written, boolean namespaceMissing, boolean pruneAll)
+    private static CommandOutcome run(
+            Command command,
+            ComponentApplier.Attempt attempt,
+            InventoryEditor editor,
+            ComponentObjectRemover remover,
+            ReconcileContext context)
             throws ApiFailure {
-        if (namespaceMissing) {
-            namespaces.create(command.component().application().namespace());
+        Optional<CommandOutcome> blockingOutcome = attempt.apply();
+        if (blockingOutcome.isPresent()) {
+            return blockingOutcome.get();
         }
-        ComponentApplier.Attempt attempt = components.attempt(command, written);
-        try {
-            Optional<CommandOutcome> blockingOutcome = attempt.apply();
-            if (blockingOutcome.isPresent()) {
-                return blockingOutcome.get();
-            }
-            // remove dropped objects at once if the component is exclusive (allowed in only one cluster at a time), or
-            // if the command ran only Jobs and so has no pods to wait for
-            boolean all = pruneAll || command.heard() != null || attempt.left().isEmpty();
-            AppInventory pruned = prune(command, attempt.inventory(), all);
-            CommandOutcome applied = CommandOutcome.applied(pruned, attempt.left(), attempt.found(), attempt.kept());
-            return command.adopt()
-                            && attempt.noObjectsExisted()
-                            && !attempt.left().isEmpty()
-                    ? applied.as(
-                            Phase.Applied,
-                            Command.NOTHING_ADOPTED,
-                            "nothing was taken over, because none of its objects existed in this cluster; they were created")
-                    : applied;
-        } catch (ApiFailure | RuntimeException failure) {
-            return failed(ApiFailure.of(failure), attempt.inventory(), command);
-        }
-    }
-
-    /**
-     * Removes the objects that an earlier command created and this one no longer lists, if they still belong to the
-     * component.
-     *
-     * @param all whether to remove also objects that may still serve
-     */
-    private AppInventory prune(Command command, AppInventory current, boolean all) throws ApiFailure {
-        InventoryEntry entry = current.components().get(command.component().component());
-        if (entry == null) {
-            return current;
-        }
-        List<ObjectRef> there = new ArrayList<>(refs(command));
-        entry.objects().stream()
-                .filter(ref -> command.keep().contains(ref.id()))
-                .forEach(there::add);
-        List<ObjectRef> going = new ArrayList<>();
-        ObsoleteObjectFinder.of(command, entry)
-                .forEach(ref -> (all || !ObsoleteObjectFinder.mayKeepServing(ref, entry) ? going : there).add(ref));
-        ObjectRemover remover = new ObjectRemover(api, objectLabels, claims, command, current);
-        remover.remove(going);
-        Map<String, CreatedJob> jobs = new TreeMap<>(entry.jobs());
-        jobs.keySet().removeIf(name -> !command.keep().contains("Job/" + name));
-        jobs.putAll(JobRunPolicy.toInventory(command, entry));
-        return inventoryWriter.write(
-                command.component(),
-                current,
-                entry.withObjects(there).withJobs(jobs).givingUp(remover.givenUp()));
-    }
-
-    private CommandOutcome stop(Command command, AppInventory current) throws ApiFailure {
-        InventoryEntry entry = current.components().get(command.component().component());
-        if (entry == null) {
-            return CommandOutcome.of(Phase.ObjectsGone, current);
-        }
-        ObjectRemover remover = new ObjectRemover(api, objectLabels, claims, command, current);
-        List<ObjectRef> left = remover.removeAll(entry);
-        // when a component is stopped for good, the inventory no longer tracks its remaining volume claims, which are
-        // left to the cluster's administrators
-        boolean last = command.forGood() || entry.orphaned();
-        InventoryEntry rest = entry.givingUp(remover.givenUp()).withClaimed(last ? Set.of() : entry.claimed());
-        return left.isEmpty()
-                ? CommandOutcome.of(Phase.ObjectsGone, inventoryWriter.write(command.component(), current, rest))
-                : new CommandOutcome(
-                        Phase.Stopping,
-                        current,
-                        ApiFailure.TERMINATING,
-                        ApiFailure.terminatingMessage(left.get(0).text()));
+        // a command whose Jobs have all run has no pods to wait for
+        remover.prune(context.available() || attempt.left().isEmpty());
+        CommandOutcome applied =
+                CommandOutcome.applied(editor.inventory(), attempt.left(), attempt.found(), attempt.kept());
+        return command.adopt() && attempt.noObjectsExisted() && !attempt.left().isEmpty()
+                ? applied.as(
+                        Phase.Applied,
+                        Command.NOTHING_ADOPTED,
+                        "nothing was taken over, because none of its objects existed in this cluster; they were created")
+                : applied;
     }
 
     /**
@@ -279,7 +276,7 @@ public final class ComponentReconciler {
         if (hasPods(component, current) || hasOperatedPods(entry)) {
             throw ApiFailure.stillTerminating("a pod of " + component);
         }
-        return inventoryWriter.write(component, current, entry.gone(since, claims.remaining(component, entry)));
+        return recordResults(component, current, entry, entry.gone(since, claims.remaining(component, entry)));
     }
 
     private boolean hasOperatedPods(InventoryEntry entry) throws ApiFailure {
@@ -316,9 +313,11 @@ public final class ComponentReconciler {
     public AppInventory recordResults(
             ComponentKey component, AppInventory current, InventoryEntry before, InventoryEntry ended)
             throws ApiFailure {
-        return current.problem() == null && before.equals(current.components().get(component.component()))
-                ? inventoryWriter.write(component, current, ended)
-                : current;
+        InventoryEditor editor = new InventoryEditor(api, component, current);
+        if (current.problem() == null && before.equals(current.components().get(component.component()))) {
+            editor.update(entry -> ended);
+        }
+        return editor.inventory();
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.qonnect.agent.reconcile;
 
 import io.qonnect.agent.inventory.AppInventory;
+import io.qonnect.agent.inventory.EntryDetails;
 import io.qonnect.agent.inventory.InventoryEntry;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.reconcile.api.ApiFailure;
@@ -10,15 +11,13 @@ import io.qonnect.agent.reconcile.claims.VolumeClaimManager;
 import io.qonnect.agent.reconcile.handover.ObjectOwnershipTransfer;
 import io.qonnect.agent.scaling.Autoscaler;
 import io.qonnect.kb.command.Command;
-import io.qonnect.kb.name.ComponentKey;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Writes the state of components to the inventory of their application. */
+/** Records commands in the inventory of their application. */
 final class InventoryWriter {
     private final MemberClusterApi api;
 
@@ -39,7 +38,8 @@ final class InventoryWriter {
             AppInventory known,
             @Nullable InventoryEntry before,
             boolean namespaceMissing,
-            Set<ObjectRef> alreadyRead)
+            Set<ObjectRef> alreadyRead,
+            EntryDetails details)
             throws ApiFailure {
         boolean runs = command.action() == Command.Action.Run;
         Set<ObjectRef> mayExist = new TreeSet<>(ComponentReconciler.refs(command));
@@ -68,7 +68,8 @@ final class InventoryWriter {
                                 .filter(ref -> refs.stream().noneMatch(ref::isSameObjectAs))
                                 .toList(),
                 command.action() == Command.Action.Release,
-                runs && isUnproven(command, keepsRunning ? before : null));
+                runs && isUnproven(command, keepsRunning ? before : null),
+                details);
         AppInventory next = new AppInventory(
                 known.application(),
                 known.resourceVersion(),
@@ -89,19 +90,5 @@ final class InventoryWriter {
         boolean isNew = before == null || before.generation() != command.generation();
         return (before != null && before.unproven())
                 || (isNew && Autoscaler.of(command).stream().anyMatch(Autoscaler::needsStartupVerification));
-    }
-
-    /** Writes the inventory entry of a component, unless it is stored already. */
-    AppInventory write(ComponentKey component, AppInventory current, InventoryEntry entry) throws ApiFailure {
-        return entry.equals(current.components().get(component.component()))
-                ? current
-                : api.write(with(current, component, entry));
-    }
-
-    private static AppInventory with(AppInventory known, ComponentKey component, InventoryEntry entry) {
-        Map<String, InventoryEntry> components = new TreeMap<>(known.components());
-        components.put(component.component(), entry);
-        return new AppInventory(
-                known.application(), known.resourceVersion(), known.namespaceCreated(), components, null);
     }
 }

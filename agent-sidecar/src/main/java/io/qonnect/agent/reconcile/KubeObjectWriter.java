@@ -2,7 +2,6 @@ package io.qonnect.agent.reconcile;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.qonnect.agent.drift.ObjectFingerprint;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.operators.OperatorManagedKinds;
 import io.qonnect.agent.reconcile.api.ApiFailure;
@@ -30,6 +29,7 @@ final class KubeObjectWriter {
     private final MemberClusterApi api;
     private final ObjectAdopter adoption;
     private final ComponentUpdatePreparer preparer;
+    private final ObjectDeleter deleter;
     private final List<String> found;
     private final List<String> kept;
 
@@ -43,9 +43,11 @@ final class KubeObjectWriter {
             MemberClusterApi api,
             ObjectAdopter adoption,
             ComponentUpdatePreparer preparer,
+            ObjectDeleter deleter,
             List<String> found,
             List<String> kept) {
         this.api = api;
+        this.deleter = deleter;
         this.adoption = adoption;
         this.preparer = preparer;
         this.found = found;
@@ -69,7 +71,7 @@ final class KubeObjectWriter {
                 // the volume claim can be recreated: it never got a volume, for example because its storage class does
                 // not exist
                 api.changes().dryRunCreate(ObjectReplacer.asNew(marked, live));
-                api.delete(ref, live);
+                deleter.deleteToReplace(live, () -> api.delete(ref, live));
                 throw ApiFailure.stillTerminating(ref.text());
             }
             if (VolumeClaimManager.isClaim(ref)) {
@@ -93,7 +95,7 @@ final class KubeObjectWriter {
         String changed;
         try {
             JsonNode stored = apply.apply(false);
-            if (ObjectFingerprint.version(stored) != ObjectFingerprint.version(live)
+            if (!content(stored).equals(content(live))
                     && OperatorManagedKinds.hasReusedImage(live) == OperatorManagedKinds.hasReusedImage(marked)) {
                 found.add("something of " + ref.text() + " had been taken away");
             }
@@ -111,6 +113,13 @@ final class KubeObjectWriter {
         } catch (ApiFailure failure) {
             return keepAsIs(live, changed + " and cannot be put back: ", failure);
         }
+    }
+
+    /** Returns an object without what changes when the agent only becomes a second owner of a field that others have set. */
+    private static JsonNode content(JsonNode object) {
+        ObjectNode content = object.deepCopy();
+        content.withObject("/metadata").remove(List.of("managedFields", "resourceVersion"));
+        return content;
     }
 
     /**

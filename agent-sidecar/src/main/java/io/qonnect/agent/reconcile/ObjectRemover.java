@@ -1,7 +1,6 @@
 package io.qonnect.agent.reconcile;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.qonnect.agent.inventory.AppInventory;
 import io.qonnect.agent.inventory.InventoryEntry;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.reconcile.api.ApiFailure;
@@ -14,6 +13,7 @@ import io.qonnect.kb.command.Command;
 import io.qonnect.kb.name.AppKey;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,20 +26,31 @@ final class ObjectRemover {
     private final OwnershipLabeler objectLabels;
     private final VolumeClaimManager claims;
     private final Command command;
-    private final AppInventory inventory;
+    private final InventoryEditor editor;
+    private final ObjectDeleter deleter;
+    private final Set<String> promised;
     private final List<ObjectRef> givenUp = new ArrayList<>();
 
+    /**
+     * Creates the remover.
+     *
+     * @param promised see {@link ReconcileContext#promised}
+     */
     ObjectRemover(
             MemberClusterApi api,
             OwnershipLabeler objectLabels,
             VolumeClaimManager claims,
             Command command,
-            AppInventory inventory) {
+            InventoryEditor editor,
+            ObjectDeleter deleter,
+            Set<String> promised) {
         this.api = api;
         this.objectLabels = objectLabels;
         this.claims = claims;
         this.command = command;
-        this.inventory = inventory;
+        this.editor = editor;
+        this.deleter = deleter;
+        this.promised = promised;
     }
 
     /** Returns the objects that stay in the cluster and are no longer the component's. */
@@ -53,11 +64,16 @@ final class ObjectRemover {
      *
      * @return the objects that are still being deleted
      */
-    List<ObjectRef> removeAll(InventoryEntry entry) throws ApiFailure {
+    List<ObjectRef> removeAll() throws ApiFailure {
+        InventoryEntry entry = editor.entry();
         List<ObjectRef> left = remove(entry.objects());
         // volume claims come last, as existing StatefulSets would create them again
         return left.isEmpty() && !entry.orphaned()
-                ? claims.removeCreated(command.component(), entry, command.forGood())
+                ? claims.removeCreated(
+                        command.component(),
+                        editor.entry().withDetails(details -> details.withoutClaimsOf(givenUp)),
+                        command.forGood(),
+                        deleter)
                 : left;
     }
 
@@ -101,18 +117,21 @@ final class ObjectRemover {
         if (live == null) {
             return false;
         }
-        if (objectLabels.isReleasedBy(live, application)
-                || ObjectOwnershipTransfer.isUsedByAnother(ref, command.component(), inventory)) {
+        boolean takenByOthers = objectLabels.belongsToInstallation(live) && !objectLabels.isOf(live, application);
+        if (takenByOthers
+                || objectLabels.isReleasedBy(live, application)
+                || ObjectOwnershipTransfer.isUsedByAnother(ref, command.component(), editor.inventory())) {
             givenUp.add(ref);
             return false;
         }
         if (!objectLabels.belongsToAnyComponent(live, application) || isOfNewerCommand(live)) {
             return false;
         }
-        if (ComponentReconciler.isDeleted(live)) {
+        if (ComponentReconciler.isDeleted(live) || promised.contains(ref.id())) {
             return true;
         }
-        if (command.action() == Command.Action.Release || (!movesAway() && ToolMarks.keeps(live))) {
+        if (command.action() == Command.Action.Release
+                || (!movesAway() && (ToolMarks.keeps(live) || command.skipped().contains(ref.id())))) {
             api.patchMetadata(ref, live, objectLabels.releasing(live, application));
             givenUp.add(ref);
             return false;
@@ -124,8 +143,15 @@ final class ObjectRemover {
             api.apply(DefaultServiceAccount.withoutAgentFields(live), true);
             return false;
         }
-        api.delete(ref, live);
-        return true;
+        if (movesAway()) {
+            deleter.deleteForMove(live, "its component left this cluster");
+            return true;
+        }
+        return deleter.discard(
+                live,
+                command.action() == Command.Action.Run
+                        ? "version " + command.generation() + " does not have it"
+                        : "its component was deleted");
     }
 
     /**

@@ -31,16 +31,8 @@ public final class ObsoleteObjectFinder {
                 .isPresent();
     }
 
-    /**
-     * Returns whether an object that the newest command no longer lists may stay until its replacement is available. A
-     * Job may not, as its work would be done twice. An autoscaler may not, as it would work against the new command. A
-     * workload with volume claims may not, as two workloads must not write to one volume.
-     */
-    public static boolean mayKeepServing(ObjectRef ref, InventoryEntry entry) {
-        boolean claims = !entry.claimed().isEmpty() || entry.objects().stream().anyMatch(VolumeClaimManager::isClaim);
-        boolean needed = ManifestKind.of(ref.apiVersion(), ref.kind())
-                .filter(ManifestKind::isNeededToServe)
-                .isPresent();
-        return isWorkload(ref) ? !claims : needed;
+    /** Returns whether a component lists volume claims or has StatefulSets that create some. */
+    public static boolean hasClaims(InventoryEntry entry) {
+        return !entry.claimed().isEmpty() || entry.objects().stream().anyMatch(VolumeClaimManager::isClaim);
     }
 }

@@ -2,7 +2,6 @@ package io.qonnect.agent.reconcile;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.agent.drift.AgentOwnedFields;
-import io.qonnect.agent.inventory.InventoryEntry;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.agent.reconcile.api.MemberClusterApi;
@@ -12,7 +11,6 @@ import io.qonnect.kb.application.reading.manifest.ManifestKind;
 import io.qonnect.kb.command.Command;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 
 /**
  * Preserves the replica count of a workload that is scaled by an autoscaler of its component. The agent does not apply
@@ -26,22 +24,13 @@ public final class ReplicaCountPreserver {
     private final MemberClusterApi api;
     private final ObjectUpdateApi updateApi;
     private final Command command;
-    private final Supplier<Optional<InventoryEntry>> entry;
+    private final InventoryEditor editor;
 
-    /**
-     * Creates an instance for one command.
-     *
-     * @param entry returns the component's inventory entry
-     */
-    ReplicaCountPreserver(
-            MemberClusterApi api,
-            ObjectUpdateApi updateApi,
-            Command command,
-            Supplier<Optional<InventoryEntry>> entry) {
+    ReplicaCountPreserver(MemberClusterApi api, ObjectUpdateApi updateApi, Command command, InventoryEditor editor) {
         this.api = api;
         this.updateApi = updateApi;
         this.command = command;
-        this.entry = entry;
+        this.editor = editor;
     }
 
     /**
@@ -81,8 +70,7 @@ public final class ReplicaCountPreserver {
     /** Returns the number of replicas of the workload that this command replaces; 0 = it no longer exists. */
     private int previousReplicas(ObjectRef ref) throws ApiFailure {
         ObjectRef standIn = ObjectReplacer.temporaryDeploymentRef(ref, command);
-        InventoryEntry inventoryEntry = entry.get().orElse(null);
-        return inventoryEntry != null && inventoryEntry.objects().contains(standIn)
+        return editor.entry().objects().contains(standIn)
                 ? api.find(standIn)
                         .map(live -> live.path("spec").path(REPLICAS).asInt())
                         .orElse(0)
@@ -104,7 +92,7 @@ public final class ReplicaCountPreserver {
                             .equals(desiredObject.at("/metadata/name").asText())
                     && target.path("kind")
                             .asText("Deployment")
-                            .equals(desiredObject.path("kind").asText())) {
+                            .equalsIgnoreCase(desiredObject.path("kind").asText())) {
                 return Optional.of(spec.path("minReplicas")
                         .asInt(spec.path("minReplicaCount").asInt(1)));
             }

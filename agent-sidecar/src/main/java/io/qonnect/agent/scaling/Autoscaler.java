@@ -7,6 +7,7 @@ import io.qonnect.kb.command.Command;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,10 +34,12 @@ public record Autoscaler(ObjectRef target, @Nullable ObjectRef scaledObject, boo
                         || settings.path("idleReplicaCount").asInt(1) == 0);
     }
 
-    /** Returns the autoscalers that a command lists, and those that operators create for its objects. */
+    /** Returns the autoscalers that a command lists or shares, and those that operators create for its objects. */
     public static List<Autoscaler> of(Command command) {
         List<Autoscaler> all = new ArrayList<>();
-        for (JsonNode object : command.objects()) {
+        for (JsonNode object : Stream.concat(command.objects().stream(), command.shared().stream())
+                .distinct()
+                .toList()) {
             ObjectRef ref = ObjectRef.of(object);
             JsonNode spec = object.path("spec");
             OperatorManagedKinds.of(ref)

@@ -21,7 +21,13 @@ class ObservedWorkTest {
 
     private BatchJobStatus work() {
         InventoryEntry entry = new InventoryEntry(ClusterFixture.STAMP, 1, Command.Action.Run, List.of(CRON_JOB), null);
-        return BatchJobFinder.running(cluster.observed, OwnershipLabeler.owner(ClusterFixture.KEY), entry, List.of());
+        return BatchJobFinder.running(
+                cluster.observed,
+                OwnershipLabeler.owner(ClusterFixture.KEY),
+                entry,
+                List.of(),
+                job -> false,
+                cronJob -> false);
     }
 
     @Test

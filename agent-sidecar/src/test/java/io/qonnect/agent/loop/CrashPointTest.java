@@ -7,9 +7,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.agent.inventory.AppInventory;
 import io.qonnect.agent.inventory.InventoryEntry;
 import io.qonnect.agent.inventory.ObjectRef;
+import io.qonnect.agent.observe.ObjectOwner;
+import io.qonnect.agent.observe.WorkloadView;
 import io.qonnect.agent.reconcile.ComponentReconciler;
 import io.qonnect.agent.reconcile.InMemoryMemberApi;
 import io.qonnect.agent.reconcile.InMemoryMemberApi.Died;
+import io.qonnect.agent.reconcile.ObsoleteObjectFinder;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.name.ComponentKey;
@@ -120,9 +123,33 @@ class CrashPointTest {
         loop.listed();
         for (Command command : commands) {
             loop.command(command);
+            becomeAvailable(loop, command);
             threads.pass(60_000);
         }
         threads.pass(600_000);
+    }
+
+    private static void becomeAvailable(AgentLoop loop, Command command) {
+        ObjectOwner owner = OwnershipLabeler.owner(command.component());
+        ComponentReconciler.refs(command).stream()
+                .filter(ObsoleteObjectFinder::isWorkload)
+                .forEach(ref -> loop.watched()
+                        .workload(new WorkloadView(
+                                ref,
+                                owner,
+                                command.stamp().text(),
+                                false,
+                                true,
+                                1,
+                                1,
+                                1,
+                                1,
+                                1,
+                                false,
+                                "1",
+                                false,
+                                null)));
+        loop.changed(owner);
     }
 
     /** Returns what compaction leaves in a topic: the last command of each component. */

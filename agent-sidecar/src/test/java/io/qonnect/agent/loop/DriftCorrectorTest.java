@@ -216,6 +216,7 @@ class DriftCorrectorTest {
                         null,
                         null,
                         null,
+                        false,
                         null));
         loop.changed(OwnershipLabeler.owner(WEB));
         threads.pass(1_000);

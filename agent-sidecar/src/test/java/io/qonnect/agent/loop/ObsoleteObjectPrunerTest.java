@@ -17,7 +17,9 @@ import io.qonnect.kb.command.Command;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.record.Json;
+import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -64,25 +66,21 @@ class ObsoleteObjectPrunerTest {
     }
 
     @Test
-    void removesTheOldDeploymentAfterTenMinutes() {
-        threads.pass(590_000);
+    void keepsTheOldDeploymentHoweverLongTheNewOneIsStuck() {
+        threads.pass(Duration.ofDays(1).toMillis());
         assertThat(isThere(OLD)).isTrue();
-
-        threads.pass(15_000);
-        assertThat(isThere(OLD)).isFalse();
+        assertThat(isThere(OLD_CONFIG)).isTrue();
     }
 
     @Test
-    void removesTheOldDeploymentSoonIfNodesAreFull() {
+    void keepsTheOldDeploymentIfNodesAreFull() {
         HealthIssue issue = new HealthIssue("Unschedulable", "Insufficient cpu", false);
         loop.watched().workload(workload(NEW, 2, 0));
         loop.watched().replicaSet(new ReplicaSetView("shop", "new-1", "new", "1"));
         loop.watched().pod(new PodView(OWNER, "new-1-a", "", "new-1", "", Resources.ZERO, false, false, false, issue));
         loop.changed(OWNER);
+        threads.pass(3_600_000);
         assertThat(isThere(OLD)).isTrue();
-
-        threads.pass(5_000);
-        assertThat(isThere(OLD)).isFalse();
     }
 
     @Test
@@ -125,7 +123,11 @@ class ObsoleteObjectPrunerTest {
         threads.pass(10_000);
 
         assertThat(api.find(OLD_CONFIG).map(OwnershipLabeler::ownerOf)).contains(OwnershipLabeler.owner(DB));
-        assertThat(last()).isEqualTo(CopyCondition.Available);
+        assertThat(reports.components)
+                .filteredOn(report -> report.component().equals(DB))
+                .last()
+                .extracting(ComponentReport::condition)
+                .isEqualTo(CopyCondition.Available);
     }
 
     private boolean isThere(ObjectRef ref) {

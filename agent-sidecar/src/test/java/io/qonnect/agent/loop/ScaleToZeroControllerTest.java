@@ -55,7 +55,16 @@ class ScaleToZeroControllerTest {
         loop.command(next);
         loop.watched()
                 .object(new ObjectView(
-                        SCALER, OWNER, next.stamp().text(), false, ObjectView.Health.Current, null, null, null, null));
+                        SCALER,
+                        OWNER,
+                        next.stamp().text(),
+                        false,
+                        ObjectView.Health.Current,
+                        null,
+                        null,
+                        null,
+                        false,
+                        null));
     }
 
     private void pods(int wanted, int ready, @Nullable HealthIssue failure) {

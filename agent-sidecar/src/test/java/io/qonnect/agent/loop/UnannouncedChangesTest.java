@@ -54,6 +54,7 @@ class UnannouncedChangesTest {
                         cronJob == null ? new OperatorManagedPods(OF_PODS, 1, true, "", null, null, null, null) : null,
                         null,
                         null,
+                        false,
                         cronJob));
         loop.changed(owner);
     }
@@ -103,7 +104,7 @@ class UnannouncedChangesTest {
     void confirmsASuspensionOnceTheControllerMustHaveSeenIt() {
         run(
                 new ObjectRef("batch/v1", "CronJob", "shop", "bill"),
-                new CronJobView(true, Instant.EPOCH, null, List.of()));
+                new CronJobView(true, Instant.EPOCH, null, List.of(), false));
         assertThat(last().workOrNone().schedules())
                 .containsExactly(new BatchJobStatus.Schedule("bill", false, null, Instant.EPOCH));
 

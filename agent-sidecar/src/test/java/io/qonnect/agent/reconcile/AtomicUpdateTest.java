@@ -108,7 +108,9 @@ class AtomicUpdateTest {
         run(1, deployment("web", "app: web", 1));
 
         CommandOutcome outcome = reconciler.reconcile(
-                command(2, null, deployment("web", "app: other", 2)), api.inventory(SHOP.application()), false);
+                command(2, null, deployment("web", "app: other", 2)),
+                api.inventory(SHOP.application()),
+                ReconcileContext.alone(false));
 
         assertThat(outcome.phase()).as(outcome.message()).isEqualTo(Phase.Applied);
         ObjectRef standIn = new ObjectRef("apps/v1", "Deployment", "shop", "web-until-7.2");

@@ -244,7 +244,8 @@ class ComponentReconcilerTest {
     void keepsOnlyServingObjectsDuringAReplacement() {
         act(run(1, "Service", "Deployment", "Job", "HorizontalPodAutoscaler"));
 
-        CommandOutcome outcome = reconciler.reconcile(run(2, named("worker")), inventory(), false);
+        CommandOutcome outcome =
+                reconciler.reconcile(run(2, named("worker")), inventory(), ReconcileContext.alone(false));
 
         assertThat(outcome.phase()).isEqualTo(Phase.Applied);
         assertThat(api.objects.keySet())
@@ -261,7 +262,7 @@ class ComponentReconcilerTest {
         claim.withObject("/spec/resources/requests").put("storage", "1Gi");
         act(run(1, claim, object("ConfigMap"), object("Deployment")));
 
-        reconciler.reconcile(run(2, claim, named("worker")), inventory(), false);
+        reconciler.reconcile(run(2, claim, named("worker")), inventory(), ReconcileContext.alone(false));
 
         assertThat(api.objects.keySet())
                 .extracting(ObjectRef::text)

@@ -103,7 +103,7 @@ class ExclusiveWorkloadStartGuardTest {
         Command command = new Command(
                 WEB, new Stamp(7, 2), 1, Command.Action.Run, 2, new ReportPosition("me", 10), List.of(renamed), false);
 
-        reconciler.reconcile(command, api.inventory(WEB.application()), false);
+        reconciler.reconcile(command, api.inventory(WEB.application()), ReconcileContext.alone(false));
 
         assertThat(api.objects).containsOnlyKeys(ObjectRef.of(renamed));
     }

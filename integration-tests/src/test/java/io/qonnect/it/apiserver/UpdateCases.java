@@ -10,6 +10,7 @@ import io.qonnect.agent.kubernetes.client.KubeClients;
 import io.qonnect.agent.reconcile.CommandOutcome;
 import io.qonnect.agent.reconcile.CommandOutcome.Phase;
 import io.qonnect.agent.reconcile.ComponentReconciler;
+import io.qonnect.agent.reconcile.ReconcileContext;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.it.agent.LeastRights;
@@ -389,7 +390,8 @@ abstract class UpdateCases extends ApiServerContractTest {
                 .atMost(Duration.ofSeconds(60))
                 .pollInterval(Duration.ofMillis(100))
                 .until(() -> {
-                    CommandOutcome outcome = reconciler.reconcile(command, agent.inventory(application), alone);
+                    CommandOutcome outcome =
+                            reconciler.reconcile(command, agent.inventory(application), ReconcileContext.alone(alone));
                     last.set(outcome);
                     return outcome.phase() != Phase.Waiting && outcome.phase() != Phase.Retry;
                 });

@@ -34,4 +34,17 @@ public final class IngressAddressReader {
                 .sorted()
                 .toList();
     }
+
+    /** Returns whether an object needs an address and has none. An address that its manifest gives to external-dns counts. */
+    public static boolean awaitsAddress(JsonNode object, String kind) {
+        List<String> addresses = of(object, kind);
+        return addresses != null
+                && addresses.isEmpty()
+                && object.at("/spec/externalIPs").isEmpty()
+                && object.at("/metadata/annotations")
+                        .propertyStream()
+                        .noneMatch(annotation -> annotation.getKey().startsWith("external-dns.")
+                                && annotation.getKey().endsWith("/target")
+                                && !annotation.getValue().asText().isBlank());
+    }
 }

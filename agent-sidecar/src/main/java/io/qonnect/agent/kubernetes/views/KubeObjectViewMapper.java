@@ -54,7 +54,7 @@ public final class KubeObjectViewMapper {
                 foreign ? null : PodIssueDetector.of(pod),
                 foreign ? List.of() : PodStabilityReader.of(pod),
                 foreign ? null : PodStabilityReader.end(pod),
-                foreign ? List.of() : claims(pod));
+                claims(pod));
     }
 
     private static List<String> claims(JsonNode pod) {
@@ -107,7 +107,8 @@ public final class KubeObjectViewMapper {
                 kind.equals("StatefulSet") && isHeldByOldPods(object.path("spec")),
                 object.path("metadata").has("deletionTimestamp")
                         ? BlockingFinalizerDetector.blockingIssue(object, ref)
-                        : failure(object, ref));
+                        : failure(object, ref),
+                RolloutStatus.stage(object, kind));
     }
 
     private static String revision(JsonNode object, String kind) {

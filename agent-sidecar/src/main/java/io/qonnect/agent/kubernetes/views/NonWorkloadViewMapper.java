@@ -9,6 +9,7 @@ import io.qonnect.agent.observe.ObjectView;
 import io.qonnect.agent.observe.ObjectView.Health;
 import io.qonnect.agent.operators.OperatorManagedKinds;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
+import io.qonnect.agent.reconcile.fields.CronJobSuspension;
 
 /** Derives the state of an object that is not a workload, by the rule for its kind. */
 public final class NonWorkloadViewMapper {
@@ -37,6 +38,7 @@ public final class NonWorkloadViewMapper {
                         ? BlockingFinalizerDetector.blockingIssue(object, ref)
                         : health == Health.Current ? null : rule.healthIssue(object, ref, health == Health.Failed),
                 IngressAddressReader.of(object, kind),
+                IngressAddressReader.awaitsAddress(object, kind),
                 ObjectView.isCronJob(ref) ? cronJob(object) : null);
     }
 
@@ -46,7 +48,8 @@ public final class NonWorkloadViewMapper {
                 object.at("/spec/suspend").asBoolean(),
                 ContainerExitDescriber.time(object.at("/metadata/creationTimestamp")),
                 lastRun.isTextual() ? ContainerExitDescriber.time(lastRun) : null,
-                object.at("/status/active").findValuesAsText("name"));
+                object.at("/status/active").findValuesAsText("name"),
+                CronJobSuspension.isSuspendedByHand(object));
     }
 
     /**

@@ -2,6 +2,7 @@ package io.qonnect.agent.kubernetes.views;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import java.util.Set;
 
 /**
  * A container of a pod.
@@ -46,12 +47,32 @@ record PodContainer(JsonNode pod, JsonNode status, boolean init) {
 
     /**
      * Returns whether the container has ended as expected: init containers and Jobs end when their work is done, all
-     * others must keep running.
+     * others must keep running. The kubelet stops a sidecar when the pod ends, with whatever exit code.
      */
     boolean isDone(JsonNode ended) {
+        if (isSidecar() && (pod.path("metadata").has("deletionTimestamp") || hasPodEnded())) {
+            return true;
+        }
         boolean runsOn = init
                 ? isSidecar()
                 : pod.path("spec").path("restartPolicy").asText("Always").equals("Always");
         return ended.path("exitCode").asInt() == 0 && !runsOn;
+    }
+
+    /** Returns whether every main container has ended and is not restarted. */
+    private boolean hasPodEnded() {
+        return hasSucceeded(pod)
+                || Set.of("Succeeded", "Failed")
+                        .contains(pod.at("/status/phase").asText());
+    }
+
+    /** Returns whether all main containers of a Job's pod have succeeded. The pod's phase says so only a moment later. */
+    static boolean hasSucceeded(JsonNode pod) {
+        JsonNode statuses = pod.at("/status/containerStatuses");
+        return !statuses.isEmpty()
+                && !pod.at("/spec/restartPolicy").asText("Always").equals("Always")
+                && statuses.valueStream()
+                        .allMatch(status ->
+                                status.at("/state/terminated/exitCode").asInt(-1) == 0);
     }
 }

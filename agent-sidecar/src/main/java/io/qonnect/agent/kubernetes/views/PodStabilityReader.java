@@ -57,7 +57,8 @@ final class PodStabilityReader {
      */
     static @Nullable PodTermination end(JsonNode pod) {
         String phase = pod.path("status").path("phase").asText();
-        if (!phase.equals("Succeeded") && !phase.equals("Failed")) {
+        boolean succeeded = phase.equals("Succeeded") || (!phase.equals("Failed") && PodContainer.hasSucceeded(pod));
+        if (!succeeded && !phase.equals("Failed")) {
             return null;
         }
         Instant at = ContainerExitDescriber.time(pod.path("metadata").path("creationTimestamp"));
@@ -69,11 +70,11 @@ final class PodStabilityReader {
             at = finished.isAfter(at) ? finished : at;
             Duration ran = ContainerExitDescriber.runTime(ended);
             lived = ran.compareTo(lived) > 0 ? ran : lived;
-            if (ended.path("exitCode").asInt() != 0) {
+            if (ended.path("exitCode").asInt() != 0 && !container.isDone(ended)) {
                 failure = HealthIssue.worse(failure, ContainerExitDescriber.exitIssue(container, ended, false));
             }
         }
-        if (phase.equals("Succeeded")) {
+        if (succeeded) {
             return new PodTermination(at, lived, null);
         }
         String reason = pod.path("status").path("reason").asText();

@@ -1,6 +1,7 @@
 package io.qonnect.agent.kubernetes.views;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.agent.observe.WorkloadView;
 
 /**
  * Progress of a workload's rollout, counted by the rules of its kind as kubectl rollout status and kstatus do.
@@ -67,6 +68,34 @@ record RolloutStatus(int wanted, int total, int updated, int ready, int availabl
         int left = spec.has("completions") ? spec.path("completions").asInt() - succeeded : open;
         int wanted = spec.path("suspend").asBoolean() ? 0 : Math.max(0, Math.min(parallel, left));
         return new RolloutStatus(wanted, active, active, count(status, "ready"), count(status, "ready"));
+    }
+
+    static WorkloadView.Stage stage(JsonNode object, String kind) {
+        JsonNode spec = object.path("spec");
+        JsonNode status = object.path("status");
+        if (kind.equals("Job")) {
+            if (count(status, "succeeded") > 0
+                    || !status.at("/uncountedTerminatedPods/succeeded").isEmpty()) {
+                return WorkloadView.Stage.PartlyDone;
+            }
+            return spec.path("suspend").asBoolean() || spec.path("parallelism").asInt(1) == 0
+                    ? WorkloadView.Stage.Suspended
+                    : WorkloadView.Stage.Normal;
+        }
+        return keepsOldPods(spec, status, kind) ? WorkloadView.Stage.PartialRollout : WorkloadView.Stage.Normal;
+    }
+
+    /** Returns whether the update strategy keeps pods at an earlier revision. A partition does so also while such a pod is missing. */
+    private static boolean keepsOldPods(JsonNode spec, JsonNode status, String kind) {
+        JsonNode strategy = spec.path("updateStrategy");
+        if (isOnDelete(strategy)) {
+            return kind.equals("DaemonSet")
+                    ? count(status, "updatedNumberScheduled") < count(status, "currentNumberScheduled")
+                    : count(status, "updatedReplicas") < count(status, "replicas");
+        }
+        return strategy.at("/rollingUpdate/partition").asInt() > 0
+                && spec.path("replicas").asInt(1) > 0
+                && !status.path("currentRevision").equals(status.path("updateRevision"));
     }
 
     private static boolean isOnDelete(JsonNode strategy) {

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -123,12 +124,19 @@ public final class MemberClusterWatch implements AutoCloseable {
         ChangeForwarder<FingerprintedView<ObjectView>> relay = new ChangeForwarder<>(
                 seen -> id(seen.view().ref()),
                 seen -> {
-                    loop.watched().object(seen.view());
+                    ObjectView before = loop.watched().object(seen.view());
                     loop.onObserved(seen.view().ref(), seen.mark());
                     loop.changed(seen.view().owner());
+                    if (before != null && !before.owner().equals(seen.view().owner())) {
+                        loop.changed(before.owner());
+                    }
                 },
                 (id, version) -> objectGone(ref(apiVersion, kind, id), version));
-        relay.counts = false;
+        loop.watched().setListing(apiVersion, kind, true);
+        relay.onFirstList = () -> {
+            loop.watched().setListing(apiVersion, kind, false);
+            loop.kindListed();
+        };
         OnDemandWatch<FingerprintedView<ObjectView>> watch = new OnDemandWatch<>(
                 http,
                 kinds,
@@ -191,6 +199,10 @@ public final class MemberClusterWatch implements AutoCloseable {
     private void pod(PodView pod) {
         PodView before = loop.watched().pod(pod);
         podChanged(before, loop.watched().pod(pod.id()));
+        if (!pod.claims().isEmpty() && (before == null || !before.node().equals(pod.node()))) {
+            loop.claimMounted(Objects.requireNonNullElse(loop.watched().pod(pod.id()), pod)
+                    .owner());
+        }
     }
 
     private void podGone(String id) {
@@ -233,7 +245,7 @@ public final class MemberClusterWatch implements AutoCloseable {
         private final DeletionListener gone;
         private final Set<String> known = new HashSet<>();
         private boolean listed;
-        private boolean counts = true;
+        private Runnable onFirstList = MemberClusterWatch.this::listedOnce;
 
         ChangeForwarder(Function<T, String> id, Consumer<T> seen, DeletionListener gone) {
             this.id = id;
@@ -248,9 +260,9 @@ public final class MemberClusterWatch implements AutoCloseable {
                 views.forEach(v -> missing.remove(id.apply(v)));
                 missing.forEach(key -> forget(key, Long.MAX_VALUE));
                 views.forEach(this::recordObservation);
-                if (!listed && counts) {
+                if (!listed) {
                     listed = true;
-                    listedOnce();
+                    onFirstList.run();
                 }
             });
         }

@@ -148,7 +148,7 @@ public final class OwnershipLabeler {
      * {@code stringData} were applied, the server would record no owner for the stored values: a key that a later
      * manifest omits would stay, and changes by others would not be noticed.
      */
-    private static void encodeStringData(ObjectNode secret) {
+    public static void encodeStringData(ObjectNode secret) {
         JsonNode texts = secret.path("stringData");
         JsonNode data = secret.path("data");
         boolean valid = texts.isObject() && (data.isObject() || data.isMissingNode() || data.isNull());
@@ -241,5 +241,16 @@ public final class OwnershipLabeler {
     /** Returns whether a live object belongs to any component of this installation. */
     public boolean belongsToInstallation(JsonNode live) {
         return live.path("metadata").path("labels").path(SYSTEM).asText().equals(systemId);
+    }
+
+    public String systemId() {
+        return systemId;
+    }
+
+    /** Returns the labels that make an object a component's. */
+    public ObjectNode labelsOf(ComponentKey component) {
+        ObjectNode labels = Json.mapper().createObjectNode().put(MANAGED_BY, QONNECT);
+        label(labels, component);
+        return labels;
     }
 }

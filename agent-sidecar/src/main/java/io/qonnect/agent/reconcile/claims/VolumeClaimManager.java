@@ -3,7 +3,9 @@ package io.qonnect.agent.reconcile.claims;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.agent.inventory.InventoryEntry;
 import io.qonnect.agent.inventory.ObjectRef;
+import io.qonnect.agent.inventory.OperatorClaim;
 import io.qonnect.agent.reconcile.ComponentReconciler;
+import io.qonnect.agent.reconcile.ObjectDeleter;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.agent.reconcile.api.MemberClusterApi;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
@@ -12,8 +14,10 @@ import io.qonnect.kb.command.Command;
 import io.qonnect.kb.name.ComponentKey;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 
@@ -23,7 +27,7 @@ import java.util.regex.Pattern;
  * not when it moves. The reasons are explained in docs/decisions.md.
  */
 public final class VolumeClaimManager {
-    private static final String KIND = "PersistentVolumeClaim";
+    static final String KIND = "PersistentVolumeClaim";
     private static final Pattern ORDINAL = Pattern.compile("-[0-9]+");
 
     private final MemberClusterApi api;
@@ -45,7 +49,8 @@ public final class VolumeClaimManager {
         return created;
     }
 
-    private static Set<String> createdNames(JsonNode statefulSet) {
+    /** Returns the name prefixes of the volume claims that a StatefulSet creates. */
+    public static Set<String> createdNames(JsonNode statefulSet) {
         String name = statefulSet.path("metadata").path("name").asText();
         Set<String> created = new TreeSet<>();
         statefulSet
@@ -54,6 +59,10 @@ public final class VolumeClaimManager {
                 .forEach(
                         claim -> created.add(claim.path("metadata").path("name").asText() + "-" + name));
         return created;
+    }
+
+    public static ObjectRef ref(String namespace, String name) {
+        return new ObjectRef("v1", KIND, namespace, name);
     }
 
     public static boolean isClaim(ObjectRef ref) {
@@ -77,25 +86,48 @@ public final class VolumeClaimManager {
             }
         }
         createdBy(component, entry).forEach(live -> left.add(ObjectRef.of(live)));
+        for (String name : entry.details().operatorClaims().keySet()) {
+            ObjectRef ref = ref(component.application().namespace(), name);
+            api.find(ref)
+                    .filter(live -> holdsData(live) && !ComponentReconciler.isDeleted(live))
+                    .ifPresent(live -> left.add(ref));
+        }
         return left;
     }
 
     /**
-     * Deletes the volume claims that the component's StatefulSets created.
+     * Deletes the volume claims that the component's StatefulSets created, and those that its deleted objects owned.
      *
      * @param forGood whether to delete also claims that hold data, unless their resource policy keeps them
      * @return the claims that still existed
      */
-    public List<ObjectRef> removeCreated(ComponentKey component, InventoryEntry entry, boolean forGood)
-            throws ApiFailure {
+    public List<ObjectRef> removeCreated(
+            ComponentKey component, InventoryEntry entry, boolean forGood, ObjectDeleter deleter) throws ApiFailure {
+        Map<ObjectRef, JsonNode> claims = new TreeMap<>();
+        createdBy(component, entry).forEach(live -> claims.put(ObjectRef.of(live), live));
+        for (Map.Entry<String, OperatorClaim> each :
+                entry.details().operatorClaims().entrySet()) {
+            ObjectRef ref = ref(component.application().namespace(), each.getKey());
+            if (each.getValue().owned()) {
+                ObjectDeleter.removeOwners(api, ref);
+                api.find(ref)
+                        .filter(live -> forGood
+                                && !OwnershipLabeler.isOurs(live)
+                                && live.at("/metadata/ownerReferences").isEmpty())
+                        .ifPresent(live -> claims.put(ref, live));
+            }
+        }
         List<ObjectRef> left = new ArrayList<>();
-        for (JsonNode live : createdBy(component, entry)) {
-            if (forGood ? !ToolMarks.keeps(live) : !holdsData(live)) {
-                ObjectRef ref = ObjectRef.of(live);
+        for (JsonNode live : claims.values()) {
+            ObjectRef ref = ObjectRef.of(live);
+            OperatorClaim owned = entry.details().operatorClaims().get(ref.name());
+            boolean goes = RetainedClaim.of(live).isEmpty() && (forGood ? !ToolMarks.keeps(live) : !holdsData(live));
+            String cause =
+                    forGood ? "its component was deleted" : "its component left this cluster, and it held no data";
+            if (goes
+                    && (ComponentReconciler.isDeleted(live)
+                            || deleter.discardClaim(live, owned == null ? "" : owned.object(), cause))) {
                 left.add(ref);
-                if (!ComponentReconciler.isDeleted(live)) {
-                    api.delete(ref, live);
-                }
             }
         }
         return left;
@@ -137,6 +169,10 @@ public final class VolumeClaimManager {
         return isClaim(ref)
                 && some.stream()
                         .anyMatch(namePrefix -> others.contains(namePrefix) && isCreatedFrom(ref.name(), namePrefix));
+    }
+
+    static boolean isCreatedFrom(String name, Set<String> namePrefixes) {
+        return namePrefixes.stream().anyMatch(namePrefix -> isCreatedFrom(name, namePrefix));
     }
 
     private static boolean isCreatedFrom(String name, String namePrefix) {

@@ -37,15 +37,27 @@ public final class AdoptedPodTemplatePreserver {
         if (template == null || annotation.isEmpty()) {
             return;
         }
-        // The workload may be passing to another component. The stored hash then covers the previous component's label,
-        // so also compute the hash with that label.
+        // The workload may be passing to another component or application. The stored hash then covers the previous
+        // owner's labels, so also compute the hash with these.
         ObjectNode asBefore = marked.deepCopy();
         asBefore.withObject(template + "/metadata/labels")
-                .put(OwnershipLabeler.COMPONENT, OwnershipLabeler.ownerOf(live).component());
+                .put(OwnershipLabeler.COMPONENT, OwnershipLabeler.ownerOf(live).component())
+                .put(
+                        OwnershipLabeler.APPLICATION,
+                        OwnershipLabeler.ownerOf(live).application());
         String wanted = hash(marked, template);
         if (annotation.equals(wanted) || annotation.equals(hash(asBefore, template))) {
             removeLabels(marked, template);
             marked.withObject("/metadata/annotations").put(ANNOTATION, wanted);
+        }
+    }
+
+    /** Adds to a patch of an adopted workload's annotations the hash for its next owner, if the pod template is unchanged. */
+    static void passOn(ObjectNode marked, JsonNode live, ObjectNode annotations) {
+        keep(marked, live);
+        JsonNode hash = marked.at("/metadata/annotations").path(ANNOTATION);
+        if (hash.isTextual()) {
+            annotations.set(ANNOTATION, hash);
         }
     }
 

@@ -7,18 +7,19 @@ import io.qonnect.agent.reconcile.ObsoleteObjectFinder;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.agent.reconcile.api.ObjectUpdateApi;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
+import io.qonnect.kb.record.Json;
 import java.util.List;
 
 /**
- * Keeps the pods of a workload running when another component takes the workload over. Changing the component label in
- * the pod template would restart the pods, so the template keeps the previous component's name until a new manifest
- * changes something else in the template.
+ * Keeps the pods of a workload running when another component or application takes the workload over. Changing the owner's
+ * labels in the pod template would restart the pods, so the template names the previous owner until a new manifest changes
+ * something else in the template.
  */
 public final class InheritedPodTemplatePreserver {
     private InheritedPodTemplatePreserver() {}
 
     /**
-     * Copies the component label of the live pod template to the object to apply, if a dry run shows no other change to
+     * Copies the owner labels of the live pod template to the object to apply, if a dry run shows no other change to
      * the template.
      */
     public static void keep(ObjectNode marked, JsonNode live, ObjectUpdateApi updateApi) throws ApiFailure {
@@ -28,16 +29,22 @@ public final class InheritedPodTemplatePreserver {
             return;
         }
         String labels = template + "/metadata/labels";
-        JsonNode earlier = live.at(labels).path(OwnershipLabeler.COMPONENT);
-        JsonNode wanted = marked.at(labels).path(OwnershipLabeler.COMPONENT);
-        if (!earlier.isTextual() || !wanted.isTextual() || earlier.equals(wanted)) {
+        ObjectNode earlier = Json.mapper().createObjectNode();
+        for (String label : List.of(OwnershipLabeler.APPLICATION, OwnershipLabeler.COMPONENT)) {
+            JsonNode before = live.at(labels).path(label);
+            JsonNode wanted = marked.at(labels).path(label);
+            if (before.isTextual() && wanted.isTextual() && !before.equals(wanted)) {
+                earlier.set(label, before);
+            }
+        }
+        if (earlier.isEmpty()) {
             return;
         }
         ObjectNode unchanged = marked.deepCopy();
-        unchanged.withObject(labels).set(OwnershipLabeler.COMPONENT, earlier);
+        unchanged.withObject(labels).setAll(earlier);
         unchanged.withObject("/metadata").remove(List.of("uid", "resourceVersion"));
         if (leavesTemplate(unchanged, live, template, updateApi)) {
-            marked.withObject(labels).set(OwnershipLabeler.COMPONENT, earlier);
+            marked.withObject(labels).setAll(earlier);
         }
     }
 

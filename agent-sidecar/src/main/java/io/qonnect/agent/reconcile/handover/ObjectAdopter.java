@@ -8,6 +8,7 @@ import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.agent.reconcile.api.ObjectUpdateApi;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
+import io.qonnect.agent.reconcile.jobs.JobRunPolicy;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.record.Json;
 import java.util.ArrayList;
@@ -19,7 +20,7 @@ import java.util.Set;
 /**
  * Adopts objects that somebody else created, if the application asks for adoption. All objects are checked with a dry
  * run before the first one is changed. The agent becomes the only owner of the fields that the manifest sets, so that a
- * later manifest can remove these fields. Fields that others added keep their owners.
+ * later manifest can remove these fields. The agent also takes over what the former manager set in the spec of the pods, so that a variable or volume that the manifest no longer has does not stay. Other fields keep their owners.
  */
 public final class ObjectAdopter {
     private static final Set<String> CONFIGURATION = Set.of("ConfigMap", "Secret");
@@ -116,11 +117,16 @@ public final class ObjectAdopter {
      * @param reconfigured whether the manifest changes configuration that the pods may read as environment variables
      */
     private JsonNode take(ObjectRef ref, Attempt tried, JsonNode live, boolean reconfigured) throws ApiFailure {
-        ArrayNode owners = ownersWithout(AgentOwnedFields.tree(tried.then()), live);
-        ObjectNode taken = (owners.isEmpty() ? live : updateApi.changeOwners(ref, live, owners)).deepCopy();
+        JsonNode fields = AgentOwnedFields.tree(tried.then());
+        ArrayNode owners = ownersWithout(fields, live);
         String template = OwnershipLabeler.template(ref);
+        boolean leftovers = template != null
+                && !JobRunPolicy.isJob(ref)
+                && FormerManagerFields.transfer(owners, live, fields, template);
+        ObjectNode taken = (owners.isEmpty() ? live : updateApi.changeOwners(ref, live, owners)).deepCopy();
+        JsonNode then = leftovers ? attempt(tried.marked(), taken) : tried.then();
         if (template != null
-                && tried.then().at(template).equals(live.at(template))
+                && then.at(template).equals(live.at(template))
                 && !(reconfigured && tried.marked().at(template + "/metadata").has("annotations"))) {
             AdoptedPodTemplatePreserver.annotate(taken, tried.marked(), template);
         }

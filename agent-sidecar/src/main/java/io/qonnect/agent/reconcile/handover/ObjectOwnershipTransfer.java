@@ -9,6 +9,7 @@ import io.qonnect.agent.reconcile.ComponentReconciler;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.agent.reconcile.claims.VolumeClaimManager;
 import io.qonnect.kb.application.ObjectIds;
+import io.qonnect.kb.application.PodPolicyMatcher;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.name.ComponentKey;
 import java.util.List;
@@ -16,6 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -24,7 +26,7 @@ import java.util.stream.Stream;
  * that records the command. From then on the previous owner's command leaves these objects alone, even when that
  * command is executed again or stops its component.
  *
- * <p>Configuration and service accounts are not moved: several components may share them, and the last of these
+ * <p>Configuration, accounts and policies are not moved: several components may share them, and the last of these
  * components removes them.
  */
 public final class ObjectOwnershipTransfer {
@@ -43,9 +45,17 @@ public final class ObjectOwnershipTransfer {
         boolean keepsRunning =
                 own != null && own.action() == Command.Action.Run && own.generation() == command.generation();
         List<ObjectRef> givenUp = own != null && keepsRunning ? own.givenUp() : List.of();
-        List<JsonNode> objects = Stream.concat(command.shared().stream(), command.objects().stream())
+        Set<String> handedOver = own != null && keepsRunning ? own.details().handedOver() : Set.of();
+        // a shared autoscaler comes after its target, which KEDA's webhook looks up
+        Map<Boolean, List<JsonNode>> shared = command.shared().stream()
+                .collect(Collectors.partitioningBy(object -> PodPolicyMatcher.isAutoscaler(ObjectIds.of(object))));
+        List<JsonNode> objects = Stream.of(shared.get(false), command.objects(), shared.get(true))
+                .flatMap(List::stream)
                 .filter(object -> {
                     ObjectRef ref = ObjectRef.of(object);
+                    if (handedOver.contains(ref.id())) {
+                        return false;
+                    }
                     if (command.keep().contains(ref.id())) {
                         return own != null && own.has(ref);
                     }
@@ -54,7 +64,12 @@ public final class ObjectOwnershipTransfer {
                                     && !isOwnedByNewerComponent(ref, command, inventory));
                 })
                 .toList();
-        return command.withObjects(objects, command.shared(), command.keep());
+        return command.withObjects(
+                objects,
+                command.shared().stream()
+                        .filter(object -> !handedOver.contains(ObjectIds.of(object)))
+                        .toList(),
+                command.keep());
     }
 
     /**

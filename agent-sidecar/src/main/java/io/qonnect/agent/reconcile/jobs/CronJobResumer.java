@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.agent.reconcile.api.ObjectUpdateApi;
+import io.qonnect.agent.reconcile.fields.CronJobSuspension;
 import io.qonnect.kb.decision.CronJobHandover;
 import java.time.Clock;
 import java.time.Instant;
@@ -33,7 +34,7 @@ public final class CronJobResumer {
      * stored afterwards.
      */
     public JsonNode prepare(JsonNode desiredObject, JsonNode live) throws ApiFailure {
-        if (!isHeld(live) || isHeld(desiredObject)) {
+        if (!isHeld(live) || isHeld(desiredObject) || CronJobSuspension.isResumedByHand(live)) {
             return live;
         }
         JsonNode annotation = desiredObject.at("/metadata/annotations").path(CronJobHandover.LAST_RUN);

@@ -3,6 +3,7 @@ package io.qonnect.agent.reconcile.jobs;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.agent.inventory.ObjectRef;
+import io.qonnect.agent.reconcile.ObjectDeleter;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.agent.reconcile.api.MemberClusterApi;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +21,7 @@ public final class JobApplier {
     private static final String TEMPLATE = "/spec/template";
 
     private final MemberClusterApi api;
+    private final ObjectDeleter deleter;
     private final ObjectNode marked;
     private final @Nullable JsonNode live;
     private final boolean alreadyRan;
@@ -31,8 +33,14 @@ public final class JobApplier {
      * @param live the live object; null = there is none
      * @param alreadyRan whether the object is a Job that no version of the application has changed since it was created
      */
-    public JobApplier(MemberClusterApi api, ObjectNode marked, @Nullable JsonNode live, boolean alreadyRan) {
+    public JobApplier(
+            MemberClusterApi api,
+            ObjectDeleter deleter,
+            ObjectNode marked,
+            @Nullable JsonNode live,
+            boolean alreadyRan) {
         this.api = api;
+        this.deleter = deleter;
         this.marked = marked;
         this.live = live;
         this.alreadyRan = alreadyRan;
@@ -54,7 +62,9 @@ public final class JobApplier {
                     // keep the running Job: its replacement would be refused as well
                     throw refused;
                 }
-                api.deleteAfterPods(ref, live); // the new Job must not start while old pods still work
+                JsonNode old = live;
+                // the new Job must not start while old pods still work
+                deleter.deleteToReplace(old, () -> api.deleteAfterPods(ref, old));
                 throw ApiFailure.stillTerminating(ref.text());
             }
             marked.withObject("/spec").set("template", live.at(TEMPLATE));

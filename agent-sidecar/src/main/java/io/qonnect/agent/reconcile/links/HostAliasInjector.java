@@ -208,7 +208,9 @@ public final class HostAliasInjector {
         }
         second.set("spec", spec);
         ObjectRef ref = ObjectRef.of(second);
-        if (api.get(ref).filter(live -> !objectLabels.isOf(live, application)).isPresent()) {
+        if (api.get(ref)
+                .filter(live -> !objectLabels.isOf(live, application) && !isAliasOf(live, owner.get()))
+                .isPresent()) {
             throw new ApiFailure(
                     422,
                     CommandOutcome.ALREADY_EXISTS,
@@ -216,6 +218,12 @@ public final class HostAliasInjector {
         }
         JsonNode stored = api.apply(objectLabels.markLink(second, application), true);
         return Optional.of(stored.at("/spec/clusterIP").asText()).filter(address -> !address.isEmpty());
+    }
+
+    /** Whether an agent made a Service as the alias of another, possibly for the application that had the other one before. */
+    private boolean isAliasOf(JsonNode alias, JsonNode service) {
+        return objectLabels.belongsToInstallation(alias)
+                && alias.at("/metadata/ownerReferences/0/uid").equals(service.at("/metadata/uid"));
     }
 
     private static String aliasServiceName(String name) {

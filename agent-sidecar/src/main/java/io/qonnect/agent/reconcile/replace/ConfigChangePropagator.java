@@ -75,6 +75,11 @@ public final class ConfigChangePropagator {
         return isSecret(ref) || (ref.apiVersion().equals("v1") && ref.kind().equals("ConfigMap"));
     }
 
+    /** Returns the id of the ConfigMap or Secret of which an object is a renamed copy, or else the object's own id. */
+    public static String originalOf(ObjectRef ref) {
+        return isConfiguration(ref) ? ref.id().replaceFirst("-rev-" + SUFFIX.pattern() + "$", "") : ref.id();
+    }
+
     static boolean isSecret(ObjectRef ref) {
         return ref.apiVersion().equals("v1") && ref.kind().equals("Secret");
     }
@@ -105,7 +110,8 @@ public final class ConfigChangePropagator {
                 && differs(objectLabels.mark(object, command.component(), command.stamp()), existing);
         boolean changes = differs
                 && objectLabels.belongsToInstallation(existing)
-                && objectLabels.stampOf(existing).isBelow(command.stamp());
+                && (!objectLabels.isOf(existing, command.component().application())
+                        || objectLabels.stampOf(existing).isBelow(command.stamp()));
         JsonNode liveAnnotations = existing.at("/metadata/annotations");
         String revision = changes
                 ? command.stamp().text()

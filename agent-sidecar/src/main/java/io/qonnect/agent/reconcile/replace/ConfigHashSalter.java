@@ -100,7 +100,9 @@ public final class ConfigHashSalter {
         }
         // keep the current hash if this command has already applied the workload: a deleted Secret is recreated with a
         // new salt, which must not restart the pods
-        boolean applied = !running.isEmpty() && objectLabels.hasStamp(existing, command.stamp());
+        boolean applied = !running.isEmpty()
+                && objectLabels.isOf(existing, command.component().application())
+                && objectLabels.hasStamp(existing, command.stamp());
         String salted = Sha256.hex((plain + " " + salt).getBytes(StandardCharsets.UTF_8))
                 .substring(0, HASH_LENGTH);
         ((ObjectNode) workload.at(path + "/metadata/annotations"))

@@ -2,8 +2,9 @@ package io.qonnect.agent.reconcile.replace;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.qonnect.agent.inventory.InventoryEntry;
 import io.qonnect.agent.inventory.ObjectRef;
+import io.qonnect.agent.reconcile.InventoryEditor;
+import io.qonnect.agent.reconcile.ObjectDeleter;
 import io.qonnect.agent.reconcile.ObsoleteObjectFinder;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.agent.reconcile.api.MemberClusterApi;
@@ -15,7 +16,7 @@ import io.qonnect.kb.command.Command;
 import io.qonnect.kb.record.Json;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Removes objects that have to be recreated under the same name. The pods of a Deployment keep serving in the meantime,
@@ -26,30 +27,20 @@ public final class ObjectReplacer {
     private final MemberClusterApi api;
     private final ObjectUpdateApi updateApi;
     private final OwnershipLabeler objectLabels;
-    private final Supplier<Optional<InventoryEntry>> entry;
-    private final InventoryRecorder inventoryRecorder;
+    private final InventoryEditor editor;
+    private final ObjectDeleter deleter;
 
-    /** Writes an object to the inventory before it is created. */
-    public interface InventoryRecorder {
-        void mayExist(ObjectRef ref) throws ApiFailure;
-    }
-
-    /**
-     * Creates the replacer.
-     *
-     * @param entry returns the component's inventory entry
-     */
     public ObjectReplacer(
             MemberClusterApi api,
             ObjectUpdateApi updateApi,
             OwnershipLabeler objectLabels,
-            Supplier<Optional<InventoryEntry>> entry,
-            InventoryRecorder inventoryRecorder) {
+            InventoryEditor editor,
+            ObjectDeleter deleter) {
         this.api = api;
         this.updateApi = updateApi;
         this.objectLabels = objectLabels;
-        this.entry = entry;
-        this.inventoryRecorder = inventoryRecorder;
+        this.editor = editor;
+        this.deleter = deleter;
     }
 
     /**
@@ -83,10 +74,7 @@ public final class ObjectReplacer {
 
     /** Returns whether old and new pods of a workload must not run at the same time. */
     boolean forbidsPodOverlap(ObjectRef ref, Command command) {
-        InventoryEntry inventoryEntry = entry.get().orElse(null);
-        boolean claims = inventoryEntry != null
-                && !ObsoleteObjectFinder.mayKeepServing(ref, inventoryEntry)
-                && ObsoleteObjectFinder.isWorkload(ref);
+        boolean claims = ObsoleteObjectFinder.hasClaims(editor.entry()) && ObsoleteObjectFinder.isWorkload(ref);
         return ObjectReplacement.mustNotOverlap(ref.kind(), command.heard() != null, claims);
     }
 
@@ -101,13 +89,15 @@ public final class ObjectReplacer {
         switch (replacement.way()) {
             case SideBySide -> {
                 ObjectNode standIn = temporaryDeploymentRef(live, command);
-                inventoryRecorder.mayExist(ObjectRef.of(standIn));
+                editor.update(entry ->
+                        entry.withObjects(Stream.concat(entry.objects().stream(), Stream.of(ObjectRef.of(standIn)))
+                                .toList()));
                 api.apply(standIn, true);
-                updateApi.deleteWithoutPods(ref, live);
+                deleter.deleteToReplace(live, () -> updateApi.deleteWithoutPods(ref, live));
             }
-            case Rolling -> updateApi.deleteWithoutPods(ref, live);
-            case StopFirst -> api.deleteAfterPods(ref, live);
-            case AtOnce -> api.delete(ref, live);
+            case Rolling -> deleter.deleteToReplace(live, () -> updateApi.deleteWithoutPods(ref, live));
+            case StopFirst -> deleter.deleteToReplace(live, () -> api.deleteAfterPods(ref, live));
+            case AtOnce -> deleter.deleteToReplace(live, () -> api.delete(ref, live));
             case Kept -> {
                 return Optional.of(live);
             }

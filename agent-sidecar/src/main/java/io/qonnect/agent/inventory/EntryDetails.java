@@ -1,0 +1,113 @@
+package io.qonnect.agent.inventory;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.qonnect.kb.name.Stamp;
+import io.qonnect.kb.report.ObjectNote;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The facts about a component's objects that must outlast the agent's process. Objects are named as by {@code ObjectIds}.
+ *
+ * @param digests a hash of each object of the command, which shows a paused agent what the next command changes
+ * @param due the objects that a paused command has changed and that are not applied yet
+ * @param entriesSince for each load balancer, Ingress and Gateway, the command that first listed it
+ * @param handedOver the objects that another application has taken during this generation
+ * @param operatorClaims the claims that no manifest names, by name
+ * @param boundClaims the claims that the component lists or that its StatefulSets create, by name
+ * @param notes the notes that only requests to the API server reveal. A restarted agent reports them from its first report on
+ */
+@JsonInclude(JsonInclude.Include.NON_EMPTY)
+public record EntryDetails(
+        Map<String, String> digests,
+        Set<String> due,
+        Map<String, Stamp> entriesSince,
+        Set<String> handedOver,
+        Map<String, OperatorClaim> operatorClaims,
+        Map<String, BoundClaim> boundClaims,
+        List<ObjectNote> notes) {
+    public static final EntryDetails NONE =
+            new EntryDetails(Map.of(), Set.of(), Map.of(), Set.of(), Map.of(), Map.of(), List.of());
+
+    public EntryDetails {
+        digests = sorted(digests);
+        due = sorted(due);
+        entriesSince = sorted(entriesSince);
+        handedOver = sorted(handedOver);
+        operatorClaims = sorted(operatorClaims);
+        boundClaims = sorted(boundClaims);
+        notes = notes == null
+                ? List.of()
+                : notes.stream()
+                        .sorted(Comparator.comparing(ObjectNote::kind).thenComparing(ObjectNote::object))
+                        .toList();
+    }
+
+    private static <V> Map<String, V> sorted(@Nullable Map<String, V> map) {
+        return map == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(map));
+    }
+
+    private static Set<String> sorted(@Nullable Set<String> set) {
+        return set == null ? Set.of() : Collections.unmodifiableSet(new TreeSet<>(set));
+    }
+
+    public EntryDetails withDigests(Map<String, String> others) {
+        return new EntryDetails(others, due, entriesSince, handedOver, operatorClaims, boundClaims, notes);
+    }
+
+    public EntryDetails withDue(Set<String> others) {
+        return new EntryDetails(digests, others, entriesSince, handedOver, operatorClaims, boundClaims, notes);
+    }
+
+    public EntryDetails withEntriesSince(Map<String, Stamp> others) {
+        return new EntryDetails(digests, due, others, handedOver, operatorClaims, boundClaims, notes);
+    }
+
+    public EntryDetails withHandedOver(Set<String> others) {
+        return new EntryDetails(digests, due, entriesSince, others, operatorClaims, boundClaims, notes);
+    }
+
+    public EntryDetails withOperatorClaims(Map<String, OperatorClaim> others) {
+        return new EntryDetails(digests, due, entriesSince, handedOver, others, boundClaims, notes);
+    }
+
+    public EntryDetails withBoundClaims(Map<String, BoundClaim> others) {
+        return new EntryDetails(digests, due, entriesSince, handedOver, operatorClaims, others, notes);
+    }
+
+    /** Returns a copy in which the given notes replace all notes of their kind. */
+    public EntryDetails withNotes(ObjectNote.Kind kind, List<ObjectNote> ofKind) {
+        List<ObjectNote> others = Stream.concat(notes.stream().filter(note -> note.kind() != kind), ofKind.stream())
+                .toList();
+        return new EntryDetails(digests, due, entriesSince, handedOver, operatorClaims, boundClaims, others);
+    }
+
+    /** Returns the objects that the newest version dropped and that still stay. */
+    public Set<String> stillInUse() {
+        return notes.stream()
+                .filter(note -> note.kind() == ObjectNote.Kind.StillInUse)
+                .map(ObjectNote::object)
+                .collect(Collectors.toSet());
+    }
+
+    /** Returns only the facts about claims, which stay in the cluster when their component moves away. */
+    public EntryDetails ofClaims() {
+        return NONE.withOperatorClaims(operatorClaims).withBoundClaims(boundClaims);
+    }
+
+    /** Returns a copy without the claims of objects that no longer belong to the component. */
+    public EntryDetails withoutClaimsOf(Collection<ObjectRef> refs) {
+        Map<String, OperatorClaim> left = new TreeMap<>(operatorClaims);
+        left.values().removeIf(claim -> refs.stream().map(ObjectRef::id).anyMatch(claim.object()::equals));
+        return withOperatorClaims(left);
+    }
+}
