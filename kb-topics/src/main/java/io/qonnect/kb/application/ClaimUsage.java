@@ -24,6 +24,7 @@ public final class ClaimUsage {
     private final Map<String, SortedSet<String>> listed = new HashMap<>();
     private final Map<String, SortedSet<String>> mounted = new HashMap<>();
     private final Set<String> listedByAny = new TreeSet<>();
+    private final List<List<String>> groups;
 
     public ClaimUsage(ApplicationSpec spec) {
         this.spec = spec;
@@ -43,11 +44,12 @@ public final class ClaimUsage {
             names.removeAll(listed(component.name()));
             mounted.put(component.name(), names);
         }
+        groups = findGroups();
     }
 
     /** Returns the name under which the application lists a claim: {@code data-db-*} for {@code data-db-0}. */
     public String asListed(String claim) {
-        String ofTemplate = claim.replaceFirst("-[0-9]+$", "-*");
+        String ofTemplate = ObjectIds.asTemplate(claim);
         return !listedByAny.contains(claim) && listedByAny.contains(ofTemplate) ? ofTemplate : claim;
     }
 
@@ -74,6 +76,28 @@ public final class ClaimUsage {
      * other form no group: each of them then means a claim of that name in its own cluster.
      */
     public List<List<String>> groups() {
+        return groups;
+    }
+
+    /** Returns the group of a component, see {@link #groups}; empty = it shares no claim. */
+    public List<String> groupOf(String component) {
+        return groups.stream()
+                .filter(group -> group.contains(component))
+                .findFirst()
+                .orElse(List.of());
+    }
+
+    /**
+     * Returns the claims that a component's pods mount, and that no component of its group lists. QONNECT does not bring these claims to the component's cluster.
+     */
+    public List<String> outside(String component) {
+        return borrowed(component).stream()
+                .filter(claim -> groupOf(component).stream()
+                        .noneMatch(member -> listed(member).contains(claim)))
+                .toList();
+    }
+
+    private List<List<String>> findGroups() {
         List<List<ComponentSpec>> groups = new ArrayList<>();
         Stream<ComponentSpec> listersFirst = Stream.concat(
                 spec.components().stream()

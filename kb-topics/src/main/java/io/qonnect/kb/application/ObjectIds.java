@@ -70,6 +70,16 @@ public final class ObjectIds {
         return id.startsWith(CLAIM);
     }
 
+    /** Whether an id stands for a claim: the claim's own id, or that of the template from which it was created. */
+    public static boolean namesClaim(String id, String claim) {
+        return id.equals(CLAIM + claim) || id.equals(CLAIM + asTemplate(claim));
+    }
+
+    /** Returns the name that the claims of one template have together: {@code data-db-*} for {@code data-db-0}. */
+    static String asTemplate(String claim) {
+        return claim.replaceFirst("-[0-9]+$", "-*");
+    }
+
     /** Whether several components in one cluster may have this object at the same time. */
     public static boolean isShareable(String id) {
         return SHAREABLE.contains(kind(id)) || PodPolicyMatcher.isPolicy(id);

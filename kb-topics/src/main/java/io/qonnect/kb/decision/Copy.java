@@ -30,13 +30,16 @@ import org.jspecify.annotations.Nullable;
  * @param forGood true = retired because the component was removed; false = the component moved away and may come back
  * @param had the copy's size before its command last changed, which applies until the cluster has received the new
  *     command; null = unchanged
- * @param claims whether the copy has volume claims, according to its application version
+ * @param claims whether the copy has claims whose data ties it to its cluster
  * @param stray whether the copy was found running although its component no longer exists. Such a copy is only stopped,
  *     and its data is kept
  * @param schedules what the copy does with its CronJobs; null = the CronJobs run as their manifests specify
  * @param unannounced whether external-dns must ignore this copy of an entry point, because another copy holds the DNS
  *     name
  * @param images images that other copies had built when the lead decided on this copy
+ * @param usedClaims names of the claims that the copy uses without listing them; sorted
+ * @param paused whether the agent is told not to revert changes by others
+ * @param jobs hash of the Jobs in the copy's generation; null = it has none, or an earlier release decided the copy
  */
 public record Copy(
         String component,
@@ -57,10 +60,14 @@ public record Copy(
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean stray,
         @Nullable CronJobHandover schedules,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean unannounced,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<BuiltImage> images) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<BuiltImage> images,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> usedClaims,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean paused,
+        @Nullable String jobs) {
     public Copy {
         bindings = bindings == null ? List.of() : List.copyOf(bindings);
         images = images == null ? List.of() : List.copyOf(images);
+        usedClaims = usedClaims == null ? List.of() : List.copyOf(usedClaims);
         request = request == null ? Resources.ZERO : request;
     }
 
@@ -79,5 +86,10 @@ public record Copy(
      */
     public List<String> suspended() {
         return schedules == null ? List.of() : schedules.suspended();
+    }
+
+    /** Returns the names of the CronJobs that stay suspended because somebody suspended them in an earlier copy. */
+    public List<String> suspendedByHand() {
+        return schedules == null ? List.of() : schedules.byHand();
     }
 }

@@ -26,6 +26,9 @@ public final class CopyBuilder {
     private boolean claims;
     private boolean stray;
     private boolean unannounced;
+    private boolean paused;
+    private @Nullable String jobs;
+    private List<String> usedClaims = List.of();
     private List<BuiltImage> images = List.of();
     private @Nullable CronJobHandover schedules;
 
@@ -103,6 +106,21 @@ public final class CopyBuilder {
         return this;
     }
 
+    public CopyBuilder usedClaims(List<String> usedClaims) {
+        this.usedClaims = usedClaims;
+        return this;
+    }
+
+    public CopyBuilder paused(boolean paused) {
+        this.paused = paused;
+        return this;
+    }
+
+    public CopyBuilder jobs(@Nullable String jobs) {
+        this.jobs = jobs;
+        return this;
+    }
+
     public Copy build() {
         return new Copy(
                 component,
@@ -123,6 +141,9 @@ public final class CopyBuilder {
                 stray,
                 schedules,
                 unannounced,
-                images);
+                images,
+                usedClaims,
+                paused,
+                jobs);
     }
 }

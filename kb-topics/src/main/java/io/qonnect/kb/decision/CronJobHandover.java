@@ -19,13 +19,18 @@ import org.jspecify.annotations.Nullable;
  *     CronJob is missing if that time is unknown
  * @param amends stamp of an earlier command that equals the copy's present command except for the CronJobs; null = the
  *     copy is new, or more than its CronJobs changed
+ * @param byHand names of the CronJobs that somebody suspended in an earlier copy, in alphabetical order. They stay suspended in this copy until somebody resumes them
  */
 public record CronJobHandover(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> suspended,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Instant> lastRuns,
-        @Nullable Stamp amends) {
+        @Nullable Stamp amends,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> byHand) {
     /** Annotation of a CronJob that was suspended by QONNECT rather than by the user. */
     public static final String HELD = "qonnect.io/held";
+
+    /** Value of {@link #HELD} for a suspension that a move has taken along. Anybody may resume such a CronJob. */
+    public static final String BY_HAND = "by-hand";
 
     /**
      * Annotation of a CronJob that moved here from another cluster. The value is the time up to which other clusters
@@ -36,5 +41,11 @@ public record CronJobHandover(
     public CronJobHandover {
         suspended = suspended == null ? List.of() : List.copyOf(new TreeSet<>(suspended));
         lastRuns = lastRuns == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(lastRuns));
+        byHand = byHand == null ? List.of() : List.copyOf(new TreeSet<>(byHand));
+    }
+
+    /** Creates a hand-over of CronJobs that nobody has suspended by hand. */
+    public CronJobHandover(List<String> suspended, Map<String, Instant> lastRuns, @Nullable Stamp amends) {
+        this(suspended, lastRuns, amends, List.of());
     }
 }

@@ -260,4 +260,10 @@ public final class CallGraph {
         ComponentNode part = parts.get(component);
         return part == null ? List.of() : part.spec().foreignServices();
     }
+
+    /** Whether a component has an Ingress, a route or a load balancer. */
+    public boolean hasEntryPoint(String component) {
+        ComponentNode node = parts.get(component);
+        return node != null && node.spec().manifests().stream().anyMatch(EntryPointObjectFinder::isEntryPoint);
+    }
 }

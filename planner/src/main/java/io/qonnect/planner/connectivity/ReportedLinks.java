@@ -1,5 +1,6 @@
 package io.qonnect.planner.connectivity;
 
+import io.qonnect.kb.link.ServiceEndpoints;
 import io.qonnect.kb.link.ServiceRoute;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.report.LinkReport;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The newest {@link LinkReport} of each application and cluster, which says how that cluster routes and exports the
@@ -19,6 +21,48 @@ public final class ReportedLinks {
     private final Map<AppKey, Map<String, LinkReport>> reports = new HashMap<>();
     /** Clusters whose agent, according to its last heartbeat, is of a release that cannot route cross-cluster calls. */
     private final Set<String> withoutLinkSupport = new HashSet<>();
+
+    /** Monotonic times at which Services lost all their endpoints, by application, cluster and Service. */
+    private final Map<AppKey, Map<String, Map<String, Long>>> endpointLosses = new HashMap<>();
+
+    /** Notes which Services have lost their endpoints. Call it with a new report before {@link #put}. */
+    public void noteLostEndpoints(String cluster, LinkReport report, long nanos) {
+        LinkReport before = of(report.application()).get(cluster);
+        Map<String, Long> losses = new HashMap<>(lossesIn(report.application(), cluster));
+        if (before != null) {
+            before.exports().forEach((service, endpoints) -> {
+                if (hasFewerWays(report.exports().get(service), endpoints)) {
+                    losses.put(service, nanos);
+                }
+            });
+        }
+        losses.keySet().retainAll(report.exports().keySet());
+        endpointLosses
+                .computeIfAbsent(report.application(), none -> new HashMap<>())
+                .put(cluster, losses);
+    }
+
+    private static boolean hasFewerWays(@Nullable ServiceEndpoints now, ServiceEndpoints before) {
+        return now != null
+                && ((now.pods().isEmpty() && !before.pods().isEmpty())
+                        || (now.exposed().isEmpty() && !before.exposed().isEmpty()));
+    }
+
+    /** Returns when a Service last lost its endpoints in a cluster; null = not while it was exported. */
+    public @Nullable Long endpointsLostAt(AppKey application, String cluster, String service) {
+        return lossesIn(application, cluster).get(service);
+    }
+
+    /** Returns all times of {@link #endpointsLostAt} for an application. */
+    public List<Long> endpointLosses(AppKey application) {
+        return endpointLosses.getOrDefault(application, Map.of()).values().stream()
+                .flatMap(byService -> byService.values().stream())
+                .toList();
+    }
+
+    private Map<String, Long> lossesIn(AppKey application, String cluster) {
+        return endpointLosses.getOrDefault(application, Map.of()).getOrDefault(cluster, Map.of());
+    }
 
     /** Stores a report. Returns whether it differs from the last one. */
     public boolean put(String cluster, LinkReport report) {
@@ -31,6 +75,9 @@ public final class ReportedLinks {
             byCluster.remove(cluster);
             return byCluster.isEmpty() ? null : byCluster;
         });
+        if (!reports.containsKey(application)) {
+            endpointLosses.remove(application);
+        }
     }
 
     /**

@@ -130,6 +130,7 @@ final class ServiceLinkPlanner {
         } else if (!selects && called) {
             // keep the local Service even if it leads nowhere now: callers may have cached its address
             ObjectNode standIn = driver.standIn(service, besideCopy);
+            annotateForEntry(standIn);
             if (copies.listers().stream().anyMatch(copy -> isLocal(copy) && copy.unannounced())) {
                 ExternalDnsAnnotations.hide(standIn);
             }
@@ -138,12 +139,24 @@ final class ServiceLinkPlanner {
         return objects;
     }
 
+    /** Gives a stand-in the annotations of its Service if an Ingress or route in this cluster may lead to the Service. */
+    private void annotateForEntry(ObjectNode standIn) {
+        boolean besideEntry = decision.copies().stream()
+                .anyMatch(copy -> isLocal(copy)
+                        && calls(copy)
+                        && context.calls(copy.generation()).hasEntryPoint(copy.component()));
+        if (besideEntry) {
+            StandInServiceRenderer.addControllerAnnotations(standIn, service);
+        }
+    }
+
     /**
      * Returns the Service with its pod selector, for a cluster that runs the Service's pods while the component with
      * the Service's manifest runs elsewhere.
      */
     private ObjectNode serviceWithSelector(boolean besideCopy) {
         ObjectNode selecting = StandInServiceRenderer.standIn(service, besideCopy);
+        annotateForEntry(selecting);
         selecting.withObject("/spec").set("selector", service.spec().path("selector"));
         if (service.spec().path("publishNotReadyAddresses").asBoolean()) {
             selecting.withObject("/spec").put("publishNotReadyAddresses", true);

@@ -6,35 +6,45 @@ import io.qonnect.kb.decision.CopyObjects;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.DecisionInputs;
 import io.qonnect.kb.decision.DecisionTrigger;
+import io.qonnect.kb.decision.Pause;
 import io.qonnect.kb.decision.PendingComponent;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.score.ScoreSheet;
 import io.qonnect.planner.copies.choice.ClusterChoiceRule;
+import io.qonnect.planner.copies.choice.MoveWithdrawalRule;
 import io.qonnect.planner.copies.choice.RunningCopyAdoptionRule;
 import io.qonnect.planner.copies.choice.ServiceLevelRule;
+import io.qonnect.planner.copies.data.ApplicationTakeOverRule;
+import io.qonnect.planner.copies.data.ClaimUseRule;
 import io.qonnect.planner.copies.data.HandoverPlacementRule;
 import io.qonnect.planner.copies.data.ObjectHandoverRule;
 import io.qonnect.planner.copies.data.VolumePinningRule;
+import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionCause;
 import io.qonnect.planner.copies.draft.DecisionDraft;
 import io.qonnect.planner.copies.draft.PlanningInput;
 import io.qonnect.planner.copies.entry.EntryPointOverlapRule;
 import io.qonnect.planner.copies.entry.EntryPointPlacementRule;
 import io.qonnect.planner.copies.exclusive.ExclusiveComponentRule;
+import io.qonnect.planner.copies.facts.ObjectTakers;
+import io.qonnect.planner.copies.facts.RecentState;
 import io.qonnect.planner.copies.failure.BrokenCopyRule;
 import io.qonnect.planner.copies.failure.CopyDeadlineRule;
 import io.qonnect.planner.copies.jobs.CompletedJobRule;
+import io.qonnect.planner.copies.jobs.ManualSuspensionRule;
 import io.qonnect.planner.copies.lifecycle.CopyStartRule;
 import io.qonnect.planner.copies.lifecycle.CopyStateUpdateRule;
 import io.qonnect.planner.copies.lifecycle.DrainGracePeriodRule;
 import io.qonnect.planner.copies.lifecycle.ImageReuseRule;
 import io.qonnect.planner.copies.lifecycle.MoveRollbackRule;
+import io.qonnect.planner.copies.lifecycle.PauseRule;
 import io.qonnect.planner.copies.lifecycle.ProviderBindingRule;
 import io.qonnect.planner.copies.lifecycle.RemovedComponentRule;
 import io.qonnect.planner.copies.lifecycle.ReplacedCopyDrainRule;
 import io.qonnect.planner.copies.lifecycle.StrayCopyRule;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -64,6 +74,7 @@ public final class Planner {
         } else {
             applyRules(draft);
         }
+        draft.wakeAt(Math.min(RecentState.nextChange(draft), ObjectTakers.nextCheck(draft)));
         return finish(draft, stamp);
     }
 
@@ -86,10 +97,14 @@ public final class Planner {
 
         // 3. Determine which components must stay in their cluster and which must leave. Both restrict the choice of
         // clusters.
+        ClaimUseRule.apply(draft);
         CompletedJobRule.apply(draft);
         VolumePinningRule.apply(draft);
+        ClaimUseRule.inheritDataClusters(draft);
+        ApplicationTakeOverRule.apply(draft);
         CopyDeadlineRule.apply(draft);
         BrokenCopyRule.apply(draft);
+        MoveWithdrawalRule.apply(draft);
         ServiceLevelRule.apply(draft);
 
         // 4. Choose the cluster of each component. Entry points come last, because they follow their backend pods.
@@ -115,8 +130,12 @@ public final class Planner {
         DrainGracePeriodRule.apply(draft);
         ObjectHandoverRule.apply(draft);
 
-        // 8. From the final copies, record the state that later planning steps need.
+        // 8. From the final copies, record the state that the agents and later planning steps need.
+        ManualSuspensionRule.apply(draft);
+        PauseRule.apply(draft);
+        ClaimUseRule.apply(draft);
         VolumePinningRule.recordDataClusters(draft);
+        CompletedJobRule.recordJobs(draft);
         ExclusiveComponentRule.recordGrace(draft);
         ImageReuseRule.apply(draft);
     }
@@ -132,6 +151,7 @@ public final class Planner {
         List<PendingComponent> pending = List.copyOf(draft.pending.values());
         List<ClusterChoice> choices = List.copyOf(draft.choices.values());
         List<CopyObjects> objects = draft.objects.finish(copies, draft.kept());
+        Pause pause = input.wish().deleted() ? null : input.pause();
         boolean waits = input.waitsForSheet();
         long generation = waits
                 ? (current == null ? 0 : current.generation())
@@ -147,6 +167,7 @@ public final class Planner {
                         && current.objects().equals(objects)
                         && current.homes().equals(draft.homes)
                         && current.trials().equals(draft.trials)
+                        && Objects.equals(current.pause(), pause)
                         && (waits || current.failures().equals(draft.failures));
         PlanningResult.DecisionContent body = same
                 ? null
@@ -161,6 +182,7 @@ public final class Planner {
                         waits && current != null ? current.failures() : draft.failures,
                         objects,
                         draft.trials,
+                        pause,
                         trigger(withoutCause(draft, objects), draft),
                         citation(input, generation, copies));
         return new PlanningResult(
@@ -191,7 +213,8 @@ public final class Planner {
      */
     private static DecisionTrigger withoutCause(DecisionDraft draft, List<CopyObjects> objects) {
         Decision current = draft.input.current();
-        if (current != null && !current.objects().equals(objects)) {
+        if (current != null
+                && (!current.objects().equals(objects) || draft.all().stream().anyMatch(CopyDraft::changesClaims))) {
             return new DecisionTrigger(DecisionCause.CopyReported.name(), "the objects of its copies are recorded");
         }
         if (current == null || current.failures().equals(draft.failures)) {

@@ -5,6 +5,7 @@ import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyObjects;
 import io.qonnect.kb.decision.DecisionInputs;
 import io.qonnect.kb.decision.DecisionTrigger;
+import io.qonnect.kb.decision.Pause;
 import io.qonnect.kb.decision.PendingComponent;
 import io.qonnect.kb.decision.RetainedVolumeClaims;
 import io.qonnect.kb.decision.TrialMove;
@@ -47,6 +48,7 @@ public record PlanningResult(
      * @param failures clusters on which that generation failed, with the reason, by component
      * @param objects the objects of the copies and of the claims left behind
      * @param trials what was tried for components that missed their service levels, by component
+     * @param pause the pause of the application; null = none
      * @param trigger cause of the decision
      * @param cited versions of the inputs used
      */
@@ -61,6 +63,7 @@ public record PlanningResult(
             Map<String, Map<String, String>> failures,
             List<CopyObjects> objects,
             Map<String, TrialMove> trials,
+            @Nullable Pause pause,
             DecisionTrigger trigger,
             DecisionInputs cited) {}
 }

@@ -1,5 +1,6 @@
 package io.qonnect.planner.lead;
 
+import io.qonnect.kb.application.ClaimUsage;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.name.AppKey;
@@ -17,10 +18,15 @@ final class AppState {
     final AppKey key;
     final StateTimestamps timestamps;
     final ServiceReadings readings = new ServiceReadings();
+    final PauseOrders pauseOrders = new PauseOrders();
     int partition = -1;
 
     @Nullable
     Wish wish;
+
+    /** The claims that the components of {@link #wish} use; null = the wish is a deletion, or there is none. */
+    @Nullable
+    ClaimUsage claims;
 
     /** Monotonic time at which the application spec (wish) was read. */
     long wishReadAt;

@@ -180,6 +180,7 @@ final class ApplicationStore {
             clusters(old).forEach(c -> remove(byCluster, c, state.key));
         }
         state.decision = decision;
+        state.pauseOrders.decided(old, decision);
         state.strays.removeIf(state::isDecided);
         maybeDeleted.add(state.key);
         state.timestamps.update(decision, arrival.nanos(), arrival.at());

@@ -13,6 +13,7 @@ import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;
+import io.qonnect.kb.report.ExpiringClaim;
 import io.qonnect.kb.report.Heartbeat;
 import io.qonnect.kb.report.LinkReport;
 import io.qonnect.planner.copies.draft.PlanningContext;
@@ -20,6 +21,7 @@ import io.qonnect.planner.copies.draft.StrayCopy;
 import io.qonnect.planner.lead.events.CopyEventFactory;
 import io.qonnect.planner.lead.events.DecisionEventFactory;
 import io.qonnect.planner.lead.events.LivenessEventFactory;
+import io.qonnect.planner.lead.events.ObjectEventFactory;
 import io.qonnect.planner.liveness.ClusterLivenessTracker;
 import io.qonnect.planner.liveness.LivenessChange;
 import java.time.Instant;
@@ -41,6 +43,7 @@ final class ClusterInputHandler {
     private final DecisionEventFactory decisionEvents;
     private final UnavailableCopyDetector unavailableCopies;
     private final CopyEventFactory copyEvents;
+    private final ObjectEventFactory objectEvents;
 
     private final HeartbeatHistory heartbeatHistory = new HeartbeatHistory();
 
@@ -67,6 +70,7 @@ final class ClusterInputHandler {
         this.unavailableCopies =
                 new UnavailableCopyDetector(settings.copies().progressDeadline(), applications, decisionEvents);
         this.copyEvents = new CopyEventFactory(decisionEvents);
+        this.objectEvents = new ObjectEventFactory(decisionEvents);
     }
 
     List<Event> registration(Instant at, LeadInput.RegistrationRead read) {
@@ -157,7 +161,12 @@ final class ClusterInputHandler {
             replan(links.application());
         }
         if (heartbeat != null) {
-            return heartbeat(arrival, read, heartbeat);
+            List<Event> events = new ArrayList<>(heartbeat(arrival, read, heartbeat));
+            List<ExpiringClaim> expiring = read.report().expiring();
+            if (expiring != null) {
+                events.addAll(objectEvents.of(arrival.at(), read.cluster(), expiring));
+            }
+            return events;
         }
         if (change == ClusterStore.Change.Copy && copy != null) {
             AppState state = applications.find(copy.component().application());
@@ -171,8 +180,10 @@ final class ClusterInputHandler {
                 addIfStray(copy.component(), read.cluster(), arrival.nanos());
             }
             unavailableCopies.reported(read.cluster(), copy, arrival.nanos());
-            return copyEvents.of(arrival.at(), read.cluster(), before, copy).stream()
-                    .toList();
+            List<Event> events = new ArrayList<>(
+                    read.old() ? List.of() : objectEvents.of(arrival.at(), read.cluster(), before, copy));
+            copyEvents.of(arrival.at(), read.cluster(), before, copy).ifPresent(events::add);
+            return events;
         }
         return List.of();
     }

@@ -6,6 +6,7 @@ import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.kb.report.Heartbeat;
 import io.qonnect.kb.report.Report;
 import io.qonnect.planner.copies.draft.CopyHistory;
+import io.qonnect.planner.copies.draft.RecentReports;
 import io.qonnect.planner.copies.failure.MissingKindFailureClassifier;
 import java.util.HashMap;
 import java.util.List;
@@ -59,8 +60,10 @@ final class ClusterReports {
      * @param incarnation id of the agent process that sent the report
      * @param unsure whether the report may be stale, because the cluster was or may have been Lost since
      * @param history summary of all reports on the same command
+     * @param recent what the reports on all commands showed lately
      */
-    record Entry(ComponentReport report, String incarnation, boolean unsure, CopyHistory history) {
+    record Entry(
+            ComponentReport report, String incarnation, boolean unsure, CopyHistory history, RecentReports recent) {
         /**
          * Whether the cluster is busy starting or stopping the copy. A copy that waits for an image, a build or a node
          * does not count, because such a copy delays no other copies.
@@ -118,7 +121,8 @@ final class ClusterReports {
     /** Marks all reports as unreliable because the cluster became Lost. */
     void lost() {
         heartbeatCount = 0;
-        components.replaceAll((key, entry) -> new Entry(entry.report(), entry.incarnation(), true, entry.history()));
+        components.replaceAll(
+                (key, entry) -> new Entry(entry.report(), entry.incarnation(), true, entry.history(), entry.recent()));
     }
 
     /**
@@ -162,7 +166,9 @@ final class ClusterReports {
         CopyHistory history = before != null && before.report().stamp().equals(report.stamp())
                 ? before.history().with(report, nanos, busy)
                 : CopyHistory.fromFirstReport(report, nanos, busy);
-        Entry entry = new Entry(report, incarnation, old || unread, history);
+        // the age of an old report is unknown, so what came before it does not count as recent
+        RecentReports recent = before == null || old ? RecentReports.NONE : before.recent();
+        Entry entry = new Entry(report, incarnation, old || unread, history, recent.with(report, nanos));
         components.put(report.component(), entry);
         busy += entry.isBusy() ? 1 : 0;
         if (MissingKindFailureClassifier.REASON.equals(report.reason())) {

@@ -130,6 +130,9 @@ final class ClusterStore implements PlanningContext {
             return Change.Copy;
         }
         if (report.links() != null) {
+            if (!read.old()) {
+                links.noteLostEndpoints(cluster, report.links(), nanos);
+            }
             return links.put(cluster, report.links()) ? Change.Routes : Change.Nothing;
         }
         if (report.heartbeat() != null) {
@@ -394,7 +397,8 @@ final class ClusterStore implements PlanningContext {
                 report.workOrNone(),
                 report.entries(),
                 report.images(),
-                entry.history());
+                entry.history(),
+                entry.recent());
     }
 
     @Override

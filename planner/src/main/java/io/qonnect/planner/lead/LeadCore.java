@@ -1,5 +1,6 @@
 package io.qonnect.planner.lead;
 
+import io.qonnect.kb.application.ClaimUsage;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.DecisionLogReducer;
 import io.qonnect.kb.decision.DecisionLogReducer.Verdict;
@@ -90,6 +91,8 @@ public final class LeadCore {
             clusterInputs.forgotten(read);
         } else if (input instanceof LeadInput.ResumeRequested read) {
             resume(arrival, read);
+        } else if (input instanceof LeadInput.PauseRequested read) {
+            pause(arrival, read);
         } else if (input instanceof LeadInput.ServiceLevelRead read) {
             reading(arrival, read.reading());
         } else {
@@ -144,6 +147,7 @@ public final class LeadCore {
         }
         if (state.wish == null || state.wish.generation() < read.wish().generation()) {
             state.wish = read.wish();
+            state.claims = read.wish().wanted().map(ClaimUsage::new).orElse(null);
             ReservationUpdater.followWish(clusters.ledger(), state).forEach(applications::markWaitingDirty);
             state.failures = Map.of();
             state.omittedClusters = Map.of();
@@ -191,6 +195,12 @@ public final class LeadCore {
             emit(decisionEvents.resumed(arrival.at(), key, read.author()));
             touch(state, arrival);
         }
+    }
+
+    private void pause(InputArrival arrival, LeadInput.PauseRequested order) {
+        AppState state = applications.state(order.application(), arrival.nanos());
+        state.pauseOrders.ordered(order);
+        touch(state, arrival);
     }
 
     private void touch(AppState state, InputArrival arrival) {

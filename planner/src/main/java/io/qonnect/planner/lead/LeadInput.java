@@ -4,6 +4,7 @@ import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.Pause;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
@@ -152,6 +153,15 @@ public sealed interface LeadInput {
             this(application, seen, null);
         }
     }
+
+    /**
+     * An operator ran {@code qonnect pause} or {@code qonnect unpause}.
+     *
+     * @param seen identifies the application's decision that the operator saw
+     * @param pause the pause to begin; null = end the pause
+     */
+    record PauseRequested(
+            AppKey application, Stamp seen, @Nullable Pause pause) implements LeadInput {}
 
     /**
      * All available inputs were delivered, and {@link LeadCore} may decide. This input is sent after each batch of

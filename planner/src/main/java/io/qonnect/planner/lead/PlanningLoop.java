@@ -1,5 +1,7 @@
 package io.qonnect.planner.lead;
 
+import io.qonnect.kb.application.ObjectTransfers;
+import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.event.Event.Severity;
@@ -11,6 +13,7 @@ import io.qonnect.kb.score.ScoreSheet;
 import io.qonnect.planner.copies.Planner;
 import io.qonnect.planner.copies.PlanningResult;
 import io.qonnect.planner.copies.draft.CopyLimits;
+import io.qonnect.planner.copies.draft.OtherApplication;
 import io.qonnect.planner.copies.draft.PlanningContext;
 import io.qonnect.planner.copies.draft.PlanningInput;
 import io.qonnect.planner.lead.events.DecisionEventFactory;
@@ -25,6 +28,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -270,18 +274,37 @@ final class PlanningLoop {
         return Planner.plan(
                 new PlanningInput(
                         state.wish,
+                        state.claims,
                         state.decision,
                         sheet,
                         state.failures,
                         state.omittedClusters,
                         Set.copyOf(state.strays),
                         state.resumed,
+                        state.pauseOrders.wanted(state.decision),
+                        others(state.wish),
                         state.timestamps,
                         state.readings,
                         at,
                         clusters,
                         limits),
                 stamp);
+    }
+
+    /** Returns the applications with which an application exchanges objects. */
+    private Map<String, OtherApplication> others(Wish wish) {
+        ObjectTransfers transfers = wish.transfersOrNone();
+        Map<String, OtherApplication> others = new TreeMap<>();
+        Stream.concat(transfers.from().values().stream(), transfers.to().values().stream())
+                .distinct()
+                .forEach(name -> {
+                    AppState other = applications.findOrRestore(
+                            new AppKey(wish.application().namespace(), name), clusters.nanos());
+                    if (other != null) {
+                        others.put(name, new OtherApplication(other.wish, other.decision));
+                    }
+                });
+        return others;
     }
 
     private Decision decision(
@@ -303,6 +326,7 @@ final class PlanningLoop {
                 .failures(body.failures())
                 .objects(body.objects())
                 .trials(body.trials())
+                .pause(body.pause())
                 .moves(LastMoveTracker.next(
                         state.decision,
                         body,

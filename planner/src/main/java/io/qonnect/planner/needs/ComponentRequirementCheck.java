@@ -1,15 +1,19 @@
 package io.qonnect.planner.needs;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.ObjectIds;
 import io.qonnect.kb.application.reading.manifest.ManifestKind;
 import io.qonnect.kb.camel.CamelManifestInspector;
 import io.qonnect.kb.cluster.ServedApi;
 import io.qonnect.planner.selection.ClusterAvailability.ExclusionReason;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +26,12 @@ public final class ComponentRequirementCheck {
 
     public static final String NO_OPERATOR = "NoOperator";
     public static final String NO_KAMELET = "NoKamelet";
+
+    private static final Map<String, String> AUTOSCALER_VERSIONS = Map.of(
+            "ScaledObject.keda.sh",
+            "keda.sh/v1alpha1",
+            "VerticalPodAutoscaler.autoscaling.k8s.io",
+            "autoscaling.k8s.io/v1");
 
     private ComponentRequirementCheck() {}
 
@@ -42,7 +52,8 @@ public final class ComponentRequirementCheck {
         if (api == null) {
             return null;
         }
-        for (JsonNode manifest : component.manifests()) {
+        for (JsonNode manifest : Stream.concat(component.manifests().stream(), sharedAutoscalers(component))
+                .toList()) {
             String apiVersion = manifest.path("apiVersion").asText();
             String kind = manifest.path("kind").asText();
             if (ManifestKind.of(apiVersion, kind)
@@ -65,6 +76,17 @@ public final class ComponentRequirementCheck {
             }
         }
         return null;
+    }
+
+    /** Returns the kind and version of each autoscaler that another component lists for this one. */
+    private static Stream<JsonNode> sharedAutoscalers(ComponentSpec component) {
+        return component.shared().stream()
+                .map(ObjectIds::kind)
+                .filter(AUTOSCALER_VERSIONS::containsKey)
+                .map(kind -> JsonNodeFactory.instance
+                        .objectNode()
+                        .put("apiVersion", AUTOSCALER_VERSIONS.get(kind))
+                        .put("kind", kind.substring(0, kind.indexOf('.'))));
     }
 
     private static List<String> operators(JsonNode manifest) {

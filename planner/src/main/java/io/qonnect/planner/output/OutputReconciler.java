@@ -422,8 +422,14 @@ public final class OutputReconciler {
         ComponentSpec component = spec.component(copy.component()).orElse(null);
         return component == null
                 ? null
-                : CopyCommandRenderer.run(
-                        spec, component, objects, whole -> CommandRenderer.run(key, copy, whole, spec.isExclusive()));
+                : CopyCommandRenderer.withOutsideObjects(
+                        CopyCommandRenderer.run(
+                                spec,
+                                component,
+                                objects,
+                                whole -> CommandRenderer.run(key, copy, whole, spec.isExclusive())),
+                        wish,
+                        objects);
     }
 
     private void touch(AppKey key, @Nullable Decision decision) {

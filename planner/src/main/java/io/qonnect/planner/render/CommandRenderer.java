@@ -98,18 +98,20 @@ public final class CommandRenderer {
             }
         }
         return new Command(
-                application.component(copy.component()),
-                copy.stamp(),
-                copy.generation(),
-                Command.Action.Run,
-                copy.replicas(),
-                copy.heard(),
-                objects,
-                false,
-                component.adopt(),
-                List.of(),
-                List.of(),
-                copy.images());
+                        application.component(copy.component()),
+                        copy.stamp(),
+                        copy.generation(),
+                        Command.Action.Run,
+                        copy.replicas(),
+                        copy.heard(),
+                        objects,
+                        false,
+                        component.adopt(),
+                        List.of(),
+                        List.of(),
+                        copy.images())
+                .withPaused(copy.paused())
+                .withIgnoreDifferences(component.ignoreDifferences());
     }
 
     private static void markExclusive(ObjectNode object) {

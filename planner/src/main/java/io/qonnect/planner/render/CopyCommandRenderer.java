@@ -3,13 +3,19 @@ package io.qonnect.planner.render;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.IgnoredFields;
 import io.qonnect.kb.application.ObjectIds;
+import io.qonnect.kb.application.PodPolicyMatcher;
+import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.application.manifest.ToolMarks;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyObjects;
 import io.qonnect.kb.name.AppKey;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Function;
 
 /** Renders the command of a copy, including the objects that its component shares with other components. */
@@ -46,9 +52,51 @@ public final class CopyCommandRenderer {
                     .forEach(manifests::add);
         }
         int shared = manifests.size();
-        manifests.addAll(component.manifests());
-        Command whole = render.apply(component.withManifests(manifests));
+        component.manifests().stream()
+                .filter(manifest -> belongsHere(spec, component, manifest))
+                .forEach(manifests::add);
+        Command whole =
+                render.apply(component.withManifests(manifests).withIgnoreDifferences(ignoredFields(spec, component)));
         List<JsonNode> all = whole.objects();
         return whole.withObjects(all.subList(shared, all.size()), all.subList(0, shared), objects.held());
+    }
+
+    /**
+     * Whether an object is applied with the component that lists it. An autoscaler of another component's workload goes only there. A hook for a deletion or a failure, which a wish of an earlier release may have, goes nowhere.
+     */
+    private static boolean belongsHere(ApplicationSpec spec, ComponentSpec component, JsonNode manifest) {
+        String id = ObjectIds.of(manifest);
+        boolean scalesAnother = PodPolicyMatcher.isAutoscaler(id)
+                && !PodPolicyMatcher.appliesTo(manifest, component)
+                && spec.components().stream().anyMatch(other -> other.shared().contains(id));
+        return !scalesAnother
+                && ToolMarks.lifecycleMark(manifest)
+                        .filter(mark -> mark.effect() == ToolMarks.Effect.OtherHook)
+                        .isEmpty();
+    }
+
+    /** Returns the ignored fields of a component, and those that other components name for the objects that it shares. */
+    private static List<IgnoredFields> ignoredFields(ApplicationSpec spec, ComponentSpec component) {
+        List<IgnoredFields> all = new ArrayList<>(component.ignoreDifferences());
+        for (ComponentSpec other : spec.components()) {
+            for (IgnoredFields fields : other.ignoreDifferences()) {
+                other.manifests().stream()
+                        .filter(manifest ->
+                                fields.matches(manifest) && component.shared().contains(ObjectIds.of(manifest)))
+                        .forEach(manifest -> all.add(new IgnoredFields(
+                                fields.kind(),
+                                manifest.at("/metadata/name").asText(),
+                                fields.jsonPointers(),
+                                fields.onMove())));
+            }
+        }
+        return all;
+    }
+
+    /** Adds what concerns objects outside the wish to a command: those that it takes over, and those that it skips. */
+    public static Command withOutsideObjects(Command command, Wish wish, CopyObjects objects) {
+        Map<String, String> takeOver = new TreeMap<>(wish.transfersOrNone().from());
+        takeOver.keySet().retainAll(objects.listed());
+        return command.withTakeOver(takeOver);
     }
 }

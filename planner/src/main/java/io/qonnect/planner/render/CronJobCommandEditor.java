@@ -44,7 +44,13 @@ public final class CronJobCommandEditor {
         if (schedules.suspended().contains(name)) {
             object.withObject("/spec").put("suspend", true);
             object.withObject("/metadata/annotations").put(CronJobHandover.HELD, "true");
-        } else if (lastRun != null) {
+            return;
+        }
+        if (schedules.byHand().contains(name)) {
+            object.withObject("/spec").put("suspend", true);
+            object.withObject("/metadata/annotations").put(CronJobHandover.HELD, CronJobHandover.BY_HAND);
+        }
+        if (lastRun != null) {
             object.withObject("/metadata/annotations").put(CronJobHandover.LAST_RUN, lastRun.toString());
         }
     }

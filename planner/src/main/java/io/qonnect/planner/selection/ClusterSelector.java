@@ -175,6 +175,16 @@ public final class ClusterSelector {
     }
 
     /**
+     * Whether pods of the component may go on running in a cluster. The cluster must be a candidate, or be rejected for a reason that applies only to new placements.
+     */
+    public static boolean mayStayIn(ComponentScores scores, String cluster) {
+        return scores.candidates().stream()
+                        .anyMatch(candidate -> candidate.cluster().equals(cluster))
+                || scores.rejections().stream()
+                        .anyMatch(no -> no.cluster().equals(cluster) && RejectionCode.isOnlyForNew(no.code()));
+    }
+
+    /**
      * Returns the first candidate that can take the component. The clusters in {@code leave}, and clusters on which the
      * component failed, are skipped.
      */

@@ -62,6 +62,11 @@ public final class RemainingCapacity {
         return availability.missingRequirement(cluster, component);
     }
 
+    /** Whether a cluster has room for the sum of several requests, of which one is that of {@code component}. */
+    public boolean hasRoom(String cluster, ComponentSpec component, Resources request) {
+        return free(cluster, component).canFit(request, Resources.ZERO);
+    }
+
     /** Sets the additional check that all later placements must pass. */
     public void setExtraCheck(ExclusionCheck next) {
         exclusionCheck = next;

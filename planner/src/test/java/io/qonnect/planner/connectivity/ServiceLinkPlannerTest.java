@@ -22,6 +22,8 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests links of Services whose pods belong to a different component than the Service, or move between components. */
 class ServiceLinkPlannerTest {
@@ -70,6 +72,38 @@ class ServiceLinkPlannerTest {
                 .contains("\"selector\":{\"app\":\"reviews\"}")
                 .doesNotContain("LoadBalancer");
         assertThat(fixture.links("a", "door@a:Serving", "pods@a:Serving").objects())
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "traefik.ingress.kubernetes.io/service.serversscheme",
+                "konghq.com/protocol",
+                "cloud.google.com/app-protocols",
+                "projectcontour.io/upstream-protocol.h2c"
+            })
+    void standInBesideAnIngressKeepsTheAnnotationsForItsController(String annotation) {
+        ObjectNode service = service("reviews");
+        service.withObject("/metadata/annotations")
+                .put(annotation, "h2c")
+                .put("external-dns.alpha.kubernetes.io/hostname", "reviews.example.org");
+        ObjectNode ingress = Json.mapper()
+                .createObjectNode()
+                .put("apiVersion", "networking.k8s.io/v1")
+                .put("kind", "Ingress");
+        ingress.withObject("/metadata").put("name", "door");
+        ingress.withObject("/spec/defaultBackend/service").put("name", "reviews");
+        fixture.wish(FRONT, component("door", ingress), component("reviews", service, pods("reviews", "v1")));
+        String[] copies = {CALLER, "reviews@b:Serving", "door@c:Serving"};
+
+        assertThat(named(fixture.links("c", copies), "reviews")
+                        .orElseThrow()
+                        .at("/metadata/annotations")
+                        .fieldNames())
+                .toIterable()
+                .containsExactly(annotation);
+        assertThat(named(fixture.links("a", copies), "reviews").orElseThrow().at("/metadata/annotations"))
                 .isEmpty();
     }
 

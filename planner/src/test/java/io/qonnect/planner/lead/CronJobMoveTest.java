@@ -165,6 +165,7 @@ class CronJobMoveTest {
         assertThat(lead.state("front", "a")).isEqualTo(CopyState.Draining);
 
         reports("a", LAST_RUN);
+        lead.pass(lead.gap());
         assertThat(lead.state("front", "a")).isEqualTo(CopyState.Retired);
     }
 
@@ -176,6 +177,7 @@ class CronJobMoveTest {
         assertThat(active()).isEmpty();
 
         reports("a", LAST_RUN);
+        lead.pass(lead.gap());
         assertThat(active()).containsExactly("b");
     }
 
@@ -274,6 +276,7 @@ class CronJobMoveTest {
         passGrace();
         assertThat(active()).isEmpty();
         reports("a", LAST_RUN);
+        lead.pass(lead.gap());
         assertThat(active()).containsExactly("b");
         assertThat(lastRuns("b")).containsExactly(Map.entry("bill", LAST_RUN));
     }
@@ -340,6 +343,7 @@ class CronJobMoveTest {
         assertThat(lead.decision().objectsOf("front", "a").all()).contains("CronJob/bill");
 
         reports("a", LAST_RUN);
+        lead.pass(lead.gap());
         assertThat(active()).containsExactly("b");
         assertThat(Objects.requireNonNull(lead.the("back", "b").schedules()).lastRuns())
                 .containsExactly(Map.entry("bill", LAST_RUN));
@@ -490,6 +494,7 @@ class CronJobMoveTest {
         assertThat(lead.state("front", "a")).isEqualTo(CopyState.Preparing);
 
         reports("a", LAST_RUN);
+        lead.pass(lead.gap());
         assertThat(lead.state("front", "a")).isEqualTo(CopyState.Retired);
     }
 

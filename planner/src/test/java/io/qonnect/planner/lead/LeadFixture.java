@@ -631,6 +631,14 @@ public final class LeadFixture {
         return Duration.ofNanos(settings.copies().steadyFor());
     }
 
+    Duration gap() {
+        return Duration.ofNanos(settings.copies().gap());
+    }
+
+    Duration blip() {
+        return Duration.ofNanos(settings.copies().blip());
+    }
+
     Duration drainGrace() {
         return Duration.ofNanos(settings.copies().drainGrace());
     }

@@ -137,6 +137,30 @@ class NewWayTest {
         assertThat(lead.states()).contains("back@b:Draining", "back@c:Serving");
     }
 
+    /** The agent may report the lost endpoints before it reports the copy as not Available. */
+    @Test
+    void providerStillWaitsWhenTheOldPodsLoseTheirEndpointsForAMoment() {
+        moveBack();
+        links("c", PENDING);
+
+        links("b", ServiceEndpoints.NONE);
+        lead.hasReady("back", "b", 0);
+        lead.pass(lead.steadyFor());
+
+        assertThat(lead.states()).contains("back@b:Serving", "back@c:Preparing");
+    }
+
+    @Test
+    void callerStillWaitsWhenItsProviderLosesItsEndpointsForAMoment() {
+        moveFront();
+
+        links("b", ServiceEndpoints.NONE);
+        links("a", null, route("b", true));
+        lead.pass(lead.steadyFor());
+
+        assertThat(lead.states()).contains("front@a:Serving", "front@c:Preparing");
+    }
+
     @Test
     void givesMoveUpAtStartDeadlineWithReason() {
         links("c", PENDING);
@@ -197,6 +221,7 @@ class NewWayTest {
     void waitsForNothingThatOldCopyLacks() {
         links("b", PENDING);
         links("a", null, route("b", true));
+        lead.pass(lead.blip());
         move("front b=0.9 a=0.5", "back c=0.9 b=0.5");
 
         assertThat(lead.states()).contains("front@b:Serving", "back@c:Serving");

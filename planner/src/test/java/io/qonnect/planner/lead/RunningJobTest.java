@@ -46,6 +46,7 @@ class RunningJobTest {
         assertThat(lead.decision().pending()).isEmpty();
 
         JobWishes.reports(lead, "a", BatchJobStatus.NONE);
+        lead.pass(lead.gap());
         assertThat(lead.states()).containsExactly("front@a:Serving", "front@b:Preparing");
     }
 
@@ -93,6 +94,7 @@ class RunningJobTest {
     void doesNotWaitForAJobThatCannotStart() {
         runs(true);
         lead.declare("a", ClusterRegistration::asDraining);
+        lead.pass(lead.blip());
         assertThat(lead.states()).containsExactly("front@a:Serving", "front@b:Preparing");
     }
 

@@ -3,11 +3,13 @@ package io.qonnect.routes.kafka;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.reading.ClusterReader;
+import io.qonnect.kb.decision.Pause;
 import io.qonnect.kb.link.Links;
 import io.qonnect.kb.link.ProbePeers;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.DnsLabel;
+import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.order.OperatorOrder;
 import io.qonnect.kb.reading.ServiceReading;
 import io.qonnect.kb.record.Json;
@@ -123,9 +125,19 @@ final class RecordDecoder {
     }
 
     private static @Nullable LeadInput order(OperatorOrder order, @Nullable String author) {
-        return order.kind() == OperatorOrder.Kind.Resume
-                ? new LeadInput.ResumeRequested(order.application(), order.seen(), author)
-                : null;
+        AppKey application = order.application();
+        Stamp seen = order.seen();
+        return switch (order.kind()) {
+            case Resume -> new LeadInput.ResumeRequested(application, seen, author);
+            case Pause, Unpause ->
+                application == null || seen == null
+                        ? null
+                        : new LeadInput.PauseRequested(
+                                application,
+                                seen,
+                                order.kind() == OperatorOrder.Kind.Pause ? new Pause(order.at(), author) : null);
+            default -> null;
+        };
     }
 
     private static @Nullable LeadInput report(ConsumerRecord<byte[], byte[]> record, byte[] value, boolean old)

@@ -208,6 +208,8 @@ public final class CopyTransitionChecker {
         return old.generation() != now.generation()
                 || old.replicas() != now.replicas()
                 || !old.suspended().equals(now.suspended())
+                || !old.suspendedByHand().equals(now.suspendedByHand())
+                || old.paused() != now.paused()
                 || old.unannounced() != now.unannounced()
                 || !old.bindings().equals(now.bindings())
                 || old.state().runs() != now.state().runs();

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.kb.link.LinkLabels;
 import io.qonnect.kb.link.LinkObjectKind;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /**
  * Renders a Service for a caller's cluster with the name of a Service that runs elsewhere, so that the caller can keep
@@ -12,6 +13,10 @@ import java.util.List;
 public final class StandInServiceRenderer {
     /** Annotations with this prefix tell the proxies of callers how to treat a Service. */
     private static final String ISTIO_ANNOTATIONS = "networking.istio.io/";
+
+    /** Matches the annotations that would make a second cluster publish the Service's name, or scrape its pods again. */
+    private static final Pattern ORIGINAL_ONLY =
+            Pattern.compile("external-dns\\.(alpha\\.)?kubernetes\\.io/|prometheus\\.io/");
 
     private StandInServiceRenderer() {}
 
@@ -52,5 +57,16 @@ public final class StandInServiceRenderer {
         }
         spec.putObject("selector").put(LinkLabels.STANDS_IN_FOR, service.name());
         return standIn;
+    }
+
+    /**
+     * Adds the annotations that tell the controller of an Ingress or route how to call the Service, such as its protocol or sticky sessions.
+     */
+    public static void addControllerAnnotations(ObjectNode standIn, ProvidedService service) {
+        service.manifest().at("/metadata/annotations").properties().stream()
+                .filter(annotation ->
+                        !ORIGINAL_ONLY.matcher(annotation.getKey()).lookingAt())
+                .forEach(annotation ->
+                        standIn.withObject("/metadata/annotations").set(annotation.getKey(), annotation.getValue()));
     }
 }

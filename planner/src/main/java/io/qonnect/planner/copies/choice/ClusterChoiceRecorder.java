@@ -10,15 +10,19 @@ import io.qonnect.planner.copies.draft.CurrentCopyFinder;
 import io.qonnect.planner.copies.draft.DecisionCause;
 import io.qonnect.planner.copies.draft.DecisionDraft;
 import io.qonnect.planner.copies.draft.PlanningInput;
+import io.qonnect.planner.copies.facts.ComponentData;
+import io.qonnect.planner.copies.facts.MoveHold;
+import io.qonnect.planner.copies.facts.SharedClaims;
 import io.qonnect.planner.copies.failure.RetryExhaustedRule;
-import io.qonnect.planner.copies.jobs.RunningJobRule;
 import io.qonnect.planner.copies.lifecycle.CopyPromotionRule;
+import io.qonnect.planner.selection.ClusterSelector;
 import io.qonnect.planner.selection.RemainingCapacity;
 import io.qonnect.planner.selection.SelectionResult;
 import io.qonnect.qos.explain.PlacementExplainer;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -77,12 +81,46 @@ final class ClusterChoiceRecorder {
         }
         RetryExhaustedRule.explain(draft, name, pick);
         VolumePinningRule.explain(draft, scores, pick);
-        RunningJobRule.explain(draft, open, pick);
+        explainRestriction(open, pick);
+    }
+
+    /** Records the hold or the shared claim for which a component cannot go where it should. */
+    private void explainRestriction(ClusterChoiceRule.ComponentToPlace open, SelectionResult pick) {
+        String name = open.component().name();
+        PendingComponent pending = draft.pending.get(name);
+        if (pending == null
+                || draft.exhausted(name)
+                || (pick.kind() != SelectionResult.Kind.Stuck && pick.kind() != SelectionResult.Kind.Nowhere)) {
+            return;
+        }
+        CopyDraft present = open.present();
+        Optional<MoveHold> hold = MoveHold.of(draft, present);
+        if (present != null && hold.isPresent()) {
+            String message = causeToLeave(open, present.cluster) + name + " stays in " + present.cluster + " "
+                    + hold.get().duration();
+            draft.pending.put(name, new PendingComponent(name, Map.of(hold.get().code(), 1), message));
+        } else {
+            SharedClaims.partnerOf(draft, name).ifPresent(partner -> {
+                String refusal = pick.refused().get(partner.cluster());
+                String cause = causeToLeave(open, partner.cluster());
+                String message = (cause.isEmpty() && refusal != null ? refusal + "; " : cause) + partner.describe(name)
+                        + ", so it can run only there";
+                draft.pending.put(name, new PendingComponent(name, Map.of(PendingComponent.DATA_KEPT, 1), message));
+            });
+        }
+    }
+
+    /** Returns why a component should not be in a cluster, as the beginning of a message; empty = no known cause. */
+    private String causeToLeave(ClusterChoiceRule.ComponentToPlace open, String cluster) {
+        return Optional.ofNullable(input.facts().leaving(cluster))
+                .or(() -> Optional.ofNullable(ClusterSelector.exclusionReason(open.scores(), cluster)))
+                .map(cause -> cause + "; ")
+                .orElse("");
     }
 
     private void stuck(ComponentScores scores, SelectionResult pick, @Nullable CopyDraft present) {
         String name = scores.component();
-        boolean tied = VolumePinningRule.isTied(draft, name);
+        boolean tied = ComponentData.isTied(draft, name);
         boolean rejected = pick.kind() == SelectionResult.Kind.Stuck
                 && present != null
                 && present.is(CopyState.Preparing)
@@ -160,15 +198,17 @@ final class ClusterChoiceRecorder {
 
     private List<String> reasonLines(ComponentSpec component, ComponentScores scores, SelectionResult pick) {
         String cluster = pick.cluster();
-        if (cluster != null && VolumePinningRule.isTied(draft, component.name())) {
+        if (cluster != null && ComponentData.isTied(draft, component.name())) {
             return VolumePinningRule.reasons(component.name(), cluster);
         }
-        String job = pick.kind() == SelectionResult.Kind.Stay
-                ? RunningJobRule.awaited(draft, draft.targetCopy(component.name()))
-                : null;
-        if (job != null) {
-            return List.of(component.name() + " -> " + cluster + ": its Job " + job
-                    + " was running there, so nothing was compared.");
+        Optional<String> restriction = MoveHold.of(draft, draft.targetCopy(component.name()))
+                .filter(hold -> pick.kind() == SelectionResult.Kind.Stay)
+                .map(MoveHold::cause)
+                .or(() -> SharedClaims.partnerOf(draft, component.name())
+                        .map(partner -> "it shares a claim with " + partner.component() + " there"));
+        if (restriction.isPresent()) {
+            return List.of(
+                    component.name() + " -> " + cluster + ": " + restriction.get() + ", so nothing was compared.");
         }
         Map<String, String> passed = SlowClusterFilter.of(draft, component.name());
         passed.entrySet().removeIf(entry -> entry.getKey().equals(cluster));

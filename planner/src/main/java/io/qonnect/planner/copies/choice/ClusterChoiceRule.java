@@ -17,8 +17,10 @@ import io.qonnect.planner.copies.draft.ServiceLevelMoveRequest;
 import io.qonnect.planner.copies.entry.EntryPointPlacementRule;
 import io.qonnect.planner.copies.entry.EntryPointReachabilityCheck;
 import io.qonnect.planner.copies.exclusive.ExclusiveComponentRule;
+import io.qonnect.planner.copies.facts.ComponentData;
+import io.qonnect.planner.copies.facts.MoveHold;
+import io.qonnect.planner.copies.facts.SharedClaims;
 import io.qonnect.planner.copies.failure.RetryExhaustedRule;
-import io.qonnect.planner.copies.jobs.RunningJobRule;
 import io.qonnect.planner.selection.ClusterSelector;
 import io.qonnect.planner.selection.CurrentPlacement;
 import io.qonnect.planner.selection.FailedPlacementAttempts;
@@ -29,6 +31,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -74,7 +77,7 @@ public final class ClusterChoiceRule {
             return;
         }
         ClusterChoiceRecorder recorder = new ClusterChoiceRecorder(draft);
-        for (ComponentSpec component : draft.input.spec().components()) {
+        for (ComponentSpec component : SharedClaims.inOrderOfChoice(draft)) {
             ComponentToPlace open = rule.prepareChoice(component);
             if (open != null) {
                 recorder.record(open, rule.pick(open, true, null));
@@ -121,10 +124,11 @@ public final class ClusterChoiceRule {
         if (all == null
                 || draft.isDone(component.name())
                 || draft.adopted.contains(component.name())
+                || SharedClaims.awaitsPartner(draft, component.name())
                 || EntryPointPlacementRule.decides(draft, component)) {
             return null;
         }
-        String home = VolumePinningRule.dataCluster(draft, component.name());
+        String home = ComponentData.dataCluster(draft, component.name());
         if (home == null && input.spec().isExclusive() && ExclusiveComponentRule.waits(draft, component.name())) {
             return null;
         }
@@ -132,22 +136,33 @@ public final class ClusterChoiceRule {
             draft.chooseCluster(component.name(), home, 0, VolumePinningRule.reasons(component.name(), home));
         }
         CopyDraft present = CurrentCopyFinder.of(draft, component.name());
-        boolean awaitsJob = home == null && RunningJobRule.awaited(draft, present) != null;
+        String only = home != null ? home : requiredCluster(component, present);
         ComponentScores scores = EntryPointReachabilityCheck.reachable(
-                draft, component, VolumePinningRule.scores(awaitsJob && present != null ? present.cluster : home, all));
+                draft,
+                component,
+                only == null ? SharedClaims.fitting(draft, sheet, all) : VolumePinningRule.scores(only, all));
         if (present == null && ExclusiveComponentRule.isMoveInProgress(draft, component, scores)) {
             draft.pending.remove(component.name());
             return null;
         }
-        if (present == null
-                && home != null
-                && input.facts().state(home).receivesHeartbeats()
-                && VolumePinningRule.isUnlisted(home, all)) {
+        if (only != null
+                && (present == null || !present.cluster.equals(only))
+                && input.facts().state(only).receivesHeartbeats()
+                && VolumePinningRule.isUnlisted(only, all)) {
             Set<String> others = new TreeSet<>(input.full().getOrDefault(component.name(), Set.of()));
             all.candidates().forEach(c -> others.add(c.cluster()));
             draft.full.put(component.name(), others);
         }
         return new ComponentToPlace(component, scores, present);
+    }
+
+    /** Returns the only cluster that a component without data of its own may use now; null = any. */
+    private @Nullable String requiredCluster(ComponentSpec component, @Nullable CopyDraft present) {
+        return present != null && MoveHold.of(draft, present).isPresent()
+                ? present.cluster
+                : SharedClaims.partnerOf(draft, component.name())
+                        .map(SharedClaims.Partner::cluster)
+                        .orElse(null);
     }
 
     /**
@@ -266,10 +281,15 @@ public final class ClusterChoiceRule {
     }
 
     /**
-     * Returns the missed service level or the drain for which a copy must leave its cluster. Returns null if the copy
+     * Returns the shared claim, the missed service level or the drain for which a copy must leave its cluster. Returns null if the copy
      * may stay, or if the limit on simultaneous moves delays its drain.
      */
     private @Nullable String leave(CopyDraft present) {
+        Optional<SharedClaims.Partner> elsewhere = SharedClaims.partnerOf(draft, present.component)
+                .filter(partner -> !partner.cluster().equals(present.cluster));
+        if (elsewhere.isPresent()) {
+            return elsewhere.get().describe(present.component);
+        }
         ServiceLevelMoveRequest departure = draft.departures.get(present.component);
         if (departure != null) {
             return departure.reason();
@@ -279,9 +299,13 @@ public final class ClusterChoiceRule {
                 : input.facts().leaving(present.cluster);
     }
 
-    /** Whether the component must stay in its cluster, because its data is there or its Job has not finished. */
+    /** Whether the component must stay in its cluster, for its data, a shared claim or a {@link MoveHold}. */
     private boolean isTied(CopyDraft present) {
-        return VolumePinningRule.isTied(draft, present.component) || RunningJobRule.awaited(draft, present) != null;
+        return ComponentData.isTied(draft, present.component)
+                || MoveHold.of(draft, present).isPresent()
+                || SharedClaims.partnerOf(draft, present.component)
+                        .filter(partner -> partner.cluster().equals(present.cluster))
+                        .isPresent();
     }
 
     /**

@@ -9,13 +9,13 @@ import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.kb.score.ScoreSheet;
 import io.qonnect.planner.connectivity.UnreachableClusterPairs;
 import io.qonnect.planner.copies.choice.ClusterChoiceRule.ComponentToPlace;
-import io.qonnect.planner.copies.data.VolumePinningRule;
 import io.qonnect.planner.copies.draft.ApplicationClusterAvailability;
 import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionDraft;
 import io.qonnect.planner.copies.draft.MoveReason;
 import io.qonnect.planner.copies.draft.PlanningContext;
 import io.qonnect.planner.copies.draft.PlanningInput;
+import io.qonnect.planner.copies.facts.ComponentData;
 import io.qonnect.planner.copies.failure.RetryExhaustedRule;
 import io.qonnect.planner.joint.JointClusterSelector;
 import io.qonnect.planner.joint.JointPlacement;
@@ -275,7 +275,7 @@ final class JointPlacementRule {
         if (choice == null || !chosen) {
             return;
         }
-        List<String> why = fallsBack || VolumePinningRule.isTied(draft, name)
+        List<String> why = fallsBack || ComponentData.isTied(draft, name)
                 ? choice.why()
                 : ClusterChoiceExplainer.jointReasons(
                         choice, placement.reasons(name, choice.cluster(), pick.refused()));

@@ -7,14 +7,14 @@ import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.TrialMove;
 import io.qonnect.kb.decision.TrialMove.Phase;
-import io.qonnect.planner.copies.data.VolumePinningRule;
 import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionCause;
 import io.qonnect.planner.copies.draft.DecisionDraft;
 import io.qonnect.planner.copies.draft.MoveReason;
 import io.qonnect.planner.copies.draft.PlanningInput;
 import io.qonnect.planner.copies.draft.ServiceLevelMoveRequest;
-import io.qonnect.planner.copies.jobs.RunningJobRule;
+import io.qonnect.planner.copies.facts.ComponentData;
+import io.qonnect.planner.copies.facts.MoveHold;
 import io.qonnect.planner.selection.SelectionResult;
 import io.qonnect.planner.servicelevel.ServiceLevelWindowResult;
 import io.qonnect.planner.servicelevel.ServiceReadings;
@@ -210,14 +210,12 @@ public final class ServiceLevelRule {
 
     /** Returns why the component cannot move to any cluster; null = nothing prevents a move. */
     private @Nullable String obstacle(CopyDraft copy) {
-        if (VolumePinningRule.isTied(draft, name)) {
+        if (ComponentData.isTied(draft, name)) {
             return "its data is there, in its claims";
         }
-        String job = RunningJobRule.awaited(draft, copy);
-        if (job != null) {
-            return "its Job " + job + " is running";
-        }
-        return draft.exhausted(name) ? "it failed to start in other clusters" : null;
+        return MoveHold.of(draft, copy)
+                .map(MoveHold::cause)
+                .orElse(draft.exhausted(name) ? "it failed to start in other clusters" : null);
     }
 
     /**

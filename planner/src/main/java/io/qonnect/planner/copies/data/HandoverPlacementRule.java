@@ -10,7 +10,8 @@ import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionCause;
 import io.qonnect.planner.copies.draft.DecisionDraft;
 import io.qonnect.planner.copies.draft.ObjectOwnershipTracker;
-import io.qonnect.qos.filter.RejectionCode;
+import io.qonnect.planner.copies.facts.ComponentData;
+import io.qonnect.planner.selection.ClusterSelector;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -52,10 +53,12 @@ public final class HandoverPlacementRule {
 
     private void place(ComponentSpec component, ComponentScores scores) {
         String name = component.name();
-        String home = VolumePinningRule.dataCluster(draft, name);
+        String home = ComponentData.dataCluster(draft, name);
         boolean isNew = draft.copiesOf(name).stream().noneMatch(copy -> copy.state.runs());
         donors.stream()
-                .filter(donor -> home == null ? isNew && allows(scores, donor.cluster()) : home.equals(donor.cluster()))
+                .filter(donor -> home == null
+                        ? isNew && ClusterSelector.mayStayIn(scores, donor.cluster())
+                        : home.equals(donor.cluster()))
                 .filter(donor -> !draft.failuresOf(name).containsKey(donor.cluster())
                         && draft.copy(name, donor.cluster()) == null)
                 .filter(donor -> !inherited(donor, component).isEmpty())
@@ -79,17 +82,6 @@ public final class HandoverPlacementRule {
         return wanted.stream().allMatch(ObjectIds::isShareable)
                 ? ids
                 : ids.stream().filter(id -> !ObjectIds.isShareable(id)).toList();
-    }
-
-    /**
-     * Whether a component may take over pods that already run in a cluster. The cluster must be a candidate, or be
-     * rejected for a reason that applies only to new placements.
-     */
-    private static boolean allows(ComponentScores scores, String cluster) {
-        return scores.candidates().stream()
-                        .anyMatch(candidate -> candidate.cluster().equals(cluster))
-                || scores.rejections().stream()
-                        .anyMatch(no -> no.cluster().equals(cluster) && RejectionCode.isOnlyForNew(no.code()));
     }
 
     /**

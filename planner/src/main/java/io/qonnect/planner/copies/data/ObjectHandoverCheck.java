@@ -4,10 +4,10 @@ import io.qonnect.kb.application.ObjectIds;
 import io.qonnect.kb.application.reading.manifest.ManifestKind;
 import io.qonnect.kb.decision.CopyObjects;
 import io.qonnect.kb.decision.CopyState;
-import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionDraft;
 import io.qonnect.planner.copies.draft.ObservedCopy;
+import io.qonnect.planner.copies.facts.ObjectTakers;
 import io.qonnect.planner.copies.jobs.CronJobRule;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -19,11 +19,12 @@ import org.jspecify.annotations.Nullable;
 public final class ObjectHandoverCheck {
     private ObjectHandoverCheck() {}
 
-    /** Whether a copy has objects that another component still waits for. */
+    /** Whether a copy has objects that another component or application still waits for. */
     public static boolean isNeeded(DecisionDraft draft, CopyDraft donor) {
         CopyObjects entry = draft.objects.of(donor);
-        return !draft.input.facts().forgotten(donor.cluster)
-                && draft.objects.objectsToHandOver(entry).stream().anyMatch(id -> isAwaited(draft, entry, id));
+        return !ObjectTakers.awaited(draft, entry).isEmpty()
+                || (!draft.input.facts().forgotten(donor.cluster)
+                        && draft.objects.objectsToHandOver(entry).stream().anyMatch(id -> isAwaited(draft, entry, id)));
     }
 
     /**
@@ -137,16 +138,10 @@ public final class ObjectHandoverCheck {
         return copy != null && ObjectHandoverRule.isOfNewestWish(draft, copy) ? copy : null;
     }
 
-    /**
-     * Whether the agent has started to apply a copy's command. A report of AlreadyExists does not count: it comes from
-     * an older agent release that cannot transfer objects between components.
-     */
+    /** Whether the agent has started to apply a copy's latest command. */
     private static boolean hasBegun(DecisionDraft draft, CopyDraft copy) {
         ObservedCopy observed = copy.before == null || copy.changed() ? null : draft.input.seen(copy.before);
-        return observed != null
-                && (observed.condition() == CopyCondition.Available
-                        || observed.condition() == CopyCondition.Progressing)
-                && !"AlreadyExists".equals(observed.reason());
+        return observed != null && observed.hasBegun();
     }
 
     /**

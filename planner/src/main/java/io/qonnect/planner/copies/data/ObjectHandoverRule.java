@@ -7,11 +7,13 @@ import io.qonnect.kb.decision.CopyState;
 import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionCause;
 import io.qonnect.planner.copies.draft.DecisionDraft;
+import io.qonnect.planner.copies.facts.ObjectTakers;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Keeps Kubernetes objects running when a new application version lists them under another component. The copy that has
@@ -43,6 +45,7 @@ public final class ObjectHandoverRule {
      */
     public static void apply(DecisionDraft draft) {
         Map<CopyDraft, List<String>> held = new HashMap<>();
+        Map<CopyDraft, List<String>> heldForOthers = new HashMap<>();
         Map<String, Set<String>> offeredByCluster = new HashMap<>();
         // First collect the objects that each copy hands over, before any object list is changed. Which of these
         // objects a copy must keep is decided in a later pass, because that depends on the updated lists of the other
@@ -50,6 +53,7 @@ public final class ObjectHandoverRule {
         for (CopyDraft copy : draft.all()) {
             List<String> handedOver = draft.objects.objectsToHandOver(draft.objects.of(copy));
             held.put(copy, handedOver);
+            heldForOthers.put(copy, heldForOthers(draft, draft.objects.of(copy)));
             if (copy.before != null && copy.before.state().runs()) {
                 handedOver.stream()
                         .filter(id -> !ObjectIds.isShareable(id))
@@ -73,9 +77,16 @@ public final class ObjectHandoverRule {
         }
         for (CopyDraft copy : draft.all()) {
             if (isOfNewestWish(draft, copy)) {
-                hold(draft, copy, held.getOrDefault(copy, List.of()));
+                hold(draft, copy, held.getOrDefault(copy, List.of()), heldForOthers.getOrDefault(copy, List.of()));
             }
         }
+    }
+
+    /** Returns the objects that no component lists any more, but that pods mount or another application awaits. */
+    private static List<String> heldForOthers(DecisionDraft draft, CopyObjects entry) {
+        return Stream.concat(
+                        draft.objects.claimsStillMounted(entry).stream(), ObjectTakers.awaited(draft, entry).stream())
+                .toList();
     }
 
     /**
@@ -140,14 +151,14 @@ public final class ObjectHandoverRule {
         }
     }
 
-    private static void hold(DecisionDraft draft, CopyDraft copy, List<String> handedOver) {
+    private static void hold(DecisionDraft draft, CopyDraft copy, List<String> handedOver, List<String> forOthers) {
         CopyObjects entry = draft.objects.of(copy);
-        List<String> held = handedOver.stream()
+        Stream<String> awaited = handedOver.stream()
                 .filter(id -> ObjectIds.isClaim(id)
                         ? !ObjectHandoverCheck.isTaken(draft, entry, id)
-                        : ObjectHandoverCheck.isAwaited(draft, entry, id))
-                .sorted()
-                .toList();
+                        : ObjectHandoverCheck.isAwaited(draft, entry, id));
+        List<String> held =
+                Stream.concat(awaited, forOthers.stream()).distinct().sorted().toList();
         if (!held.equals(entry.held())) {
             draft.objects.put(entry.with(entry.listed(), held, Set.of()));
             copy.restamp();

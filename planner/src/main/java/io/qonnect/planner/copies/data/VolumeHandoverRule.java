@@ -7,6 +7,7 @@ import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.PendingComponent;
 import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionDraft;
+import io.qonnect.planner.copies.facts.ComponentData;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -148,14 +149,14 @@ final class VolumeHandoverRule {
             clusters.add(own);
         }
         List<String> allowed = clusters.stream()
-                .filter(cluster -> VolumePinningRule.allows(component.affinity(), cluster))
+                .filter(cluster -> ComponentData.wantsDataIn(component, cluster))
                 .toList();
         return allowed.isEmpty() ? List.of(clusters.first()) : allowed;
     }
 
     private static void tie(DecisionDraft draft, String component, String home) {
         draft.homes.put(component, home);
-        if (VolumePinningRule.isTied(draft, component) && !home.equals(draft.target(component))) {
+        if (ComponentData.isTied(draft, component) && !home.equals(draft.target(component))) {
             draft.chooseCluster(component, home, 0, VolumePinningRule.reasons(component, home));
         }
     }

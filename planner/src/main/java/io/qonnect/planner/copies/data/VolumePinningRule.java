@@ -1,8 +1,5 @@
 package io.qonnect.planner.copies.data;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.qonnect.kb.application.ClusterAffinity;
-import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.ObjectIds;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.PendingComponent;
@@ -10,6 +7,7 @@ import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionDraft;
 import io.qonnect.planner.copies.draft.PlanningContext;
+import io.qonnect.planner.copies.facts.ComponentData;
 import io.qonnect.planner.selection.ClusterSelector;
 import io.qonnect.planner.selection.SelectionResult;
 import java.util.List;
@@ -25,23 +23,15 @@ import org.jspecify.annotations.Nullable;
 public final class VolumePinningRule {
     private VolumePinningRule() {}
 
-    /** Whether the component has persistent volume claims, directly or through a StatefulSet. */
-    public static boolean hasClaims(ComponentSpec component) {
-        return component.manifests().stream().anyMatch(VolumePinningRule::claims);
-    }
-
-    private static boolean claims(JsonNode manifest) {
-        return manifest.path("kind").asText().equals("PersistentVolumeClaim")
-                || (manifest.path("kind").asText().equals("StatefulSet")
-                        && !manifest.path("spec").path("volumeClaimTemplates").isEmpty());
-    }
-
     /** Updates the cluster that holds the data of each component, which is where it last served. */
     public static void apply(DecisionDraft draft) {
         PlanningContext context = draft.input.facts();
         draft.forgetKept(kept -> context.forgotten(kept.cluster()));
         draft.homes.values().removeIf(context::forgotten);
-        draft.homes.keySet().removeIf(component -> !isUndecided(draft, component) && !wantsClaims(draft, component));
+        draft.homes
+                .keySet()
+                .removeIf(component ->
+                        !isUndecided(draft, component) && !ComponentData.hasPinningClaims(draft, component));
         recordDataClusters(draft);
     }
 
@@ -54,10 +44,10 @@ public final class VolumePinningRule {
         for (CopyDraft copy : draft.all()) {
             if (draft.isTarget(copy)
                     && copy.is(CopyState.Serving)
-                    && copy.claims()
+                    && copy.claims
                     && (isUndecided(draft, copy.component)
                             ? !hasReplacedClaim(draft, copy)
-                            : wantsClaims(draft, copy.component))
+                            : ComponentData.hasPinningClaims(draft, copy.component))
                     && !draft.input.facts().forgotten(copy.cluster)
                     && mayHoldData(draft, copy)) {
                 draft.homes.put(copy.component, copy.cluster);
@@ -72,14 +62,6 @@ public final class VolumePinningRule {
      */
     private static boolean isUndecided(DecisionDraft draft, String component) {
         return draft.input.waitsForSheet() || draft.heldUpByData.contains(component);
-    }
-
-    private static boolean wantsClaims(DecisionDraft draft, String component) {
-        return draft.input
-                .spec()
-                .component(component)
-                .filter(VolumePinningRule::hasClaims)
-                .isPresent();
     }
 
     /**
@@ -102,54 +84,13 @@ public final class VolumePinningRule {
      */
     private static boolean mayHoldData(DecisionDraft draft, CopyDraft copy) {
         boolean served = copy.before != null && copy.before.state() == CopyState.Serving;
-        return served || dataCluster(draft, copy.component) == null;
-    }
-
-    /** Returns the cluster that holds the data of the component; null = the component may run anywhere. */
-    public static @Nullable String dataCluster(DecisionDraft draft, String component) {
-        String home = draft.homes.get(component);
-        if (home == null) {
-            return null;
-        }
-        boolean desired = draft.input
-                .spec()
-                .component(component)
-                .filter(c -> allows(c.affinity(), home))
-                .isPresent();
-        // Keep the component pinned to its data until the new application version has a score sheet, even if that
-        // version excludes the cluster. A version without a score sheet may never take effect.
-        String target = draft.target(component);
-        boolean stillBound = draft.input.waitsForSheet() && (target == null || target.equals(home));
-        return desired || stillBound ? home : null;
-    }
-
-    /**
-     * Whether the application spec allows the cluster by name. Labels and tiers are ignored: they may change with a
-     * node or a registration, without any intention to abandon the data.
-     */
-    static boolean allows(ClusterAffinity affinity, String cluster) {
-        return !affinity.exclude().contains(cluster)
-                && (affinity.clusterNames().isEmpty() || affinity.clusterNames().contains(cluster));
-    }
-
-    /** Whether the component is pinned to the cluster that holds its data. */
-    public static boolean isTied(DecisionDraft draft, String component) {
-        return dataCluster(draft, component) != null;
-    }
-
-    /**
-     * Whether a copy is in the cluster that holds its component's data. Always true if the component is not pinned to a
-     * cluster.
-     */
-    public static boolean hasData(DecisionDraft draft, CopyDraft copy) {
-        String home = dataCluster(draft, copy.component);
-        return home == null || copy.cluster.equals(home);
+        return served || ComponentData.dataCluster(draft, copy.component) == null;
     }
 
     /** Whether the component must wait, because it cannot start now in the cluster that holds its data. */
     public static boolean waits(DecisionDraft draft, String component) {
         PendingComponent pending = draft.pending.get(component);
-        return isTied(draft, component) && pending != null && pending.has(PendingComponent.DATA_KEPT);
+        return ComponentData.isTied(draft, component) && pending != null && pending.has(PendingComponent.DATA_KEPT);
     }
 
     /**
@@ -198,7 +139,7 @@ public final class VolumePinningRule {
      */
     public static void explain(DecisionDraft draft, ComponentScores scores, SelectionResult pick) {
         String name = scores.component();
-        String home = dataCluster(draft, name);
+        String home = ComponentData.dataCluster(draft, name);
         PendingComponent pending = draft.pending.get(name);
         boolean stays = pick.kind() == SelectionResult.Kind.Stuck || pick.kind() == SelectionResult.Kind.Nowhere;
         if (home == null || !stays || pending == null || pending.has(PendingComponent.REPEATEDLY_FAILED)) {

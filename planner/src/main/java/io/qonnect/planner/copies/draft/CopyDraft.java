@@ -11,7 +11,6 @@ import io.qonnect.kb.decision.RetainedVolumeClaims;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.report.BuiltImage;
 import io.qonnect.kb.report.ReportPosition;
-import io.qonnect.planner.copies.data.VolumePinningRule;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -81,11 +80,20 @@ public final class CopyDraft {
      */
     private boolean stray;
 
-    /**
-     * Whether the copy has volume claims, according to the application spec of its generation. See
-     * {@link Copy#claims()}.
-     */
-    private boolean claims;
+    /** See {@link Copy#claims()}. */
+    public boolean claims;
+
+    /** See {@link Copy#usedClaims()}. */
+    public List<String> usedClaims = List.of();
+
+    /** See {@link Copy#paused()}. */
+    public boolean paused;
+
+    /** See {@link Copy#jobs()}. */
+    public @Nullable String jobs;
+
+    /** See {@link CronJobHandover#byHand()}. */
+    public List<String> suspendedByHand = List.of();
 
     CopyDraft(Copy copy) {
         before = copy;
@@ -104,6 +112,10 @@ public final class CopyDraft {
         stray = copy.stray();
         unannounced = copy.unannounced();
         images = copy.images();
+        usedClaims = copy.usedClaims();
+        paused = copy.paused();
+        jobs = copy.jobs();
+        suspendedByHand = copy.suspendedByHand();
         suspended.addAll(copy.suspended());
         if (copy.schedules() != null) {
             lastRuns.putAll(copy.schedules().lastRuns());
@@ -126,7 +138,7 @@ public final class CopyDraft {
         this.generation = generation;
         replicas = spec.replicas();
         request = spec.totalRequest();
-        claims = VolumePinningRule.hasClaims(spec);
+
         bindings = List.of();
         this.reason = reason;
     }
@@ -212,15 +224,6 @@ public final class CopyDraft {
         generation = newest;
         replicas = spec.replicas();
         request = spec.totalRequest();
-        claims = VolumePinningRule.hasClaims(spec);
-    }
-
-    /**
-     * Whether the copy has volume claims, according to the application spec of its generation. See
-     * {@link Copy#claims()}.
-     */
-    public boolean claims() {
-        return claims;
     }
 
     public boolean is(CopyState wanted) {
@@ -234,7 +237,14 @@ public final class CopyDraft {
     public boolean changed() {
         return before == null
                 || changesMoreThanSchedules()
-                || !before.suspended().equals(List.copyOf(suspended));
+                || !before.suspended().equals(List.copyOf(suspended))
+                || !before.suspendedByHand().equals(suspendedByHand);
+    }
+
+    /** Whether this planning step records other claims for the copy. The copy needs no new command for that. */
+    public boolean changesClaims() {
+        return before != null
+                && (before.claims() != claims || !before.usedClaims().equals(usedClaims));
     }
 
     private boolean changesMoreThanSchedules() {
@@ -244,6 +254,7 @@ public final class CopyDraft {
                 || before.generation() != generation
                 || before.replicas() != replicas
                 || before.unannounced() != unannounced
+                || before.paused() != paused
                 || !before.bindings().equals(bindings);
     }
 
@@ -277,6 +288,9 @@ public final class CopyDraft {
                 .schedules((before == null || fresh) ? schedules() : before.schedules())
                 .unannounced(unannounced)
                 .images(images)
+                .usedClaims(usedClaims)
+                .paused(paused)
+                .jobs(jobs)
                 .build();
     }
 
@@ -290,8 +304,8 @@ public final class CopyDraft {
             CronJobHandover earlier = before.schedules();
             amends = earlier == null || earlier.amends() == null ? before.stamp() : earlier.amends();
         }
-        return suspended.isEmpty() && lastRuns.isEmpty() && amends == null
+        return suspended.isEmpty() && lastRuns.isEmpty() && amends == null && suspendedByHand.isEmpty()
                 ? null
-                : new CronJobHandover(List.copyOf(suspended), lastRuns, amends);
+                : new CronJobHandover(List.copyOf(suspended), lastRuns, amends, suspendedByHand);
     }
 }

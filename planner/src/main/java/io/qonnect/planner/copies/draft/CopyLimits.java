@@ -23,4 +23,14 @@ public record CopyLimits(long startDeadline, long progressDeadline, long steadyF
                 drainGrace.toNanos(),
                 attempts);
     }
+
+    /** Returns for how long a Job may be missing from a copy's reports before the Job counts as finished. */
+    public long gap() {
+        return steadyFor;
+    }
+
+    /** Returns for how long a failure, such as a pod that is not ready, counts as a passing one. */
+    public long blip() {
+        return progressDeadline / 4;
+    }
 }

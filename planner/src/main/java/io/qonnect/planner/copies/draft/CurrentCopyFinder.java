@@ -1,7 +1,7 @@
 package io.qonnect.planner.copies.draft;
 
 import io.qonnect.kb.decision.CopyState;
-import io.qonnect.planner.copies.data.VolumePinningRule;
+import io.qonnect.planner.copies.facts.ComponentData;
 import java.util.Comparator;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +37,7 @@ public final class CurrentCopyFinder {
      */
     public static @Nullable CopyDraft fallback(DecisionDraft draft, String component, @Nullable CopyDraft excluded) {
         Optional<CopyDraft> best = draft.copiesOf(component).stream()
-                .filter(c -> c != excluded && draft.reachable(c) && VolumePinningRule.hasData(draft, c))
+                .filter(c -> c != excluded && draft.reachable(c) && ComponentData.hasData(draft, c))
                 .filter(c -> c.is(CopyState.Serving) || c.is(CopyState.Draining))
                 .max(Comparator.comparing((CopyDraft c) -> !draft.failing(c))
                         .thenComparing(c -> c.is(CopyState.Serving))

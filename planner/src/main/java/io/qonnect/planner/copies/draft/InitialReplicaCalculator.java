@@ -1,6 +1,7 @@
 package io.qonnect.planner.copies.draft;
 
 import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.PodPolicyMatcher;
 import io.qonnect.kb.application.reading.manifest.ManifestKind;
 import io.qonnect.kb.decision.CopyState;
 import java.util.Set;
@@ -18,7 +19,9 @@ public final class InitialReplicaCalculator {
     private InitialReplicaCalculator() {}
 
     public static int replicas(DecisionDraft draft, ComponentSpec component) {
-        boolean scaled = count(component, AUTOSCALERS) > 0 && count(component, WORKLOADS) == 1;
+        boolean scaled = count(component, WORKLOADS) == 1
+                && (count(component, AUTOSCALERS) > 0
+                        || component.shared().stream().anyMatch(PodPolicyMatcher::isAutoscaler));
         return !scaled
                 ? component.replicas()
                 : draft.copiesOf(component.name()).stream()

@@ -10,6 +10,7 @@ import io.qonnect.kb.decision.RetainedVolumeClaims;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -28,6 +29,9 @@ public final class ObjectOwnershipTracker {
     /** The objects of each copy before this planning step, keyed by {@code component/cluster}. */
     private final Map<String, CopyObjects> before;
 
+    /** The claims that pods of the newest version mount, and that no component lists. */
+    private final Set<String> unlistedClaims = new HashSet<>();
+
     ObjectOwnershipTracker(PlanningInput input) {
         Decision current = input.current();
         if (current != null) {
@@ -38,6 +42,7 @@ public final class ObjectOwnershipTracker {
                 input.wish().wanted().map(ApplicationSpec::components).orElse(List.of())) {
             Set<String> ids = ObjectIds.listedBy(component);
             ids.addAll(component.shared());
+            input.claims().unlisted(component.name()).forEach(unlistedClaims::add);
             wantedByComponent.put(component.name(), List.copyOf(ids));
             ids.forEach(id -> componentsByObject
                     .computeIfAbsent(id, none -> new ArrayList<>())
@@ -100,12 +105,19 @@ public final class ObjectOwnershipTracker {
                 .toList();
     }
 
+    /** Returns the claims among a copy's objects that the newest version no longer lists, but whose pods mount them. */
+    public List<String> claimsStillMounted(CopyObjects entry) {
+        return entry.all().stream()
+                .filter(id -> unlistedClaims.stream().anyMatch(claim -> ObjectIds.namesClaim(id, claim)))
+                .toList();
+    }
+
     /**
-     * Whether a copy's objects include volume claims that belong to another component in the newest application
-     * version. Such claims must not be deleted with the copy.
+     * Whether a copy's objects include claims that another component lists or mounts in the newest version. Such claims must not be deleted with the copy.
      */
     public boolean hasWantedClaims(CopyObjects entry) {
-        return objectsToHandOver(entry).stream().anyMatch(ObjectIds::isClaim);
+        return objectsToHandOver(entry).stream().anyMatch(ObjectIds::isClaim)
+                || !claimsStillMounted(entry).isEmpty();
     }
 
     /**

@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param entries addresses at which users reach the copy, by object; an empty list = none yet
  * @param images images that an operator has built for the copy
  * @param history what earlier reports on the same command showed
+ * @param recent what the reports on all commands showed lately
  */
 public record ObservedCopy(
         Stamp stamp,
@@ -39,4 +40,14 @@ public record ObservedCopy(
         BatchJobStatus work,
         Map<String, List<String>> entries,
         List<BuiltImage> images,
-        CopyHistory history) {}
+        CopyHistory history,
+        RecentReports recent) {
+
+    /**
+     * Whether the agent has started to apply the command. A report of AlreadyExists does not count: it comes from an older agent that cannot transfer objects.
+     */
+    public boolean hasBegun() {
+        return (condition == CopyCondition.Available || condition == CopyCondition.Progressing)
+                && !"AlreadyExists".equals(reason);
+    }
+}

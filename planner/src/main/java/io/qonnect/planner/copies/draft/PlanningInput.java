@@ -1,10 +1,12 @@
 package io.qonnect.planner.copies.draft;
 
 import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.ClaimUsage;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.Pause;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.kb.score.ScoreSheet;
@@ -13,6 +15,7 @@ import io.qonnect.planner.liveness.ClusterState;
 import io.qonnect.planner.servicelevel.ServiceReadings;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -20,12 +23,15 @@ import org.jspecify.annotations.Nullable;
  * The input of one planning step for one application.
  *
  * @param wish the newest accepted version of the application
+ * @param claimUsage the claims that the components of that version use; null = the application is deleted
  * @param current the newest decision; null = none
  * @param sheet the newest ranking of clusters for each component; null = none yet
  * @param failures clusters on which this version failed, with the reason, by component
  * @param full clusters that could not take a component and are to be left out of the ranking, by component
  * @param strays copies that clusters report although no decision placed them there
  * @param resumed whether an operator asked to retry the components that were given up
+ * @param pause the pause that is to be in force; null = none
+ * @param others the applications with which this one exchanges objects, by name
  * @param clocks times at which copies and components entered their present state
  * @param readings recent service-level measurements of the components
  * @param wallClock the time of the step, to record it for later leaders; times are compared on the monotonic clock
@@ -34,12 +40,15 @@ import org.jspecify.annotations.Nullable;
  */
 public record PlanningInput(
         Wish wish,
+        @Nullable ClaimUsage claimUsage,
         @Nullable Decision current,
         @Nullable ScoreSheet sheet,
         Map<String, Map<String, String>> failures,
         Map<String, Set<String>> full,
         Set<StrayCopy> strays,
         boolean resumed,
+        @Nullable Pause pause,
+        Map<String, OtherApplication> others,
         StateTimestamps clocks,
         ServiceReadings readings,
         Instant wallClock,
@@ -70,6 +79,15 @@ public record PlanningInput(
             throw new IllegalStateException(wish.application() + " is deleted and has no spec");
         }
         return spec;
+    }
+
+    /** Returns the claims that the components use. The application must not be deleted. */
+    public ClaimUsage claims() {
+        return Objects.requireNonNull(claimUsage);
+    }
+
+    public OtherApplication other(String name) {
+        return others.getOrDefault(name, OtherApplication.UNKNOWN);
     }
 
     /**

@@ -22,9 +22,9 @@ final class StartDeadlineCalculator {
     /** Reason code of a paused Deployment. Only a user can resume it, so its start deadline is paused without limit. */
     private static final String PAUSED_DEPLOYMENT = "DeploymentPaused";
 
-    /** Matches the messages with which the API server rejects a pod because of a quota, Pod Security or a webhook. */
-    private static final Pattern PODS_REFUSED =
-            Pattern.compile("exceeded quota|failed quota|violates PodSecurity|denied (the )?request");
+    /** Matches the messages with which the API server refuses a pod, as for a quota, a LimitRange or a webhook. */
+    private static final Pattern PODS_REFUSED = Pattern.compile(
+            "\" is (forbidden|invalid): |exceeded quota|failed quota|violates PodSecurity|denied (the )?request");
 
     /**
      * Divisor that shortens the deadline of a copy whose pods the API server rejects: the copy gets a quarter of

@@ -5,10 +5,10 @@ import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.ProviderBinding;
 import io.qonnect.kb.report.CopyCondition;
-import io.qonnect.planner.copies.data.VolumePinningRule;
 import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionDraft;
 import io.qonnect.planner.copies.draft.ObservedCopy;
+import io.qonnect.planner.copies.facts.ComponentData;
 import java.util.HashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -52,7 +52,7 @@ public final class BrokenCopyRule {
                 && !draft.isDone(copy.component)
                 && !ApplicationFaultDetector.isAtFault(draft, copy)
                 && !draft.exhausted(copy.component)
-                && !VolumePinningRule.isTied(draft, copy.component)
+                && !ComponentData.isTied(draft, copy.component)
                 && !draft.serves(copy.component);
     }
 

@@ -4,12 +4,14 @@ import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.ProviderBinding;
 import io.qonnect.kb.report.CopyCondition;
-import io.qonnect.planner.copies.data.VolumePinningRule;
 import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionCause;
 import io.qonnect.planner.copies.draft.DecisionDraft;
 import io.qonnect.planner.copies.draft.ObservedCopy;
+import io.qonnect.planner.copies.facts.ComponentData;
+import io.qonnect.planner.copies.facts.RecentState;
 import io.qonnect.planner.copies.lifecycle.CallReadinessRule;
+import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -74,7 +76,7 @@ public final class CopyDeadlineRule {
         }
         draft.copiesOf(copy.component).stream()
                 .filter(c -> c != copy && (c.is(CopyState.Serving) || c.is(CopyState.Draining)))
-                .filter(c -> draft.hasReadyPods(c) && VolumePinningRule.hasData(draft, c))
+                .filter(c -> draft.hasReadyPods(c) && ComponentData.hasData(draft, c))
                 .findFirst()
                 .ifPresent(other -> {
                     if (other.is(CopyState.Draining)) {
@@ -109,16 +111,24 @@ public final class CopyDeadlineRule {
         return null;
     }
 
-    /** Abandons a move if the callers of the old copy have not switched to the new copy by the start deadline. */
+    /** Abandons a move if callers have not switched to the new copy by the start deadline, or it has no address. */
     private static void checkCallers(DecisionDraft draft, CopyDraft replacement, Copy before) {
         if (replacement.is(CopyState.Serving)
                 && before.state() == CopyState.Serving
                 && before.generation() == draft.input.wish().generation()
                 && draft.confirmed(replacement)) {
             CallReadinessRule.notSwitched(draft, replacement)
+                    .or(() -> missingAddress(draft, replacement))
                     .filter(why -> isOverdue(draft, before))
                     .ifPresent(why -> giveUp(draft, replacement, givenUp(replacement, why)));
         }
+    }
+
+    private static Optional<String> missingAddress(DecisionDraft draft, CopyDraft replacement) {
+        return draft.copiesOf(replacement.component).stream()
+                .filter(old -> old != replacement && old.state.runs())
+                .flatMap(old -> RecentState.missingAddress(draft, old, replacement).stream())
+                .findFirst();
     }
 
     /** Whether the start deadline of a copy is over. If not, schedules a planning step. */
@@ -191,7 +201,7 @@ public final class CopyDeadlineRule {
                 && draft.isTarget(copy)
                 && draft.copiesOf(copy.component).stream()
                         .filter(c -> c != copy && (c.is(CopyState.Serving) || c.is(CopyState.Draining)))
-                        .filter(c -> VolumePinningRule.hasData(draft, c))
+                        .filter(c -> ComponentData.hasData(draft, c))
                         .anyMatch(works);
     }
 

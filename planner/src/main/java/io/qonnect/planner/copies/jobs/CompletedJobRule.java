@@ -6,11 +6,12 @@ import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.PendingComponent;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.record.JsonHash;
-import io.qonnect.planner.copies.data.VolumePinningRule;
 import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionCause;
 import io.qonnect.planner.copies.draft.DecisionDraft;
 import io.qonnect.planner.copies.draft.ObservedCopy;
+import io.qonnect.planner.copies.facts.ComponentData;
+import io.qonnect.planner.copies.facts.CopyJobs;
 import java.util.Map;
 
 /**
@@ -43,6 +44,17 @@ public final class CompletedJobRule {
         }
     }
 
+    /** Records which Jobs each new command has. A later wish cannot tell, because the lead knows only the newest. */
+    public static void recordJobs(DecisionDraft draft) {
+        for (CopyDraft copy : draft.all()) {
+            if (copy.changed()
+                    && copy.state.runs()
+                    && copy.generation == draft.input.wish().generation()) {
+                copy.jobs = CopyJobs.hashOfWantedJobs(draft, copy);
+            }
+        }
+    }
+
     /** Whether the component is reported complete for the newest application version at its chosen cluster. */
     private static boolean isComplete(DecisionDraft draft, ComponentSpec component) {
         CopyDraft copy = draft.targetCopy(component.name());
@@ -65,7 +77,7 @@ public final class CompletedJobRule {
         } else if (leaving != null
                 && draft.isTarget(copy)
                 && copy.state.runs()
-                && VolumePinningRule.hasClaims(component)) {
+                && ComponentData.hasPinningClaims(draft, component.name())) {
             draft.allowStay(copy.component);
             draft.pending.put(
                     copy.component,

@@ -11,6 +11,7 @@ import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionDraft;
 import io.qonnect.planner.copies.draft.ObservedCopy;
+import io.qonnect.planner.copies.facts.CopyJobs;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -52,7 +53,7 @@ final class CronJobCopies {
                 .forEach(desired -> names.add(name(desired)));
         for (CopyDraft copy : draft.copiesOf(component.name())) {
             names.addAll(copy.suspended());
-            RunningJobRule.lastReported(draft, copy).schedules().stream()
+            CopyJobs.of(draft, copy).schedules().stream()
                     .filter(s -> !s.suspended())
                     .forEach(s -> names.add(s.name()));
         }
@@ -122,7 +123,7 @@ final class CronJobCopies {
 
     /** Whether the last report of a copy names the CronJob. */
     boolean isReportedBy(CopyDraft copy) {
-        return RunningJobRule.lastReported(draft, copy).schedule(name) != null;
+        return CopyJobs.of(draft, copy).schedule(name) != null;
     }
 
     /**
@@ -145,7 +146,7 @@ final class CronJobCopies {
 
     private BatchJobStatus.@Nullable Schedule reported(String componentName, String cluster) {
         Decision current = draft.input.current();
-        return RunningJobRule.lastReported(draft, current == null ? null : current.copy(componentName, cluster))
+        return CopyJobs.of(draft, current == null ? null : current.copy(componentName, cluster))
                 .schedule(name);
     }
 

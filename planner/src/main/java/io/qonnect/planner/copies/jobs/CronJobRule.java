@@ -10,6 +10,7 @@ import io.qonnect.planner.copies.data.ObjectHandoverRule;
 import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionCause;
 import io.qonnect.planner.copies.draft.DecisionDraft;
+import io.qonnect.planner.copies.facts.CopyJobs;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -139,8 +140,7 @@ public final class CronJobRule {
             return Stream.empty();
         }
         long deadline = draft.input.limits().startDeadline();
-        return RunningJobRule.lastReported(draft, copy).runs().stream()
-                .filter(run -> !run.stuck() || !hasWaited(copy, deadline));
+        return CopyJobs.of(draft, copy).runs().stream().filter(run -> !run.stuck() || !hasWaited(copy, deadline));
     }
 
     private boolean hasWaited(CopyDraft copy, long nanos) {
@@ -180,7 +180,7 @@ public final class CronJobRule {
         return awaitedRuns(copy)
                 .anyMatch(run -> run.manifest() == null
                         ? !replaced.contains(run.cronJob())
-                        : RunningJobRule.isDesired(draft, copy, run));
+                        : CopyJobs.isDesired(draft, copy, run));
     }
 
     /**
@@ -231,7 +231,7 @@ public final class CronJobRule {
 
     private boolean isLastRunAwaited(CopyDraft copy, String name) {
         return !isGivenUp(draft, copy)
-                && RunningJobRule.lastReported(draft, copy).schedule(name) != null
+                && CopyJobs.of(draft, copy).schedule(name) != null
                 && CronJobCopies.recipients(draft, copy.component, name).stream()
                         .map(draft::targetCopy)
                         .anyMatch(recipient ->
@@ -239,7 +239,7 @@ public final class CronJobRule {
     }
 
     private boolean isSuspending(CopyDraft copy, String name) {
-        BatchJobStatus.Schedule last = RunningJobRule.lastReported(draft, copy).schedule(name);
+        BatchJobStatus.Schedule last = CopyJobs.of(draft, copy).schedule(name);
         return copy.suspended().contains(name)
                 && last != null
                 && !last.suspended()

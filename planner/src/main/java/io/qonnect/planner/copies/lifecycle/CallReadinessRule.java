@@ -13,11 +13,12 @@ import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionDraft;
 import io.qonnect.planner.copies.draft.ObservedCopy;
 import io.qonnect.planner.copies.draft.PlanningContext;
+import io.qonnect.planner.copies.facts.ComponentData;
+import io.qonnect.planner.copies.facts.RecentState;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Lets a planned move finish only when calls work over the new network paths. A new copy takes over only when its
@@ -64,10 +65,14 @@ public final class CallReadinessRule {
     public static Optional<String> missing(DecisionDraft draft, CopyDraft copy) {
         CallReadinessRule rule = new CallReadinessRule(draft, copy);
         return draft.copiesOf(copy.component).stream()
-                .filter(old -> old != copy && CopyPromotionRule.works(draft, old))
-                .flatMap(
-                        old -> Stream.of(rule.missingEntries(old), rule.missingCallers(old), rule.missingProviders(old))
-                                .flatMap(reasons -> reasons))
+                .filter(old -> old != copy
+                        && (CopyPromotionRule.works(draft, old)
+                                || (ComponentData.hasData(draft, old) && RecentState.mayStillServe(draft, old))))
+                .flatMap(old -> Stream.of(
+                                RecentState.missingAddress(draft, old, copy).stream(),
+                                rule.missingCallers(old),
+                                rule.missingProviders(old))
+                        .flatMap(reasons -> reasons))
                 .findFirst();
     }
 
@@ -162,29 +167,16 @@ public final class CallReadinessRule {
         if (route.cluster().equals(old.cluster)) {
             return Optional.of(calls(from, route.service(), why.orElseGet(() -> reachability.notApplied(from))));
         }
-        return service.filter(one ->
-                        route.cluster().equals(successor.cluster) && reachability.isReachable(one, from, old.cluster))
+        return service.filter(one -> route.cluster().equals(successor.cluster) && wasReachable(one, from, old.cluster))
                 .flatMap(one -> reachability.whyUnreachable(one, from, route, serving(old.component)))
                 .map(reason -> calls(from, route.service(), reason));
     }
 
-    private Stream<String> missingEntries(CopyDraft old) {
-        Map<String, List<String>> previous = entries(old);
-        return entries(successor).entrySet().stream()
-                .filter(entry -> entry.getValue().isEmpty()
-                        && !previous.getOrDefault(entry.getKey(), List.of()).isEmpty())
-                .map(entry -> entry.getKey().replace('/', ' ') + " has no address in " + successor.cluster);
-    }
-
-    private Map<String, List<String>> entries(CopyDraft copy) {
-        ObservedCopy observed = observed(copy);
-        return observed == null ? Map.of() : observed.entries();
-    }
-
-    private @Nullable ObservedCopy observed(CopyDraft copy) {
-        return draft.input
-                .facts()
-                .observed(copy.cluster, draft.input.application().component(copy.component));
+    /** Whether calls from one cluster reach a Service in another, or did until its pods failed a moment ago. */
+    private boolean wasReachable(ProvidedService service, String from, String to) {
+        return reachability.isReachable(service, from, to)
+                || (reachability.whyNoPath(service, from, to).isEmpty()
+                        && RecentState.hasJustLostEndpoints(draft, draft.input.application(), to, service.name()));
     }
 
     /** Returns a message for each call that reaches the old copy but would not reach the new one. */
@@ -214,7 +206,7 @@ public final class CallReadinessRule {
         return reachability.routes(from, service.name()).stream()
                         .anyMatch(route -> route.component().equals(old.component)
                                 && route.cluster().equals(old.cluster))
-                && reachability.isReachable(service, from, old.cluster);
+                && wasReachable(service, from, old.cluster);
     }
 
     /**
@@ -241,7 +233,7 @@ public final class CallReadinessRule {
 
     private Optional<String> missingProvider(CopyDraft old, ProvidedService service) {
         List<ServiceRoute> previous = reachability.routes(old.cluster, service.name()).stream()
-                .filter(route -> reachability.isReachable(service, old.cluster, route.cluster()))
+                .filter(route -> wasReachable(service, old.cluster, route.cluster()))
                 .toList();
         if (previous.isEmpty()) {
             return Optional.empty();
@@ -279,7 +271,9 @@ public final class CallReadinessRule {
     private Optional<String> missingForeign(CopyDraft old, CrossAppServiceRef service) {
         ReachabilityCheck providerReachability = ways(service.application());
         boolean previous = providerReachability.routes(old.cluster, service.service()).stream()
-                .anyMatch(route -> !route.empty());
+                .anyMatch(route -> !route.empty()
+                        || RecentState.hasJustLostEndpoints(
+                                draft, service.application(), route.cluster(), service.service()));
         boolean has = providerReachability.routes(successor.cluster, service.service()).stream()
                         .anyMatch(route -> !route.empty())
                 && providerReachability

@@ -3,13 +3,14 @@ package io.qonnect.planner.copies.lifecycle;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.report.CopyCondition;
-import io.qonnect.planner.copies.data.VolumePinningRule;
 import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionCause;
 import io.qonnect.planner.copies.draft.DecisionDraft;
 import io.qonnect.planner.copies.draft.ObservedCopy;
 import io.qonnect.planner.copies.draft.PlanningInput;
 import io.qonnect.planner.copies.entry.EntryPointPlacementRule;
+import io.qonnect.planner.copies.facts.ComponentData;
+import io.qonnect.planner.copies.facts.RecentState;
 import io.qonnect.planner.copies.failure.CopyDeadlineRule;
 
 /**
@@ -22,7 +23,9 @@ public final class CopyPromotionRule {
     private CopyPromotionRule() {}
 
     static boolean isDue(DecisionDraft draft, CopyDraft copy) {
-        boolean needed = hasNoWorkingAlternative(draft, copy);
+        // An old copy that has only just failed may recover, so the new copy must not take over without its paths.
+        boolean needed = hasNoWorkingAlternative(draft, copy)
+                && (!hasRecoverableAlternative(draft, copy) || hasAllPaths(draft, copy));
         // Delay the takeover while a new application version that moves objects between components waits for its score
         // sheet. The check of network paths uses the newest version, which does not match the running copies yet.
         boolean regroups = draft.input.waitsForSheet()
@@ -32,10 +35,16 @@ public final class CopyPromotionRule {
         boolean lasted = !regroups
                 && draft.isTarget(copy)
                 && draft.hasBeenAvailableFor(copy, draft.input.limits().steadyFor());
-        return needed
-                || (lasted
-                        && EntryPointPlacementRule.mayTakeOver(draft, copy)
-                        && CallReadinessRule.mayTakeOver(draft, copy));
+        return needed || (lasted && hasAllPaths(draft, copy));
+    }
+
+    private static boolean hasAllPaths(DecisionDraft draft, CopyDraft copy) {
+        return EntryPointPlacementRule.mayTakeOver(draft, copy) && CallReadinessRule.mayTakeOver(draft, copy);
+    }
+
+    private static boolean hasRecoverableAlternative(DecisionDraft draft, CopyDraft copy) {
+        return draft.copiesOf(copy.component).stream()
+                .anyMatch(other -> other != copy && RecentState.mayStillServe(draft, other));
     }
 
     /**
@@ -84,7 +93,7 @@ public final class CopyPromotionRule {
      * Available before the command.
      */
     static boolean works(DecisionDraft draft, CopyDraft copy) {
-        return VolumePinningRule.hasData(draft, copy) && worksWithAnyData(draft, copy);
+        return ComponentData.hasData(draft, copy) && worksWithAnyData(draft, copy);
     }
 
     /**
@@ -92,7 +101,7 @@ public final class CopyPromotionRule {
      * the data are ignored.
      */
     private static boolean hasNoWorkingAlternative(DecisionDraft draft, CopyDraft copy) {
-        boolean hasData = VolumePinningRule.hasData(draft, copy);
+        boolean hasData = ComponentData.hasData(draft, copy);
         return draft.copiesOf(copy.component).stream()
                 .noneMatch(other -> other != copy && (hasData ? works(draft, other) : worksWithAnyData(draft, other)));
     }

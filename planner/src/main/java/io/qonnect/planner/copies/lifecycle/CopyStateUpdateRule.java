@@ -4,12 +4,12 @@ import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.RetainedVolumeClaims;
 import io.qonnect.planner.copies.data.ObjectHandoverCheck;
-import io.qonnect.planner.copies.data.VolumePinningRule;
 import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionCause;
 import io.qonnect.planner.copies.draft.DecisionDraft;
 import io.qonnect.planner.copies.draft.ObservedCopy;
 import io.qonnect.planner.copies.exclusive.ExclusiveComponentRule;
+import io.qonnect.planner.copies.facts.ComponentData;
 import java.util.List;
 
 /** Changes the state of copies according to reports and to the liveness of clusters. */
@@ -48,7 +48,7 @@ public final class CopyStateUpdateRule {
         } else if (draft.confirmed(copy) && CopyPromotionRule.isDue(draft, copy)) {
             copy.transitionTo(CopyState.Serving, "Available in " + copy.cluster);
             draft.addCause(DecisionCause.CopyReported, copy.component + " is Available in " + copy.cluster);
-        } else if (copy.claims()
+        } else if (copy.claims
                 && draft.input.newGeneration()
                 && draft.input.usableSheet() != null
                 && CopyPromotionRule.mustKeepRunning(draft, copy)) {
@@ -74,7 +74,7 @@ public final class CopyStateUpdateRule {
     private static void stranded(DecisionDraft draft, CopyDraft copy) {
         CopyDraft target = draft.targetCopy(copy.component);
         boolean replaced = target != null && target != copy && target.is(CopyState.Serving) && !draft.failing(target);
-        if (!replaced && VolumePinningRule.hasData(draft, copy) && draft.confirmed(copy)) {
+        if (!replaced && ComponentData.hasData(draft, copy) && draft.confirmed(copy)) {
             String why = copy.cluster + " returned before a replacement was Available";
             copy.transitionTo(CopyState.Serving, why);
             draft.chooseCluster(

@@ -8,6 +8,8 @@ import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionCause;
 import io.qonnect.planner.copies.draft.DecisionDraft;
 import io.qonnect.planner.copies.entry.EntryPointOverlapRule;
+import io.qonnect.planner.copies.facts.ComponentData;
+import io.qonnect.planner.copies.facts.RecentState;
 import io.qonnect.planner.copies.failure.CopyDeadlineRule;
 import io.qonnect.planner.copies.jobs.CronJobRule;
 import java.util.HashMap;
@@ -49,11 +51,21 @@ public final class DrainGracePeriodRule {
     private void retireWhenOver(CopyDraft copy) {
         if (isOver(copy)
                 && !EntryPointOverlapRule.isStillNeeded(draft, copy)
+                && !hasOnlyAddress(copy)
                 && !isNeededByJobs(copy, new HashSet<>())) {
             copy.transitionTo(CopyState.Retired, "its successor was Available without a break for its grace");
             draft.addCause(
                     DecisionCause.Deadline, "the grace of " + copy.component + " in " + copy.cluster + " is over");
         }
+    }
+
+    /** Whether users still reach the copy at an address, while its successor has none. */
+    private boolean hasOnlyAddress(CopyDraft copy) {
+        CopyDraft successor = draft.targetCopy(copy.component);
+        return successor != null
+                && ComponentData.hasData(draft, copy)
+                && RecentState.mayStillServe(draft, copy)
+                && RecentState.missingAddress(draft, copy, successor).isPresent();
     }
 
     private boolean isOver(CopyDraft copy) {

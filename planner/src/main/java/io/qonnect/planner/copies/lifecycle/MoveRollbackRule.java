@@ -1,10 +1,10 @@
 package io.qonnect.planner.copies.lifecycle;
 
 import io.qonnect.kb.decision.CopyState;
-import io.qonnect.planner.copies.data.VolumePinningRule;
 import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionCause;
 import io.qonnect.planner.copies.draft.DecisionDraft;
+import io.qonnect.planner.copies.facts.ComponentData;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -32,7 +32,7 @@ public final class MoveRollbackRule {
             return;
         }
         copies.stream()
-                .filter(c -> c.is(CopyState.Draining) && draft.reachable(c) && VolumePinningRule.hasData(draft, c))
+                .filter(c -> c.is(CopyState.Draining) && draft.reachable(c) && ComponentData.hasData(draft, c))
                 .filter(c -> serving.isEmpty() || isAvailable(draft, c))
                 .min(Comparator.comparing(c -> !isAvailable(draft, c)))
                 .ifPresent(copy -> {

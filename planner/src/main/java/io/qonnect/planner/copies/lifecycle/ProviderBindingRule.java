@@ -8,11 +8,11 @@ import io.qonnect.kb.decision.ProviderBinding;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.kb.score.ScoreSheet;
 import io.qonnect.planner.connectivity.values.PlaceholderHostResolver;
-import io.qonnect.planner.copies.data.VolumePinningRule;
 import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionCause;
 import io.qonnect.planner.copies.draft.DecisionDraft;
 import io.qonnect.planner.copies.draft.PlanningContext;
+import io.qonnect.planner.copies.facts.ComponentData;
 import io.qonnect.planner.selection.ClusterSelector;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -218,7 +218,7 @@ public final class ProviderBindingRule {
 
     private @Nullable CopyDraft first(String component, CopyState state) {
         return draft.copiesOf(component).stream()
-                .filter(c -> c.is(state) && VolumePinningRule.hasData(draft, c))
+                .filter(c -> c.is(state) && ComponentData.hasData(draft, c))
                 .findFirst()
                 .orElse(null);
     }

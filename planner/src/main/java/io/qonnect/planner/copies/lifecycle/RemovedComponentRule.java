@@ -8,11 +8,12 @@ import io.qonnect.planner.copies.data.ObjectHandoverRule;
 import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionCause;
 import io.qonnect.planner.copies.draft.DecisionDraft;
+import io.qonnect.planner.copies.facts.ObjectTakers;
 import java.util.List;
 
 /**
  * Retires all copies of a deleted application, or of a component that the spec no longer names. Objects that the spec
- * now lists under another component are not deleted; {@link ObjectHandoverRule} hands them over.
+ * now lists under another component are not deleted; {@link ObjectHandoverRule} hands them over. A copy also stays while another application has yet to take its objects.
  */
 public final class RemovedComponentRule {
     private RemovedComponentRule() {}
@@ -23,17 +24,30 @@ public final class RemovedComponentRule {
         draft.homes.clear();
         boolean orphan = draft.input.wish().orphan();
         String why = "the application was deleted" + (orphan ? ", and its objects are left running" : "");
-        List<CopyDraft> running =
-                draft.all().stream().filter(copy -> !copy.is(CopyState.Retired)).toList();
+        List<CopyDraft> running = draft.all().stream()
+                .filter(copy -> !copy.is(CopyState.Retired)
+                        && ObjectTakers.awaited(draft, draft.objects.of(copy)).isEmpty())
+                .toList();
+        List<RetainedVolumeClaims> kept = draft.kept().stream()
+                .filter(claims -> !isAwaited(draft, claims))
+                .toList();
         if (orphan) {
-            running.forEach(copy -> orphan(draft, copy.component, copy.cluster));
-            draft.kept().forEach(claims -> orphan(draft, claims.component(), claims.cluster()));
+            // A copy that has given everything away is stopped. What it still has then runs in another cluster.
+            running.stream()
+                    .filter(copy -> !ObjectTakers.takeEverything(draft, draft.objects.of(copy)))
+                    .forEach(copy -> orphan(draft, copy.component, copy.cluster));
+            kept.forEach(claims -> orphan(draft, claims.component(), claims.cluster()));
         }
         // If the objects are to be left running (orphan), do not retire the copies permanently. An older QONNECT
         // release that became the leader would ignore the orphan flag and delete the data.
         running.forEach(copy -> retire(copy, !orphan, why));
-        draft.kept().forEach(claims -> remove(draft, claims, DecisionCause.Deleted, why));
+        kept.forEach(claims -> remove(draft, claims, DecisionCause.Deleted, why));
         draft.addCause(DecisionCause.Deleted, why);
+    }
+
+    private static boolean isAwaited(DecisionDraft draft, RetainedVolumeClaims claims) {
+        return !ObjectTakers.awaited(draft, draft.objects.of(claims.component(), claims.cluster()))
+                .isEmpty();
     }
 
     private static void orphan(DecisionDraft draft, String component, String cluster) {
@@ -52,6 +66,7 @@ public final class RemovedComponentRule {
         }
         for (RetainedVolumeClaims claims : draft.kept()) {
             if (draft.input.spec().component(claims.component()).isEmpty()
+                    && !isAwaited(draft, claims)
                     && !draft.objects.hasWantedClaims(draft.objects.of(claims.component(), claims.cluster()))) {
                 String why = "the wish does not name " + claims.component() + " any more";
                 remove(draft, claims, DecisionCause.WishChanged, why);

@@ -4,6 +4,7 @@ import io.qonnect.kb.decision.ClusterChoice;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.Pause;
 import io.qonnect.kb.decision.PendingComponent;
 import io.qonnect.kb.decision.RetainedVolumeClaims;
 import io.qonnect.kb.decision.TrialMove;
@@ -40,6 +41,7 @@ public final class DecisionEventFactory {
             old.choices().forEach(c -> before.put(c.component(), c));
             old.pending().forEach(p -> pendingBefore.put(p.component(), p));
         }
+        pause(events, key, old == null ? null : old.pause(), next);
         next.trials().forEach((component, trial) -> trial(events, key, component, old, trial, next));
         next.choices().forEach(c -> choice(events, key, before.get(c.component()), c, next));
         next.pending().stream()
@@ -72,6 +74,27 @@ public final class DecisionEventFactory {
         return events;
     }
 
+    private void pause(List<Event> events, AppKey key, @Nullable Pause before, Decision next) {
+        Pause now = next.pause();
+        if (before == null && now != null) {
+            String text = key + " is paused" + AuthorNameSanitizer.by(now.author())
+                    + ": changes by hand are not reverted, and only a failover moves it.";
+            events.add(new Event(
+                    next.at(),
+                    Severity.Warning,
+                    EventReasons.PAUSED,
+                    source,
+                    key.toString(),
+                    null,
+                    null,
+                    text,
+                    now.author()));
+        } else if (before != null && now == null && !next.deleted()) {
+            events.add(event(
+                    next.at(), Severity.Normal, EventReasons.UNPAUSED, key, null, null, key + " is no longer paused."));
+        }
+    }
+
     private void trial(
             List<Event> events, AppKey key, String component, @Nullable Decision old, TrialMove now, Decision next) {
         TrialMove before = old == null ? null : old.trials().get(component);
@@ -91,6 +114,9 @@ public final class DecisionEventFactory {
     }
 
     private static String code(PendingComponent pending) {
+        if (pending.has(PendingComponent.IN_FORCE) || pending.has(PendingComponent.PAUSED)) {
+            return EventReasons.MOVE_WAITS;
+        }
         return Stream.of(PendingComponent.FENCE_AWAITED, PendingComponent.DATA_KEPT)
                 .filter(pending::has)
                 .findFirst()

@@ -1,0 +1,76 @@
+package io.qonnect.planner.copies.facts;
+
+import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.planner.copies.draft.CopyDraft;
+import io.qonnect.planner.copies.draft.DecisionDraft;
+import java.util.Collection;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Says whether a component has data in claims, and in which cluster. */
+public final class ComponentData {
+    private ComponentData() {}
+
+    /** Whether the newest wish gives the component claims whose data ties it to a cluster. */
+    public static boolean hasPinningClaims(DecisionDraft draft, String component) {
+        return draft.input.spec().component(component).isPresent()
+                && (pinsAny(draft, draft.input.claims().listed(component)) || isPinnedByUse(draft, component));
+    }
+
+    /** Whether the component is tied to a cluster by claims that it uses without listing them. */
+    public static boolean isPinnedByUse(DecisionDraft draft, String component) {
+        return draft.input.spec().followsUse()
+                && (pinsAny(draft, draft.input.claims().outside(component))
+                        || draft.copiesOf(component).stream()
+                                .anyMatch(copy -> copy.state.runs() && pinsAny(draft, copy.usedClaims)));
+    }
+
+    /** Returns the claims with data that a copy uses without listing them. */
+    static Stream<String> unlistedData(DecisionDraft draft, CopyDraft copy) {
+        Collection<String> mounted = draft.input.spec().followsUse()
+                ? draft.input.claims().outside(copy.component)
+                : draft.input.claims().borrowed(copy.component);
+        return Stream.concat(mounted.stream(), copy.usedClaims.stream()).filter(draft.input.spec()::pins);
+    }
+
+    public static boolean pinsAny(DecisionDraft draft, Collection<String> claims) {
+        return claims.stream().anyMatch(draft.input.spec()::pins);
+    }
+
+    /** Returns the cluster that holds the data of the component; null = the component may run anywhere. */
+    public static @Nullable String dataCluster(DecisionDraft draft, String component) {
+        String home = draft.homes.get(component);
+        if (home == null) {
+            return null;
+        }
+        boolean desired = draft.input
+                .spec()
+                .component(component)
+                .filter(c -> wantsDataIn(c, home))
+                .isPresent();
+        // Keep the component pinned to its data until the new wish has a score sheet, even if that wish excludes the
+        // cluster. A wish without a score sheet may never take effect.
+        String target = draft.target(component);
+        boolean stillBound = draft.input.waitsForSheet() && (target == null || target.equals(home));
+        return desired || stillBound ? home : null;
+    }
+
+    /**
+     * Whether the user still wants the data that a component has in a cluster. A user gives data up by excluding the
+     * cluster by name. Labels, tiers and a tenant's clusters are ignored: they may change without that intention.
+     */
+    public static boolean wantsDataIn(ComponentSpec component, String cluster) {
+        return component.allowsByName(cluster);
+    }
+
+    /** Whether the component is pinned to the cluster that holds its data. */
+    public static boolean isTied(DecisionDraft draft, String component) {
+        return dataCluster(draft, component) != null;
+    }
+
+    /** Whether a copy is in the cluster that holds its component's data. Always true if the component is not pinned. */
+    public static boolean hasData(DecisionDraft draft, CopyDraft copy) {
+        String home = dataCluster(draft, copy.component);
+        return home == null || copy.cluster.equals(home);
+    }
+}

@@ -1,0 +1,105 @@
+package io.qonnect.planner.copies.facts;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.decision.ClusterChoice;
+import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.record.JsonHash;
+import io.qonnect.kb.report.BatchJobStatus;
+import io.qonnect.kb.report.BatchJobStatus.Run;
+import io.qonnect.planner.copies.draft.CopyDraft;
+import io.qonnect.planner.copies.draft.DecisionDraft;
+import io.qonnect.planner.copies.draft.ObservedCopy;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** The Jobs and CronJobs of a copy. Reports on earlier commands count too, because Jobs outlast a command. */
+public final class CopyJobs {
+    private static final int HASH_LENGTH = 16;
+
+    private CopyJobs() {}
+
+    public static BatchJobStatus of(DecisionDraft draft, CopyDraft copy) {
+        return of(draft, copy.before);
+    }
+
+    /**
+     * Returns the CronJobs and unfinished Jobs of a copy. A Job counts as finished only when it has been missing from
+     * the reports for longer than a gap, and as stuck only when it has been stuck for longer than a blip.
+     */
+    public static BatchJobStatus of(DecisionDraft draft, @Nullable Copy copy) {
+        ObservedCopy last = RecentState.lastReport(draft, copy);
+        if (last == null) {
+            return BatchJobStatus.NONE;
+        }
+        Map<String, Run> runs = new TreeMap<>();
+        long gapStart = draft.input.facts().nanos() - draft.input.limits().gap();
+        if (!last.completed()) {
+            last.recent().shownAfter(Run.class, gapStart).forEach(run -> runs.put(run.name(), run));
+        }
+        List<Run> workedLately = last.recent().shownAfter(Run.class, RecentState.blipStart(draft));
+        for (Run run : last.work().runs()) {
+            Run working = new Run(run.name(), run.cronJob(), run.manifest(), false);
+            runs.put(run.name(), workedLately.contains(working) ? working : run);
+        }
+        return new BatchJobStatus(last.work().schedules(), List.copyOf(runs.values()));
+    }
+
+    /** Returns the name of a Job that runs in the copy, and that a new copy would begin again. */
+    public static Optional<String> running(DecisionDraft draft, CopyDraft copy) {
+        return of(draft, copy).runs().stream()
+                .filter(run -> !run.stuck() && isDesired(draft, copy, run))
+                .map(Run::name)
+                .findFirst();
+    }
+
+    /**
+     * Returns the name of a Job that the copy reports as completed, while no decision records that yet. A new wish with the same Jobs can arrive together with such a report, and the copy must then report on that wish first.
+     */
+    static Optional<String> justCompleted(DecisionDraft draft, CopyDraft copy) {
+        ObservedCopy last = RecentState.lastReport(draft, copy.before);
+        Decision current = draft.input.current();
+        ClusterChoice decided = current == null ? null : current.choice(copy.component);
+        boolean unrecorded = last != null && last.completed() && decided != null && decided.done() == null;
+        return unrecorded && (copy.jobs == null || copy.jobs.equals(hashOfWantedJobs(draft, copy)))
+                ? wantedJobs(draft, copy).stream()
+                        .findFirst()
+                        .map(job -> job.at("/metadata/name").asText())
+                : Optional.empty();
+    }
+
+    /** Returns the hash of the Jobs that the newest wish gives the copy's component; null = there are none. */
+    public static @Nullable String hashOfWantedJobs(DecisionDraft draft, CopyDraft copy) {
+        List<JsonNode> jobs = wantedJobs(draft, copy);
+        return jobs.isEmpty()
+                ? null
+                : JsonHash.of(JsonNodeFactory.instance.arrayNode().addAll(jobs)).substring(0, HASH_LENGTH);
+    }
+
+    /** Whether the newest wish lists the running Job with an unchanged manifest. */
+    public static boolean isDesired(DecisionDraft draft, CopyDraft copy, Run run) {
+        return run.manifest() != null
+                && wantedJobs(draft, copy).stream()
+                        .anyMatch(job -> JsonHash.of(job).equals(run.manifest()));
+    }
+
+    private static List<JsonNode> wantedJobs(DecisionDraft draft, CopyDraft copy) {
+        return manifests(draft, copy).stream()
+                .filter(manifest -> manifest.path("kind").asText().equals("Job"))
+                .toList();
+    }
+
+    /** Returns the manifests that the newest wish gives the copy's component. */
+    public static List<JsonNode> manifests(DecisionDraft draft, CopyDraft copy) {
+        return draft.input
+                .spec()
+                .component(copy.component)
+                .map(ComponentSpec::manifests)
+                .orElse(List.of());
+    }
+}

@@ -1,0 +1,100 @@
+package io.qonnect.planner.lead;
+
+import static io.qonnect.kb.fixture.Documents.component;
+import static io.qonnect.kb.fixture.Documents.spec;
+
+import io.qonnect.kb.application.Application;
+import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.command.Command;
+import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.record.Json;
+import io.qonnect.kb.report.ComponentReport;
+import io.qonnect.kb.report.CopyCondition;
+import io.qonnect.planner.output.OutputReconciler;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
+
+/** A lead with the clusters a and b, whose application {@code shop} is written as a document. */
+final class DocumentLead {
+    LeadFixture lead = new LeadFixture();
+    private final List<Wish> wishes = new ArrayList<>();
+
+    DocumentLead() {
+        lead.cluster("a");
+        lead.cluster("b");
+    }
+
+    /** Publishes the next wish, and its score sheet in the form of {@link LeadFixture#sheet}. */
+    void publish(ApplicationSpec spec, String... sheet) {
+        publish(new Application(LeadFixture.APP, spec).wish(wishes.size() + 1L));
+        lead.sheet(sheet);
+    }
+
+    void publish(Wish wish) {
+        wishes.add(wish);
+        lead.wish(wish);
+    }
+
+    /** Reports a copy as Available at its present stamp, with changes. */
+    void reports(String component, String cluster, UnaryOperator<ComponentReport> change) {
+        reports(component, cluster, CopyCondition.Available, change);
+    }
+
+    void reports(String component, String cluster, CopyCondition condition, UnaryOperator<ComponentReport> change) {
+        Copy copy = lead.the(component, cluster);
+        int ready = condition == CopyCondition.Available ? 1 : 0;
+        lead.report(
+                cluster,
+                change.apply(new ComponentReport(
+                        LeadFixture.APP.component(component),
+                        copy.stamp(),
+                        copy.generation(),
+                        condition,
+                        true,
+                        ready,
+                        1,
+                        null,
+                        null)));
+    }
+
+    /** Returns the command that a cluster gets for a component by the newest decision. */
+    Command command(String component, String cluster) {
+        return command(wishes.get(wishes.size() - 1), lead.decision(), component, cluster);
+    }
+
+    static Command command(Wish wish, Decision decision, String component, String cluster) {
+        OutputReconciler output = new OutputReconciler();
+        output.decision(decision, null);
+        output.wish(wish);
+        return output.next(100).stream()
+                .filter(record -> cluster.equals(record.cluster())
+                        && record.key().component().equals(component))
+                .flatMap(record -> Json.tryRead(Objects.requireNonNull(record.value()), Command.class).stream())
+                .findFirst()
+                .orElseThrow();
+    }
+
+    List<String> states() {
+        return lead.states();
+    }
+
+    /** Returns the reason codes and the message of a Pending component. */
+    String pending(String component) {
+        return String.valueOf(lead.decision().pending(component));
+    }
+
+    void loseCluster(String cluster) {
+        lead.silence(cluster);
+        lead.pass(Duration.ofSeconds(10));
+    }
+
+    void replaceLead() {
+        lead = new LeadFixture(lead);
+        lead.pass(Duration.ofSeconds(2));
+    }
+}
