@@ -3,6 +3,10 @@
 {{- $global := printf "%s-%s-hub" .Release.Namespace .Release.Name }}
 {{- $account := dict "kind" "ServiceAccount" "name" (printf "%s-gateway" .Release.Name) "namespace" .Release.Namespace }}
 {{- .Files.Get "files/application-crd.yaml" }}
+{{- if .Capabilities.APIVersions.Has "admissionregistration.k8s.io/v1/ValidatingAdmissionPolicy" }}
+---
+{{ .Files.Get "files/orphan-policy.yaml" }}
+{{- end }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole

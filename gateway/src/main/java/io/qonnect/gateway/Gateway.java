@@ -1,5 +1,6 @@
 package io.qonnect.gateway;
 
+import io.qonnect.client.view.TenantLimitPredictor;
 import io.qonnect.gateway.api.OperationDispatcher;
 import io.qonnect.gateway.hub.HubSettings;
 import io.qonnect.gateway.hub.kubernetes.HubController;
@@ -117,7 +118,10 @@ public final class Gateway implements AutoCloseable {
         HubSettings.Webhook served = settings.webhook();
         try {
             if (served != null) {
-                webhook = new WebhookServer(served);
+                webhook = new WebhookServer(
+                        served,
+                        namespace ->
+                                models.present().read(state -> TenantLimitPredictor.tenant(state.view(), namespace)));
                 webhook.listen();
             }
         } catch (IOException e) {

@@ -1,18 +1,17 @@
 package io.qonnect.cli.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.cli.page.DryRunFormatter;
 import io.qonnect.cli.page.PlacementExplanationFormatter;
-import io.qonnect.client.RequestFailed;
 import io.qonnect.client.dryrun.DryRunSnapshot;
 import io.qonnect.client.dryrun.ServerDryRun;
 import io.qonnect.client.view.DryRunResult;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.PublishWarnings;
 import io.qonnect.client.view.TopicRecord;
+import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.Dependency;
@@ -105,15 +104,6 @@ class ServerDryRunTest {
                 elsewhere.toString(),
                 details(Objective.energy).wish(elsewhere, 6));
         assertThat(outlook(wanted).places()).hasSize(1);
-
-        AppKey neighbour = new AppKey(Bookinfo.KEY.namespace(), "owner");
-        take(
-                Topics.APPLICATIONS,
-                neighbour.toString(),
-                details(Objective.energy).wish(neighbour, 7));
-        assertThatThrownBy(() -> ask(wanted))
-                .isInstanceOf(RequestFailed.class)
-                .hasMessageContaining("Deployment bookinfo/details-v1, which application bookinfo/owner owns");
     }
 
     @Test
@@ -174,7 +164,7 @@ class ServerDryRunTest {
     }
 
     private ServerDryRun.Result ask(ApplicationSpec wanted) {
-        return new ServerDryRun(DryRunSnapshot.of(view)).run(Bookinfo.KEY, wanted);
+        return new ServerDryRun(DryRunSnapshot.of(view)).run(new Application(Bookinfo.KEY, wanted).wish(0), List.of());
     }
 
     private DryRunResult outlook(ApplicationSpec wanted) {

@@ -2,10 +2,13 @@ package io.qonnect.client.backup;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.publish.ApplicationExporter;
+import io.qonnect.client.publish.StoredDocumentUpgrader;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.kb.application.Application;
+import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.reading.ApplicationReader;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.reading.ClusterReader;
@@ -14,7 +17,9 @@ import io.qonnect.kb.reader.DocumentParseResult;
 import io.qonnect.kb.reader.ErrorCodes;
 import io.qonnect.kb.reader.ReadResult;
 import io.qonnect.kb.reader.StrictDocumentParser;
+import io.qonnect.kb.record.ChangeHeaders;
 import io.qonnect.kb.record.Json;
+import io.qonnect.kb.tenant.ClusterLimit;
 import io.qonnect.kb.tenant.Tenant;
 import io.qonnect.kb.tenant.TenantDocumentCodec;
 import java.nio.charset.StandardCharsets;
@@ -28,24 +33,27 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The content of the topics {@code clusters}, {@code applications} and {@code tenants}. All other state is derived from
  * these topics and from the agents' reports.
  *
  * <p>A backup is a text with one JSON document per line. A header with the number of documents of each kind comes
- * first, then the registrations, then the applications as a user would publish them. Owners and tenants are stored in
+ * first, then the registrations, then the applications as a user would publish them. Owners, tenants and the clusters to which these have confined applications are stored in
  * the header, so that an older version of QONNECT that does not know them can still restore everything else.
  *
  * @param applications documents by application
  * @param owners the owners of those applications that have one
  * @param tenants the namespaces that have limits
+ * @param confinedTo for each application that a tenant has confined, the clusters
  */
 public record Backup(
         List<ClusterRegistration> clusters,
         Map<AppKey, JsonNode> applications,
         Map<AppKey, String> owners,
-        List<Tenant> tenants) {
+        List<Tenant> tenants,
+        Map<AppKey, List<String>> confinedTo) {
     private static final String KIND = "Backup";
 
     public Backup {
@@ -53,11 +61,12 @@ public record Backup(
         applications = Collections.unmodifiableMap(new TreeMap<>(applications));
         owners = Map.copyOf(owners);
         tenants = List.copyOf(tenants);
+        confinedTo = Map.copyOf(confinedTo);
     }
 
     /** Creates a backup without owners and tenants. */
     public Backup(List<ClusterRegistration> clusters, Map<AppKey, JsonNode> applications) {
-        this(clusters, applications, Map.of(), List.of());
+        this(clusters, applications, Map.of(), List.of(), Map.of());
     }
 
     private record Header(
@@ -66,8 +75,10 @@ public record Backup(
             int clusters,
             int applications,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> owners,
-            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<JsonNode> tenants) {
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<JsonNode> tenants,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, List<String>> confinedTo) {
         Header {
+            confinedTo = confinedTo == null ? Map.of() : confinedTo;
             owners = owners == null ? Map.of() : owners;
             tenants = tenants == null ? List.of() : tenants;
         }
@@ -75,32 +86,46 @@ public record Backup(
 
     public static Backup of(FederationView view) {
         Map<AppKey, JsonNode> applications = new TreeMap<>();
-        view.wishes()
-                .forEach((key, wish) -> wish.wanted()
-                        .ifPresent(spec -> applications.put(key, ApplicationExporter.document(key, spec))));
         Map<AppKey, String> owners = new HashMap<>();
-        view.wishes()
-                .forEach((key, wish) ->
-                        wish.wanted().map(spec -> wish.owner()).ifPresent(owner -> owners.put(key, owner)));
+        Map<AppKey, List<String>> confinedTo = new HashMap<>();
+        view.wishes().values().stream().filter(wish -> !wish.deleted()).forEach(wish -> {
+            AppKey key = wish.application();
+            ApplicationSpec spec = ApplicationExporter.written(view, wish);
+            applications.put(key, ApplicationExporter.document(key, spec));
+            Optional.ofNullable(wish.owner()).ifPresent(owner -> owners.put(key, owner));
+            confinedTo.put(key, ClusterLimit.of(spec).clusters());
+        });
+        confinedTo.values().removeIf(List::isEmpty);
         return new Backup(
                 List.copyOf(view.clusters().values()),
                 applications,
                 owners,
                 view.tenants().values().stream()
                         .filter(tenant -> !tenant.deleted())
-                        .toList());
+                        .toList(),
+                confinedTo);
+    }
+
+    /** Returns the headers with which an application of this backup is published again. */
+    public ChangeHeaders headers(AppKey application, @Nullable String author) {
+        return ChangeHeaders.by(author)
+                .ownedBy(owners.get(application))
+                .restoringTo(confinedTo.getOrDefault(application, List.of()));
     }
 
     public String text() {
         Map<String, String> ownersByName = new TreeMap<>();
         owners.forEach((key, owner) -> ownersByName.put(key.toString(), owner));
+        Map<String, List<String>> confinedByName = new TreeMap<>();
+        confinedTo.forEach((key, names) -> confinedByName.put(key.toString(), names));
         Header header = new Header(
                 ApplicationReader.API_VERSION,
                 KIND,
                 clusters.size(),
                 applications.size(),
                 ownersByName,
-                tenants.stream().<JsonNode>map(TenantDocumentCodec::of).toList());
+                tenants.stream().<JsonNode>map(TenantDocumentCodec::of).toList(),
+                confinedByName);
         return Stream.of(List.of(header), clusters, applications.values())
                 .flatMap(Collection::stream)
                 .map(document -> new String(Json.bytes(document), StandardCharsets.UTF_8) + "\n")
@@ -142,7 +167,13 @@ public record Backup(
                 clusters.add(
                         valid(number, ClusterReader.read(document.path("name").asText(), line)));
             } else {
-                applications.put(keyOf(number, StrictDocumentParser.inspect(line)), document);
+                JsonNode upgraded =
+                        document instanceof ObjectNode stored ? StoredDocumentUpgrader.upgrade(stored) : document;
+                applications.put(
+                        keyOf(
+                                number,
+                                StrictDocumentParser.inspect(upgraded.equals(document) ? line : Json.bytes(upgraded))),
+                        upgraded);
             }
         }
         Map<AppKey, String> owners = new HashMap<>();
@@ -153,7 +184,12 @@ public record Backup(
         List<Tenant> tenants = header.tenants().stream()
                 .map(tenant -> valid(1, TenantDocumentCodec.read(StrictDocumentParser.inspect(Json.bytes(tenant)), 0)))
                 .toList();
-        return new Backup(clusters, applications, owners, tenants);
+        Map<AppKey, List<String>> confinedTo = new HashMap<>();
+        applications
+                .keySet()
+                .forEach(key -> Optional.ofNullable(header.confinedTo().get(key.toString()))
+                        .ifPresent(names -> confinedTo.put(key, names)));
+        return new Backup(clusters, applications, owners, tenants, confinedTo);
     }
 
     /**

@@ -3,14 +3,23 @@ package io.qonnect.client.backup;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.text.DisplayFormatter;
+import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.application.reading.ApplicationReader;
+import io.qonnect.kb.change.ChangeAdmission;
+import io.qonnect.kb.change.ChangeRequest;
+import io.qonnect.kb.change.NamespaceState;
 import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.reader.Problem;
+import io.qonnect.kb.reader.ReadResult;
+import io.qonnect.kb.record.ChangeHeaders;
 import io.qonnect.kb.record.Json;
+import io.qonnect.kb.tenant.Tenant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -20,7 +29,7 @@ import java.util.stream.Collectors;
  * @param published the documents to publish again, by application
  * @param existing applications that Kafka already has, possibly in a newer version than the backup
  * @param deleted applications that were deleted after the backup, and were not requested by name
- * @param refused applications that this version of QONNECT no longer accepts, with their problems
+ * @param refused applications that Intake would refuse, with their problems
  * @param rebuilds whether to restore clusters and tenants too, and wait for the clusters' reports; false only if
  *     applications were requested by name and Kafka still has a record of each
  */
@@ -34,10 +43,12 @@ public record RestorePlan(
      * Compares a backup with the applications in Kafka to decide which of them to publish again.
      *
      * @param known the applications in Kafka, deletes included
+     * @param tenants the tenants in Kafka, by namespace
      * @param named the only applications to restore, even if they were deleted; empty = all that Kafka does not know
      * @throws RequestFailed when a named application is not in the backup
      */
-    public static RestorePlan of(Backup backup, Map<AppKey, Wish> known, List<AppKey> named) {
+    public static RestorePlan of(
+            Backup backup, Map<AppKey, Wish> known, Map<String, Tenant> tenants, List<AppKey> named) {
         named.forEach(key -> requireIn(backup, key));
         Map<AppKey, JsonNode> published = new TreeMap<>();
         List<AppKey> existing = new ArrayList<>();
@@ -53,8 +64,8 @@ public record RestorePlan(
             } else if (wish != null && named.isEmpty()) {
                 deleted.add(key);
             } else {
-                List<String> problems =
-                        ApplicationReader.read(Json.bytes(document)).sentences();
+                List<String> problems = problems(
+                        ApplicationReader.read(Json.bytes(document)), backup.headers(key, null), known, tenants);
                 if (problems.isEmpty()) {
                     published.put(key, document);
                 } else {
@@ -68,6 +79,26 @@ public record RestorePlan(
                 deleted,
                 refused,
                 named.isEmpty() || !known.keySet().containsAll(named));
+    }
+
+    /** Returns why Intake would refuse an application of the backup. */
+    private static List<String> problems(
+            ReadResult<Application> read, ChangeHeaders headers, Map<AppKey, Wish> known, Map<String, Tenant> tenants) {
+        if (!read.isOk()) {
+            return read.sentences();
+        }
+        String namespace = read.orElseThrow().key().namespace();
+        return ChangeAdmission.decide(
+                        ChangeRequest.publishing(read.orElseThrow(), headers),
+                        NamespaceState.of(known.values().stream()
+                                .filter(wish -> wish.application().namespace().equals(namespace))),
+                        Optional.ofNullable(tenants.get(namespace)).filter(tenant -> !tenant.deleted()),
+                        Long.MAX_VALUE,
+                        null)
+                .problems()
+                .stream()
+                .map(Problem::sentence)
+                .toList();
     }
 
     private static void requireIn(Backup backup, AppKey key) {

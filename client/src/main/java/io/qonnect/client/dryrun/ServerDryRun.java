@@ -6,13 +6,13 @@ import io.qonnect.client.view.PublishWarnings;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.ObjectIds;
-import io.qonnect.kb.change.ObjectOwnerIndex;
+import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.change.ObjectDeletion;
 import io.qonnect.kb.change.ObjectReplacement;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.name.AppKey;
-import io.qonnect.kb.reader.Problem;
 import io.qonnect.planner.connectivity.UnroutedCallDetector;
 import io.qonnect.planner.dryrun.DryRunInput;
 import io.qonnect.planner.dryrun.DryRunLead;
@@ -49,38 +49,43 @@ public final class ServerDryRun {
     }
 
     /**
-     * Predicts where the components would run if {@code wanted} were published now, and which Kubernetes objects would
+     * Predicts where the components would run if a version were published now, and which Kubernetes objects would
      * be deleted or recreated.
      *
-     * @throws RequestFailed when the Intake validator would refuse the application version, or no decision is possible
+     * @param admitted the version as Intake would accept it
+     * @param givers the new versions of the applications from which it takes objects
+     * @throws RequestFailed when no decision is possible
      */
-    public Result run(AppKey application, ApplicationSpec wanted) {
+    public Result run(Wish admitted, List<Wish> givers) {
         state.requireUsable();
-        requireOwnObjects(application, wanted);
-        Optional<Decision> before = Optional.ofNullable(dryRunInput.decisions().get(application));
-        DryRunLead.PlannedDecision after = new DryRunLead(dryRunInput, Instant.now())
-                .decide(dryRunInput.accepted(application, wanted))
+        AppKey application = admitted.application();
+        ApplicationSpec wanted = admitted.wanted().orElseThrow();
+        DryRunInput input = dryRunInput;
+        for (Wish giver : givers) {
+            input = input.with(giver);
+        }
+        Optional<Decision> before = Optional.ofNullable(input.decisions().get(application));
+        DryRunLead.PlannedDecision after = new DryRunLead(input, Instant.now())
+                .decide(input.accepted(application, wanted).withTransfers(admitted.transfersOrNone()))
                 .orElseThrow(() -> RequestFailed.notAccepted("The lead cannot decide on this wish now."));
         DryRunResult result = DryRunResult.of(before, after.decision(), after.sheet());
         Optional<ApplicationSpec> inForce = PublishWarnings.currentSpec(application, dryRunInput.wishes());
         BiPredicate<ComponentSpec, ComponentSpec> shareCluster = (old, next) -> before.isPresent()
                 && !Collections.disjoint(clusters(before.get(), old), clusters(after.decision(), next));
         return new Result(
-                inForce.map(spec -> result.withRemovals(spec, wanted)).orElse(result),
+                withLosses(
+                        inForce.map(spec -> result.withRemovals(spec, wanted)).orElse(result), givers),
                 inForce.map(spec -> replacements(spec, wanted, shareCluster)).orElse(List.of()),
-                UnroutedCallDetector.unlinked(application, wanted, dryRunInput.wishes()));
+                UnroutedCallDetector.unlinked(application, wanted, input.wishes()));
     }
 
-    private void requireOwnObjects(AppKey application, ApplicationSpec wanted) {
-        ObjectOwnerIndex owners = new ObjectOwnerIndex();
-        dryRunInput.wishes().values().stream()
-                .filter(wish -> wish.application().namespace().equals(application.namespace()))
-                .forEach(wish -> wish.wanted().ifPresent(spec -> owners.own(wish.application(), spec)));
-        List<Problem> conflicts = owners.conflicts(application, wanted);
-        if (!conflicts.isEmpty()) {
-            throw RequestFailed.refused(
-                    conflicts.stream().map(Problem::sentence).toList());
-        }
+    /** Adds what the givers lose without handing it over. */
+    private DryRunResult withLosses(DryRunResult result, List<Wish> givers) {
+        List<ObjectDeletion> deletions = new ArrayList<>(result.deletions());
+        givers.forEach(giver -> PublishWarnings.currentSpec(giver.application(), dryRunInput.wishes())
+                .ifPresent(before -> deletions.addAll(0, ObjectDeletion.ofGiver(before, giver))));
+        return new DryRunResult(
+                result.application(), result.places(), result.explanation(), deletions, result.endedCalls());
     }
 
     /**

@@ -37,6 +37,9 @@ public final class RecordSender implements AutoCloseable {
     /** The CloudEvents type of a record of {@code orders}. */
     public static final String ORDER = "io.qonnect.order.v1";
 
+    /** The CloudEvents type of a record of {@code events}. */
+    public static final String EVENT = "io.qonnect.event.v1";
+
     private static final int MAX_REQUEST_BYTES = 4 * 1024 * 1024;
 
     private final KafkaProducer<String, byte[]> producer;

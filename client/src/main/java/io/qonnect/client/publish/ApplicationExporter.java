@@ -2,6 +2,8 @@ package io.qonnect.client.publish;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.client.view.FederationView;
+import io.qonnect.client.view.TenantLimitPredictor;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ClusterAffinity;
 import io.qonnect.kb.application.ComponentSpec;
@@ -9,23 +11,42 @@ import io.qonnect.kb.application.Constraint;
 import io.qonnect.kb.application.Dependency;
 import io.qonnect.kb.application.EntryPointFieldWriter;
 import io.qonnect.kb.application.EntryPointSplitter;
+import io.qonnect.kb.application.IgnoredFields;
 import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.application.QosSpec;
 import io.qonnect.kb.application.ServiceLevel;
+import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.application.reading.ApplicationReader;
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.record.Json;
+import io.qonnect.kb.tenant.ClusterLimit;
+import io.qonnect.kb.tenant.Tenant;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts an accepted application spec to an Application document. Reading the document gives the same spec, with
- * bit-identical weights.
+ * Converts an accepted application spec to an Application document, without what Intake has derived. Accepting the document under the same tenant gives the same spec, with bit-identical weights.
  */
 public final class ApplicationExporter {
     private ApplicationExporter() {}
+
+    /**
+     * Returns the spec of a version that is no deletion, prepared for export. An earlier release did not record which cluster names a tenant's limit had added, and the tenant helps to tell them.
+     */
+    public static ApplicationSpec written(FederationView view, Wish wish) {
+        return written(view, wish.application(), wish.wanted().orElseThrow());
+    }
+
+    /** Like {@link #written(FederationView, Wish)}, for the spec of any version. */
+    public static ApplicationSpec written(FederationView view, AppKey key, ApplicationSpec spec) {
+        return ClusterLimit.markDerived(
+                spec,
+                TenantLimitPredictor.tenant(view, key.namespace())
+                        .map(Tenant::clusters)
+                        .orElse(List.of()));
+    }
 
     /** Returns the application's document, with the objective weights of its spec. */
     public static ObjectNode document(AppKey key, ApplicationSpec spec) {
@@ -33,7 +54,8 @@ public final class ApplicationExporter {
     }
 
     /** Returns the application's document, with the given objective weights in place of its own. */
-    public static ObjectNode document(AppKey key, ApplicationSpec spec, Map<Objective, Double> weights) {
+    public static ObjectNode document(AppKey key, ApplicationSpec accepted, Map<Objective, Double> weights) {
+        ApplicationSpec spec = ClusterLimit.markDerived(accepted, List.of());
         ObjectNode document = head(key);
         ObjectNode body = document.putObject("spec");
         ArrayNode components = body.putArray("components");
@@ -44,6 +66,10 @@ public final class ApplicationExporter {
                     component(at, c);
                     EntryPointFieldWriter.write(at, spec, c);
                 });
+        if (!spec.claims().isEmpty()) {
+            ObjectNode claims = body.putObject("claims");
+            spec.claims().forEach((name, policy) -> claims.put(name, policy.name()));
+        }
         qos(body.putObject("qos"), spec.qos(), weights);
         ObjectNode failover =
                 body.putObject("failover").put("fencing", spec.fencing().name());
@@ -85,8 +111,9 @@ public final class ApplicationExporter {
                     .addresses()
                     .forEach(called -> limit(edges.addObject().put("address", called.address()), called.maxLatency()));
         }
-        if (!component.affinity().equals(ClusterAffinity.ANY)) {
-            affinity(at.putObject("placement").putObject("clusterAffinity"), component.affinity());
+        ClusterAffinity affinity = component.affinity().asWritten();
+        if (!affinity.equals(ClusterAffinity.ANY)) {
+            affinity(at.putObject("placement").putObject("clusterAffinity"), affinity);
         }
         if (component.startDeadlineSeconds() != null) {
             at.put("startDeadline", component.startDeadlineSeconds() + "s");
@@ -98,8 +125,22 @@ public final class ApplicationExporter {
         if (level != null) {
             serviceLevel(at.putObject("serviceLevel"), level);
         }
-        ArrayNode manifests = at.putArray("manifests");
-        component.manifests().forEach(manifests::add);
+        component
+                .ignoreDifferences()
+                .forEach(fields ->
+                        ignoredFields(at.withArray("ignoreDifferences").addObject(), fields));
+        at.putArray("manifests").addAll(GeneratedServiceRemover.remove(component.manifests()));
+    }
+
+    private static void ignoredFields(ObjectNode at, IgnoredFields fields) {
+        at.put("kind", fields.kind());
+        if (fields.name() != null) {
+            at.put("name", fields.name());
+        }
+        texts(at, "jsonPointers", fields.jsonPointers());
+        if (fields.onMove() != IgnoredFields.OnMove.Wait) {
+            at.put("onMove", fields.onMove().name());
+        }
     }
 
     private static void serviceLevel(ObjectNode at, ServiceLevel level) {

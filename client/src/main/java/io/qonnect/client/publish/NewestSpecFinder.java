@@ -4,17 +4,24 @@ import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.TenantLimitPredictor;
 import io.qonnect.client.view.TopicRecord;
 import io.qonnect.kb.application.ApplicationSpec;
-import io.qonnect.kb.application.ApplicationSpecHasher;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.application.reading.ApplicationReader;
-import io.qonnect.kb.application.reading.OrphanDeletionFormat;
+import io.qonnect.kb.change.ChangeAdmission;
+import io.qonnect.kb.change.ChangeRequest;
+import io.qonnect.kb.change.CurrentVersion;
+import io.qonnect.kb.change.NamespaceState;
 import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.name.DnsLabel;
 import io.qonnect.kb.reader.DocumentParseResult;
 import io.qonnect.kb.reader.StrictDocumentParser;
+import io.qonnect.kb.record.ChangeHeaders;
 import io.qonnect.kb.record.ExpectedGeneration;
+import io.qonnect.kb.tenant.Tenant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,13 +39,12 @@ public final class NewestSpecFinder {
      */
     public static long firstPendingOffset(FederationView view, AppKey key) {
         Wish wish = view.wishes().get(key);
-        return wish != null
-                ? wish.generation() + 1
-                : view.wishes().values().stream()
-                                .mapToLong(Wish::generation)
-                                .max()
-                                .orElse(-1)
-                        + 1;
+        long afterAll = view.wishes().values().stream()
+                        .mapToLong(Wish::generation)
+                        .max()
+                        .orElse(-1)
+                + 1;
+        return wish != null ? Math.max(wish.generation(), processedOffset(view)) + 1 : afterAll;
     }
 
     /**
@@ -46,8 +52,9 @@ public final class NewestSpecFinder {
      * processed.
      *
      * @param wish null = the application has no version
+     * @param namespace the state of its namespace at that time
      */
-    public record NewestSpec(@Nullable Wish wish) {
+    public record NewestSpec(@Nullable Wish wish, NamespaceState namespace) {
         /** Returns the spec; empty when there is none or it was deleted. */
         public Optional<ApplicationSpec> spec() {
             return Optional.ofNullable(wish).flatMap(Wish::wanted);
@@ -69,23 +76,36 @@ public final class NewestSpecFinder {
      * @param records records of the {@code specs} topic from {@link #firstPendingOffset} on, oldest first
      */
     public static NewestSpec newest(FederationView view, AppKey key, List<TopicRecord> records) {
-        Wish newest = view.wishes().get(key);
+        NamespaceState namespace = NamespaceState.of(TenantLimitPredictor.wishesOf(view, key.namespace()));
+        Optional<Tenant> tenant = TenantLimitPredictor.tenant(view, key.namespace());
         long answered = processedOffset(view);
-        byte[] last = {};
+        TopicRecord last = null;
         for (TopicRecord entry : records) {
             boolean open = entry.offset() > answered
                     && view.refusedSpec(entry.offset()).isEmpty();
-            if (!open || !mayBeOf(key, entry) || Arrays.equals(entry.value(), last)) {
+            boolean repeated = last != null
+                    && Objects.equals(entry.key(), last.key())
+                    && Arrays.equals(entry.value(), last.value());
+            if (!open || !mayBeIn(key.namespace(), entry) || repeated) {
                 continue;
             }
-            last = entry.value();
-            Wish wish = wish(view, key, entry).orElse(null);
-            // skip a record with unchanged content: the Streams process does not count it as a new version either
-            if (wish != null && !wish.hash().equals(newest == null ? ApplicationSpecHasher.DELETED : newest.hash())) {
-                newest = wish;
-            }
+            last = entry;
+            request(entry)
+                    .filter(request -> request.key().namespace().equals(key.namespace()))
+                    .filter(request -> namespace
+                            .version(request.key().name())
+                            .filter(version -> version.generation() >= entry.offset())
+                            .isEmpty())
+                    .ifPresent(request -> ChangeAdmission.decide(request, namespace, tenant, entry.offset(), null)
+                            .newVersions()
+                            .forEach(wish -> namespace.put(CurrentVersion.of(wish))));
         }
-        return new NewestSpec(newest);
+        return new NewestSpec(
+                namespace
+                        .version(key.name())
+                        .map(version -> version.wish().get())
+                        .orElse(null),
+                namespace);
     }
 
     /**
@@ -106,30 +126,33 @@ public final class NewestSpecFinder {
     }
 
     /**
-     * Returns the application version in a record; empty = the record is invalid, or belongs to another application.
+     * Returns what a record asks for; empty = it is invalid, or no change of an application. The record's headers are not known, so it is assumed to have any right that it needs.
      */
-    private static Optional<Wish> wish(FederationView view, AppKey key, TopicRecord entry) {
+    private static Optional<ChangeRequest> request(TopicRecord entry) {
+        ChangeHeaders headers = ChangeHeaders.NONE.takingOver(true);
         byte[] value = entry.value();
         DocumentParseResult document = value == null ? null : StrictDocumentParser.inspect(value);
-        if (document == null || OrphanDeletionFormat.isOrphan(document)) {
-            return Optional.ofNullable(entry.key())
-                    .filter(text -> !text.isEmpty())
-                    .map(text -> new Wish(key, entry.offset(), ApplicationSpecHasher.DELETED, true, null));
-        }
-        return ApplicationReader.read(document)
-                .value()
-                .filter(application -> application.key().equals(key))
-                .map(application -> TenantLimitPredictor.accepted(view, application))
-                .map(application -> application.wish(entry.offset()));
+        Optional<ChangeRequest.Kind> kind = ChangeRequest.kindWithoutDocument(document);
+        return document == null || kind.isPresent()
+                ? keyOf(entry).map(key -> new ChangeRequest(kind.orElseThrow(), key, null, headers))
+                : ApplicationReader.read(document)
+                        .value()
+                        .map(application -> ChangeRequest.publishing(application, headers));
     }
 
-    /** Whether a record may belong to the application. A record without a key may belong to any application. */
-    private static boolean mayBeOf(AppKey application, TopicRecord entry) {
+    private static Optional<AppKey> keyOf(TopicRecord entry) {
+        return Optional.ofNullable(entry.key())
+                .filter(text -> Stream.of(text.split("/", 2)).allMatch(DnsLabel::is))
+                .map(AppKey::parse);
+    }
+
+    /** Whether a record may belong to an application of the namespace. A record without a key may belong to any application. */
+    private static boolean mayBeIn(String namespace, TopicRecord entry) {
         String key = entry.key();
-        if (key == null || key.isEmpty()) {
-            return entry.value() != null;
-        }
-        return key.equals(application.toString())
-                || (key.equals(application.name()) && application.namespace().equals(application.name()));
+        return key == null
+                || key.isEmpty()
+                || keyOf(entry)
+                        .filter(application -> application.namespace().equals(namespace))
+                        .isPresent();
     }
 }

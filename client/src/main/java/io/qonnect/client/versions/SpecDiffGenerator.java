@@ -9,8 +9,12 @@ import com.github.difflib.patch.Chunk;
 import com.github.difflib.patch.Patch;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.ClusterAffinity;
+import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.record.Json;
+import io.qonnect.kb.tenant.ClusterLimit;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -43,11 +47,13 @@ public final class SpecDiffGenerator {
 
     /** Returns a unified diff; empty = the two are the same. */
     public static String of(AppKey application, Side from, Side to) {
-        ObjectNode before = document(application, from.spec());
-        ObjectNode after = document(application, to.spec());
+        ApplicationSpec earlier = comparable(from.spec(), to.spec());
+        ApplicationSpec later = comparable(to.spec(), from.spec());
+        ObjectNode before = document(application, earlier);
+        ObjectNode after = document(application, later);
         SecretValueMasker.hide(before, after);
-        List<String> old = lines(before);
-        List<String> now = lines(after);
+        List<String> old = lines(before, earlier, later);
+        List<String> now = lines(after, later, earlier);
         if (old.equals(now)) {
             return "";
         }
@@ -60,10 +66,48 @@ public final class SpecDiffGenerator {
         return spec == null ? Json.mapper().createObjectNode() : SecretValueMasker.unmasked(application, spec);
     }
 
-    private static List<String> lines(ObjectNode document) {
-        return document.isEmpty()
-                ? List.of()
-                : DisplayFormatter.yaml(document).lines().toList();
+    /**
+     * Returns a version of an earlier release with the cluster names as the other version has them, wherever both allow the same clusters. That release did not record which names the user wrote.
+     */
+    private static @Nullable ApplicationSpec comparable(
+            @Nullable ApplicationSpec spec, @Nullable ApplicationSpec other) {
+        if (spec == null || other == null || spec.followsUse()) {
+            return spec;
+        }
+        ApplicationSpec marked =
+                ClusterLimit.markDerived(spec, ClusterLimit.of(other).clusters());
+        return !other.followsUse()
+                ? marked
+                : marked.withComponents(marked.components().stream()
+                        .map(component -> other.component(component.name())
+                                .map(ComponentSpec::affinity)
+                                .filter(affinity -> affinity.clusterNames()
+                                        .equals(component.affinity().clusterNames()))
+                                .map(affinity -> component.withAffinity(new ClusterAffinity(
+                                        affinity.clusterNames(),
+                                        component.affinity().matchLabels(),
+                                        component.affinity().exclude(),
+                                        affinity.writtenNames())))
+                                .orElse(component))
+                        .toList());
+    }
+
+    /** Returns the lines of a document, after comments on what the version has although the document does not say it. */
+    private static List<String> lines(
+            ObjectNode document, @Nullable ApplicationSpec spec, @Nullable ApplicationSpec other) {
+        if (spec == null) {
+            return List.of();
+        }
+        List<String> lines = new ArrayList<>();
+        List<String> limit = ClusterLimit.of(spec).clusters();
+        if (!limit.isEmpty()) {
+            lines.add("# confined by its tenant to " + String.join(", ", limit));
+        }
+        if (!spec.followsUse() && other != null && other.followsUse() && spec.dependsOnUse()) {
+            lines.add("# accepted by an earlier release: placement ignores the claims and policies that pods use");
+        }
+        lines.addAll(DisplayFormatter.yaml(document).lines().toList());
+        return lines;
     }
 
     private static Patch<String> patch(List<String> old, List<String> now) {

@@ -68,14 +68,21 @@ public record OperationProgress(
      *     hash also counts as accepted
      */
     public static OperationProgress ofSpec(FederationView view, AppKey key, long offset, String hash) {
-        Optional<DeadLetter> refused = view.refusedSpec(offset);
-        if (refused.isPresent()) {
-            return new OperationProgress(Outcome.Refused, refused.get().problems());
+        return ofSpec(
+                view,
+                key,
+                offset,
+                ChangeVerdict.of(view, key, offset, wish -> wish.hash().equals(hash)));
+    }
+
+    /** Returns the progress of a published spec, from Intake's verdict on it. */
+    public static OperationProgress ofSpec(FederationView view, AppKey key, long offset, ChangeVerdict verdict) {
+        DeadLetter refusal = verdict.refusal();
+        if (refusal != null) {
+            return new OperationProgress(Outcome.Refused, refusal.problems());
         }
-        Wish wish = view.wishes().get(key);
-        boolean accepted =
-                wish != null && (wish.generation() >= offset || wish.hash().equals(hash));
-        if (wish == null || !accepted) {
+        Wish wish = verdict.wish();
+        if (wish == null || verdict.outcome() == ChangeVerdict.Outcome.Waiting) {
             return of(Outcome.Waiting, "waiting for the spec at offset " + offset + " to be accepted");
         }
         if (wish.deleted()) {
@@ -145,7 +152,8 @@ public record OperationProgress(
 
     /** Returns the progress of a delete at an offset of the {@code specs} topic. */
     public static OperationProgress ofDelete(FederationView view, AppKey key, long offset) {
-        Optional<DeadLetter> refused = view.refusedSpec(offset);
+        ChangeVerdict verdict = ChangeVerdict.of(view, key, offset, Wish::deleted);
+        Optional<DeadLetter> refused = Optional.ofNullable(verdict.refusal());
         if (refused.filter(deadLetter -> List.of(ErrorCodes.GENERATION_CONFLICT, ErrorCodes.APPLICATION_OWNED)
                         .contains(deadLetter.code()))
                 .isPresent()) {
@@ -156,8 +164,8 @@ public record OperationProgress(
                     Outcome.Refused,
                     "The deletion was refused, because Streams does not know --orphan. Upgrade Streams first.");
         }
-        Wish wish = view.wishes().get(key);
-        if (wish == null || (wish.generation() < offset && !wish.deleted())) {
+        Wish wish = verdict.wish();
+        if (wish == null || verdict.outcome() == ChangeVerdict.Outcome.Waiting) {
             return of(Outcome.Waiting, "waiting for the delete at offset " + offset + " to be accepted");
         }
         if (!wish.deleted()) {

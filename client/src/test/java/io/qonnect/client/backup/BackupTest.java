@@ -57,11 +57,10 @@ class BackupTest {
     }
 
     /**
-     * Returns a spec without its field {@code converted}, which a backup omits. That field holds notes on the
-     * conversion from the format of the QONNECT paper.
+     * Returns a spec without the fields that a backup omits: the notes on its conversion from the format of the QONNECT paper, and the mark of the release that accepted it.
      */
     private static JsonNode effect(ApplicationSpec spec) {
-        return Json.mapper().<ObjectNode>valueToTree(spec).without("converted");
+        return Json.mapper().<ObjectNode>valueToTree(spec).without(List.of("converted", "followsUse"));
     }
 
     @Test

@@ -28,7 +28,7 @@ class RestorePlanTest {
 
     @Test
     void saysWhyItSkips() {
-        RestorePlan plan = RestorePlan.of(backup, known, List.of());
+        RestorePlan plan = RestorePlan.of(backup, known, Map.of(), List.of());
 
         assertThat(plan.published()).containsOnlyKeys(BLOG);
         assertThat(plan.rebuilds()).isTrue();
@@ -40,7 +40,7 @@ class RestorePlanTest {
 
     @Test
     void bringsBackOnlyNamedApplicationsAndReplacesNone() {
-        RestorePlan plan = RestorePlan.of(backup, known, List.of(SHOP, BANK));
+        RestorePlan plan = RestorePlan.of(backup, known, Map.of(), List.of(SHOP, BANK));
 
         assertThat(plan.published()).containsOnlyKeys(SHOP);
         assertThat(plan.existing()).containsExactly(BANK);
@@ -53,19 +53,20 @@ class RestorePlanTest {
      */
     @Test
     void waitsForClustersWhenKafkaDoesNotKnowANamedApplication() {
-        assertThat(RestorePlan.of(backup, known, List.of(BLOG)).rebuilds()).isTrue();
+        assertThat(RestorePlan.of(backup, known, Map.of(), List.of(BLOG)).rebuilds())
+                .isTrue();
     }
 
     @Test
     void refusesNameThatIsNotInTheBackup() {
-        assertThatThrownBy(() -> RestorePlan.of(backup, known, List.of(AppKey.parse("shob"))))
+        assertThatThrownBy(() -> RestorePlan.of(backup, known, Map.of(), List.of(AppKey.parse("shob"))))
                 .hasMessage("The backup has no application shob; it has bank, blog, shop.");
     }
 
     @Test
     void restoresTheOthersBesideAnEncryptedApplication() {
         Backup older = backup(line("shop", "ENC[AES256_GCM,data:Tr7o,type:str]"), line("bank", "x"));
-        RestorePlan plan = RestorePlan.of(older, Map.of(), List.of());
+        RestorePlan plan = RestorePlan.of(older, Map.of(), Map.of(), List.of());
 
         assertThat(plan.published()).containsOnlyKeys(BANK);
         assertThat(plan.reasons())

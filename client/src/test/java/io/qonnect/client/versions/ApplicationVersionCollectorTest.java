@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.qonnect.client.publish.ApplicationExporter;
+import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.TopicRecord;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.application.reading.ApplicationReader;
@@ -54,7 +56,7 @@ class ApplicationVersionCollectorTest {
         assertThat(fold.of(Shop.KEY))
                 .extracting(ApplicationVersionMetadata::generation)
                 .containsExactly(9L);
-        assertThatThrownBy(() -> Rollback.of(fold, Shop.KEY, null))
+        assertThatThrownBy(() -> Rollback.of(fold, new FederationView(), Shop.KEY, null))
                 .hasMessage("No version of shop before generation 9 is kept.");
     }
 
@@ -97,15 +99,17 @@ class ApplicationVersionCollectorTest {
     @Test
     void rollsBackPastADeletionToTheSameWishWithItsSecrets() {
         accept(wish(1, "a"), wish(3, "b"), SpecBuilder.deleted(Shop.KEY, 4), wish(8, "c"));
-        Rollback rollback = Rollback.of(fold, Shop.KEY, null);
+        Rollback rollback = Rollback.of(fold, new FederationView(), Shop.KEY, null);
         assertThat(rollback.expected()).isEqualTo(ExpectedGeneration.of(8));
-        assertThat(ApplicationReader.read(rollback.bytes())
+        assertThat(ApplicationReader.read(Json.bytes(ApplicationExporter.document(Shop.KEY, rollback.content())))
                         .orElseThrow()
                         .wish(9)
                         .hash())
                 .isEqualTo(wish(3, "b").hash());
-        assertThatThrownBy(() -> Rollback.of(fold, Shop.KEY, 4L)).hasMessageContaining("is the deletion of shop");
-        assertThatThrownBy(() -> Rollback.of(fold, Shop.KEY, 2L)).hasMessageEndingWith("Those kept: 8, 4, 3, 1.");
+        assertThatThrownBy(() -> Rollback.of(fold, new FederationView(), Shop.KEY, 4L))
+                .hasMessageContaining("is the deletion of shop");
+        assertThatThrownBy(() -> Rollback.of(fold, new FederationView(), Shop.KEY, 2L))
+                .hasMessageEndingWith("Those kept: 8, 4, 3, 1.");
     }
 
     @Test

@@ -68,15 +68,6 @@ class SpecDiffGeneratorTest {
     }
 
     @Test
-    void noticesAMaskThatIsSentBack() {
-        assertThat(SecretValueMasker.containsMask(
-                        Shop.KEY, Shop.of("***", "hunter2").spec()))
-                .isFalse();
-        assertThat(SecretValueMasker.containsMask(Shop.KEY, Shop.of("a", "***").spec()))
-                .isTrue();
-    }
-
-    @Test
     void replacesOneBlockWhenVeryManyLinesChange() {
         assertThat(changed(diff(Shop.of(lines("a"), "x"), Shop.of(lines("b"), "x"))))
                 .hasSize(2 * (2 * 20_000 - 1))

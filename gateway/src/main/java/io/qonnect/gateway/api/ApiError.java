@@ -1,6 +1,7 @@
 package io.qonnect.gateway.api;
 
 import io.qonnect.client.RequestFailed;
+import io.qonnect.kb.reader.ErrorCodes;
 import io.qonnect.kb.reader.Problem;
 import io.qonnect.kb.record.Json;
 import java.util.List;
@@ -84,7 +85,8 @@ public final class ApiError extends RuntimeException {
         String detail = findings.size() == 1
                 ? findings.get(0).message()
                 : "The input has " + findings.size() + " problems. Nothing was changed.";
-        return new ApiError(422, detail, findings);
+        boolean conflict = findings.stream().anyMatch(finding -> ErrorCodes.GENERATION_CONFLICT.equals(finding.code()));
+        return new ApiError(conflict ? 412 : 422, detail, findings);
     }
 
     /** Converts a failure of the client library, which is caused by the input or by the state of the federation. */

@@ -1,40 +1,43 @@
 package io.qonnect.gateway.api;
 
+import io.qonnect.client.change.ApplicationChange;
+import io.qonnect.client.change.ApplicationChangeService;
+import io.qonnect.client.change.SentChange;
 import io.qonnect.client.publish.ApplicationExporter;
 import io.qonnect.client.versions.ApplicationVersionMetadata;
 import io.qonnect.client.versions.Rollback;
 import io.qonnect.client.versions.SecretValueMasker;
+import io.qonnect.client.view.ChangeVerdict;
 import io.qonnect.client.view.ComponentStatus;
 import io.qonnect.client.view.PlacementBlockers;
-import io.qonnect.client.view.TenantLimitPredictor;
 import io.qonnect.gateway.access.Rights;
 import io.qonnect.gateway.model.CurrentFederationState;
 import io.qonnect.gateway.model.FederationModel;
 import io.qonnect.kb.application.Application;
-import io.qonnect.kb.application.ApplicationSpecHasher;
+import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.application.reading.ApplicationReader;
-import io.qonnect.kb.application.reading.OrphanDeletionFormat;
-import io.qonnect.kb.change.ApplicationOwnershipCheck;
+import io.qonnect.kb.change.AdmissionResult;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.order.OperatorOrder;
-import io.qonnect.kb.reader.ErrorCodes;
-import io.qonnect.kb.reader.Problem;
 import io.qonnect.kb.reader.ReadResult;
 import io.qonnect.kb.reader.SafeText;
 import io.qonnect.kb.record.ChangeHeaders;
+import io.qonnect.kb.record.DeadLetter;
 import io.qonnect.kb.record.ExpectedGeneration;
-import io.qonnect.kb.record.Json;
 import io.qonnect.kb.topic.Topics;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The API operations that change applications, or show what a change would do. */
@@ -47,6 +50,7 @@ final class ApplicationChangeHandlers {
 
     private final FederationModel model;
     private final UserChangeWriter writer;
+    private final ApplicationChangeService changes;
 
     /** Limits how many documents are parsed at once, because parsing a document takes many times its size in memory. */
     private final Semaphore readers = new Semaphore(2);
@@ -60,6 +64,7 @@ final class ApplicationChangeHandlers {
     ApplicationChangeHandlers(FederationModel model, UserChangeWriter writer) {
         this.model = model;
         this.writer = writer;
+        this.changes = new ApplicationChangeService(new GatewayFederation(model, writer), Clock.systemUTC());
     }
 
     /** Publishes the application in the request body. The namespace is taken from the body, not from the path. */
@@ -93,13 +98,10 @@ final class ApplicationChangeHandlers {
         if (SecretValueMasker.hidesAnything(key, application.spec())) {
             requireChange(rights, key);
         }
-        if (SecretValueMasker.containsMask(key, application.spec())) {
-            throw ApiError.refused(
-                    null,
-                    List.of("A Secret has " + SecretValueMasker.HIDDEN
-                            + " as a value, which only stands for a hidden one. Write the real value."));
-        }
-        return publish(request, rights, application, bytes, request.expected());
+        return publish(
+                request,
+                rights,
+                ApplicationChange.publishing(application, bytes, headers(request, request.expected())));
     }
 
     ApiReply setWeights(ApiRequest request) {
@@ -119,21 +121,29 @@ final class ApplicationChangeHandlers {
             throw ApiError.refused(null, List.of("No weight is above 0. Give at least one, such as {\"energy\": 1}."));
         }
         Wish inForce = currentWish(key);
-        byte[] bytes =
-                Json.bytes(ApplicationExporter.document(key, inForce.wanted().orElseThrow(), weights));
-        return publish(request, request.rights(), read(bytes), bytes, basedOn(request, inForce.generation()));
+        ApplicationSpec stored = model.read(state -> ApplicationExporter.written(state.view(), inForce));
+        return publish(
+                request,
+                request.rights(),
+                read(() -> ApplicationChange.republishing(
+                        key, stored, weights, headers(request, basedOn(request, inForce.generation())))));
     }
 
     ApiReply rollBack(ApiRequest request) {
         AppKey key = request.application();
         Long generation = request.body(RollbackRequest.class).generation();
-        Rollback rollback = model.read(state -> Rollback.of(state.versions(), key, generation));
+        Rollback rollback = model.read(state -> Rollback.of(state.versions(), state.view(), key, generation));
         return publish(
                 request,
                 request.rights(),
-                rollback.application(),
-                rollback.bytes(),
-                basedOn(request, rollback.from().generation()));
+                read(() -> ApplicationChange.republishing(
+                        key,
+                        rollback.content(),
+                        headers(request, basedOn(request, rollback.from().generation())))));
+    }
+
+    private static ChangeHeaders headers(ApiRequest request, Optional<ExpectedGeneration> expected) {
+        return ChangeHeaders.by(request.user().name()).expecting(expected.orElse(null));
     }
 
     /**
@@ -157,12 +167,7 @@ final class ApplicationChangeHandlers {
                     inForce, model.read(state -> ComponentStatus.of(state.view(), key)), orphan));
         }
         requireChange(request.rights(), key);
-        return write(
-                request,
-                key,
-                orphan ? OrphanDeletionFormat.orphan() : null,
-                ApplicationSpecHasher.DELETED,
-                request.expected());
+        return write(ApplicationChange.deleting(key, orphan, headers(request, request.expected())));
     }
 
     ApiReply resume(ApiRequest request) {
@@ -178,93 +183,60 @@ final class ApplicationChangeHandlers {
                 Topics.ORDERS, writer.order(order, request.user().name()), key, null));
     }
 
-    private ApiReply publish(
-            ApiRequest request,
-            Rights rights,
-            Application application,
-            byte[] bytes,
-            Optional<ExpectedGeneration> expected) {
-        AppKey key = application.key();
+    private ApiReply publish(ApiRequest request, Rights rights, ApplicationChange change) {
+        AppKey key = change.key();
         boolean preview = request.flag("dryRun");
         if (!preview || !rights.mayView(key.namespace())) {
             requireChange(rights, key);
         }
-        List<Problem> forbidden = model.read(state -> TenantLimitPredictor.problems(state.view(), application));
-        if (!forbidden.isEmpty()) {
-            throw ApiError.refused(forbidden);
+        if (!preview) {
+            return write(change);
         }
-        return preview
-                ? ApiReply.json(ApplicationChangePreview.ofVersion(
-                        model, model.read(state -> TenantLimitPredictor.accepted(state.view(), application)), rights))
-                : write(
-                        request,
-                        key,
-                        bytes,
-                        model.read(state -> TenantLimitPredictor.hash(state.view(), application)),
-                        expected);
+        // a preview has no precondition: it names the current generation, for the change that follows
+        AdmissionResult admitted = require(changes.checkAsOwner(
+                change.request().withHeaders(change.request().headers().expecting(null))));
+        return ApiReply.json(ApplicationChangePreview.ofVersion(model, admitted, changes.preview(admitted), rights));
     }
 
-    private ApiReply write(
-            ApiRequest request,
-            AppKey key,
-            byte @Nullable [] value,
-            String hash,
-            Optional<ExpectedGeneration> expected) {
-        Optional<Wish> before = model.read(state -> ApplicationQueryHandlers.wish(state, key));
-        ChangeHeaders headers = ChangeHeaders.by(request.user().name()).expecting(expected.orElse(null));
-        before.flatMap(wish -> ApplicationOwnershipCheck.conflict(wish, headers))
-                .ifPresent(problem -> {
-                    throw ApiError.refused(List.of(problem));
-                });
-        expected.ifPresent(condition -> refuseIfOutdated(condition, before, hash));
-        long offset = writer.spec(key, value, headers);
+    private static AdmissionResult require(AdmissionResult result) {
+        if (result.isRefused()) {
+            throw ApiError.refused(result.problems());
+        }
+        return result;
+    }
+
+    private ApiReply write(ApplicationChange change) {
+        require(changes.check(change.request()));
+        SentChange sent = changes.send(change);
+        Optional<Long> generation;
         try {
-            Optional<Long> generation = model.await(state -> verdict(state, key, offset, hash), VERDICT_TIMEOUT);
-            ApiReply reply = ApiReply.accepted(new ChangeReceipt(Topics.SPECS, offset, key, generation.orElse(null)));
-            return generation.map(reply::withEtag).orElse(reply);
+            generation = model.await(state -> generation(state, sent), VERDICT_TIMEOUT);
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
-            return ApiReply.accepted(new ChangeReceipt(Topics.SPECS, offset, key, null));
+            generation = Optional.empty();
         }
+        ApiReply reply = ApiReply.accepted(
+                new ChangeReceipt(Topics.SPECS, sent.offset(), change.key(), generation.orElse(null)));
+        return generation.map(reply::withEtag).orElse(reply);
     }
 
-    /**
-     * Fails with 412 if the request expects an older generation than the current one, unless its content is already
-     * current. A newer expected generation passes, because this gateway may lag behind Kafka. The Streams process makes
-     * the final check.
-     */
-    private static void refuseIfOutdated(ExpectedGeneration expected, Optional<Wish> inForce, String hash) {
-        inForce.filter(wish -> !wish.hash().equals(hash)
-                        && expected.text().matches("[0-9]+")
-                        && Long.parseLong(expected.text()) < wish.generation())
-                .ifPresent(wish -> {
-                    throw new ApiError(
-                            412,
-                            wish.application() + " is at generation " + wish.generation() + ", not at "
-                                    + expected.text() + ". Look at what has changed, and try again.");
-                });
-    }
-
-    /**
-     * Returns the application's generation once the record at {@code offset} of the {@code specs} topic is accepted, or
-     * empty while the outcome is unknown. Throws {@link ApiError} if the record was refused.
-     */
-    private static Optional<Long> verdict(CurrentFederationState state, AppKey key, long offset, String hash) {
-        state.view().refusedSpec(offset).ifPresent(deadLetter -> {
-            throw deadLetter.code().equals(ErrorCodes.GENERATION_CONFLICT)
-                    ? new ApiError(412, String.join(" ", deadLetter.problems()))
-                    : ApiError.refused(deadLetter.code(), deadLetter.problems());
-        });
-        Optional<Wish> inForce = ApplicationQueryHandlers.wish(state, key);
-        if (inForce.filter(wish -> wish.hash().equals(hash)).isPresent()) {
-            return inForce.map(Wish::generation);
-        }
-        // look for this version in the history: a later version may already have replaced it, and a later generation
-        // alone does not prove that this version was accepted
-        return state.versions().of(key).stream()
-                .map(ApplicationVersionMetadata::generation)
-                .filter(generation -> generation == offset)
-                .findFirst();
+    /** Returns the generation that a change has led to, or empty while that is unknown. Throws {@link ApiError} if the change was refused. */
+    private static Optional<Long> generation(CurrentFederationState state, SentChange sent) {
+        ChangeVerdict verdict = sent.verdict(state.view());
+        return switch (verdict.outcome()) {
+            case Waiting -> Optional.empty();
+            case Accepted -> Optional.ofNullable(verdict.wish()).map(Wish::generation);
+            case Refused -> {
+                DeadLetter refusal = Objects.requireNonNull(verdict.refusal());
+                throw ApiError.refused(refusal.code(), refusal.problems());
+            }
+            // a later generation alone does not prove that this version was accepted, but the history does
+            case Replaced ->
+                state.versions().of(sent.request().key()).stream()
+                        .map(ApplicationVersionMetadata::generation)
+                        .filter(generation -> generation == sent.offset())
+                        .findFirst();
+        };
     }
 
     private Wish currentWish(AppKey key) {
@@ -274,9 +246,13 @@ final class ApplicationChangeHandlers {
     }
 
     private Application read(byte[] bytes) {
+        return read(() -> ApplicationReader.read(bytes));
+    }
+
+    private <T> T read(Supplier<ReadResult<T>> reader) {
         readers.acquireUninterruptibly();
         try {
-            ReadResult<Application> read = ApplicationReader.read(bytes);
+            ReadResult<T> read = reader.get();
             return read.value().orElseThrow(() -> ApiError.refused(read.problems()));
         } finally {
             readers.release();
@@ -284,7 +260,11 @@ final class ApplicationChangeHandlers {
     }
 
     private static void requireChange(Rights rights, AppKey key) {
-        if (!rights.mayChange(key.namespace())) {
+        requireChange(rights, key.namespace());
+    }
+
+    static void requireChange(Rights rights, String namespace) {
+        if (!rights.mayChange(namespace)) {
             throw new ApiError(
                     403,
                     "You may not change applications in this namespace. Log in, or ask an operator for the right.");

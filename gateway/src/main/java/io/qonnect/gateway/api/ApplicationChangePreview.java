@@ -1,6 +1,6 @@
 package io.qonnect.gateway.api;
 
-import io.qonnect.client.dryrun.DryRunSnapshot;
+import io.qonnect.client.change.ChangeWarnings;
 import io.qonnect.client.dryrun.ServerDryRun;
 import io.qonnect.client.versions.SpecDiffGenerator;
 import io.qonnect.client.view.AppExplanation;
@@ -12,6 +12,7 @@ import io.qonnect.gateway.model.FederationModel;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.change.AdmissionResult;
 import io.qonnect.kb.change.ObjectDeletion;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.planner.connectivity.UnroutedCallDetector;
@@ -47,20 +48,21 @@ record ApplicationChangePreview(
         List<String> warnings,
         String diff) {
 
-    /** Previews publishing {@code wanted}, by running the leader's placement code locally on the current state. */
-    static ApplicationChangePreview ofVersion(FederationModel model, Application wanted, Rights rights) {
-        record PreviewInput(DryRunSnapshot federation, Optional<Wish> inForce, Map<AppKey, Wish> visible) {}
-        AppKey key = wanted.key();
+    /** Returns the preview of a version that has passed the checks, from the result of its dry run. */
+    static ApplicationChangePreview ofVersion(
+            FederationModel model, AdmissionResult admitted, ServerDryRun.Result answer, Rights rights) {
+        record PreviewInput(Optional<Wish> inForce, Map<AppKey, Wish> visible) {}
+        AppKey key = admitted.wish().application();
+        Application wanted = new Application(key, admitted.wish().wanted().orElseThrow());
         PreviewInput known = model.read(state -> {
             Map<AppKey, Wish> visible = new TreeMap<>(state.view().wishes());
             visible.keySet().removeIf(other -> !rights.mayView(other.namespace()));
-            return new PreviewInput(
-                    DryRunSnapshot.of(state.view()), ApplicationQueryHandlers.wish(state, key), visible);
+            return new PreviewInput(ApplicationQueryHandlers.wish(state, key), visible);
         });
-        ServerDryRun.Result answer = new ServerDryRun(known.federation()).run(key, wanted.spec());
         DryRunResult result = answer.outlook();
         List<String> warnings = new ArrayList<>(PublishWarnings.ofDocument(wanted.spec()));
         ObjectDeletion.dataWarning(result.deletions()).ifPresent(warnings::add);
+        warnings.addAll(ChangeWarnings.ofHandovers(admitted));
         ServerDryRun.uncheckedKinds(wanted.spec()).ifPresent(warnings::add);
         return new ApplicationChangePreview(
                 key,

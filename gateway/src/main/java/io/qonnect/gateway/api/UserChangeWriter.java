@@ -1,6 +1,7 @@
 package io.qonnect.gateway.api;
 
 import io.qonnect.kb.cluster.ClusterRegistration;
+import io.qonnect.kb.event.Event;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.order.OperatorOrder;
 import io.qonnect.kb.record.ChangeHeaders;
@@ -19,4 +20,7 @@ public interface UserChangeWriter {
     long cluster(String name, UnaryOperator<ClusterRegistration> change, String author);
 
     long order(OperatorOrder order, String author);
+
+    /** Writes an event, by which the hub tells those who read only Kafka what waits in the hub. */
+    long event(Event event);
 }

@@ -1,5 +1,6 @@
 package io.qonnect.gateway.hub;
 
+import io.qonnect.kb.name.AppKey;
 import java.io.IOException;
 import java.util.List;
 
@@ -22,6 +23,12 @@ public interface HubApi {
 
     /** Replaces the finalizers of a resource, and returns the updated resource. */
     HubResource writeFinalizers(HubResource resource, List<String> finalizers) throws IOException;
+
+    /** Sets an annotation of a resource, and returns the updated resource. */
+    HubResource writeAnnotation(HubResource resource, String name, String value) throws IOException;
+
+    /** Whether an application has a resource. This asks the API server and not a cache. */
+    boolean exists(AppKey application) throws IOException;
 
     void writeStatus(HubResource resource, ResourceStatus status) throws IOException;
 

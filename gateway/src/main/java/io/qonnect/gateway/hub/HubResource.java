@@ -11,6 +11,7 @@ import io.qonnect.kb.reader.ReadResult;
 import io.qonnect.kb.record.Json;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -18,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  * An Application custom resource as read from the Kubernetes API server, not yet validated.
  *
  * @param deletedAt when the resource's deletion was requested; null = not requested
- * @param takeOver the value of the annotation {@link #TAKE_OVER}; null = not set
+ * @param annotations the annotations in the domain {@code qonnect.io}
+ * @param restored whether a backup tool says that it has created the resource
  * @param deletionPolicy null = not set
  * @param spec the spec as JSON text, left unparsed because it may be nested too deeply to parse into a tree
  */
@@ -30,15 +32,26 @@ public record HubResource(
         long generation,
         @Nullable Instant deletedAt,
         List<String> finalizers,
-        @Nullable String takeOver,
+        Map<String, String> annotations,
+        boolean restored,
         @Nullable String deletionPolicy,
         String spec,
         ResourceStatus status) {
     public static final String FINALIZER = "qonnect.io/application";
     public static final String TAKE_OVER = "qonnect.io/take-over";
 
+    /** The value of {@link #TAKE_OVER} that has been used. Unlike the status, it survives a restore by a backup tool. */
+    static final String TAKEN_OVER = "qonnect.io/took-over";
+
+    /** Has the resource's uid once a deletion has asked for Kubernetes' orphan policy. */
+    static final String ORPHANED = "qonnect.io/orphaned";
+
+    /** The finalizer by which Kubernetes marks the orphan policy, until its garbage collector removes the mark. */
+    private static final String ORPHAN_FINALIZER = "orphan";
+
     public HubResource {
         finalizers = List.copyOf(finalizers);
+        annotations = Map.copyOf(annotations);
     }
 
     /** Returns {@code namespace/name}. */
@@ -53,6 +66,30 @@ public record HubResource(
                 : Optional.empty();
     }
 
+    /** Returns the value of the annotation {@link #TAKE_OVER}; null = not set. */
+    @Nullable
+    String takeOver() {
+        return annotations.get(TAKE_OVER);
+    }
+
+    /** Whether the annotation {@link #TAKE_OVER} has a value that has not been used yet. */
+    boolean asksToTakeOver() {
+        String value = takeOver();
+        ResourceStatus.Publication sent = status.published();
+        return value != null
+                && (sent != null
+                        ? !value.equals(sent.takeOver())
+                        : !restored && !value.equals(annotations.get(TAKEN_OVER)));
+    }
+
+    boolean hasOrphanFinalizer() {
+        return deletedAt != null && finalizers.contains(ORPHAN_FINALIZER);
+    }
+
+    boolean isNotedAsOrphaned() {
+        return uid.equals(annotations.get(ORPHANED));
+    }
+
     boolean hasFinalizer() {
         return finalizers.contains(FINALIZER);
     }
@@ -62,7 +99,9 @@ public record HubResource(
      * that a typo cannot delete an application.
      */
     boolean orphans() {
-        return deletionPolicy != null && !deletionPolicy.equals("Delete");
+        return (deletionPolicy != null && !deletionPolicy.equals("Delete"))
+                || hasOrphanFinalizer()
+                || isNotedAsOrphaned();
     }
 
     /** Returns the document that is published for the resource. */

@@ -1,22 +1,28 @@
 package io.qonnect.gateway.hub;
 
 import io.qonnect.client.view.AppStatus;
+import io.qonnect.client.view.ChangeVerdict;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.TenantLimitPredictor;
 import io.qonnect.gateway.model.CachedApplicationStatus;
 import io.qonnect.gateway.model.CurrentFederationState;
 import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.change.OwnerRelease;
 import io.qonnect.kb.decision.ClusterChoice;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.reader.Problem;
 import io.qonnect.kb.reader.SafeText;
 import io.qonnect.kb.record.AuthorNameSanitizer;
 import io.qonnect.kb.record.DeadLetter;
 import io.qonnect.kb.tenant.Tenant;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,12 +30,17 @@ import org.jspecify.annotations.Nullable;
  *
  * @param inForce the application's status, if the application's current version matches the resource; else null
  * @param publishAgain whether publishing again could have a different result
+ * @param code the error code of a refusal; null = the resource is not refused
  */
 record PublicationState(
         ResourceHealth health,
         @Nullable AppStatus inForce,
         List<ResourceStatus.Component> components,
-        boolean publishAgain) {
+        boolean publishAgain,
+        @Nullable String code) {
+    static final String PUBLISHED = "Published";
+    static final String REFUSED = "Refused";
+
     /** The maximum number of components that a status lists, so that it cannot exceed etcd's size limit. */
     private static final int MAX_COMPONENTS = 100;
 
@@ -45,21 +56,41 @@ record PublicationState(
      * How long a published spec may stay neither accepted nor refused before it is published again, in case Kafka has
      * lost the record.
      */
-    private static final Duration LOST_AFTER = Duration.ofMinutes(10);
+    static final Duration LOST_AFTER = Duration.ofMinutes(10);
 
     static PublicationState of(ResourceHealth health) {
-        return new PublicationState(health, null, List.of(), false);
+        return new PublicationState(health, null, List.of(), false, null);
+    }
+
+    static PublicationState invalid(List<Problem> problems) {
+        return new PublicationState(
+                ResourceHealth.stalled(
+                        "Invalid", problems.stream().map(Problem::sentence).collect(Collectors.joining(" "))),
+                null,
+                List.of(),
+                false,
+                problems.get(0).code());
+    }
+
+    static PublicationState refused(DeadLetter refusal, boolean publishAgain) {
+        return new PublicationState(
+                ResourceHealth.stalled(REFUSED, String.join(" ", refusal.problems())),
+                null,
+                List.of(),
+                publishAgain,
+                refusal.code());
     }
 
     private static PublicationState waiting(boolean publishAgain) {
         return new PublicationState(
                 new ResourceHealth(
                         ResourceHealth.Kind.Reconciling,
-                        "Published",
+                        PUBLISHED,
                         "Kafka has the change, and Streams has not accepted it yet"),
                 null,
                 List.of(),
-                publishAgain);
+                publishAgain,
+                null);
     }
 
     /**
@@ -88,39 +119,43 @@ record PublicationState(
                     ResourceHealth.of(entry.status(), before.wasReadyAt(wish.generation())),
                     entry.status(),
                     components(view, key, entry),
-                    false);
+                    false,
+                    null);
         }
         boolean mayDiffer =
                 now.isAfter(sent.at().plus(RETRY_AFTER)) && hasChangedSince(view, key.namespace(), sent.offset());
-        Optional<DeadLetter> refusal = view.refusedSpec(sent.offset())
-                .filter(deadLetter -> key.toString().equals(deadLetter.key()));
-        if (refusal.isPresent()) {
-            return new PublicationState(
-                    ResourceHealth.stalled(
-                            "Refused", String.join(" ", refusal.get().problems())),
-                    null,
-                    List.of(),
-                    mayDiffer);
-        }
-        if (wish == null || wish.generation() <= sent.offset()) {
-            return waiting(mayDiffer || now.isAfter(sent.at().plus(LOST_AFTER)));
-        }
-        if (owned && wish.deleted()) {
-            return waiting(true); // an earlier resource of this name was deleted
+        ChangeVerdict verdict = ChangeVerdict.of(view, key, sent.offset(), any -> false);
+        return switch (verdict.outcome()) {
+            case Refused -> refused(Objects.requireNonNull(verdict.refusal()), mayDiffer);
+            // an accepted version differs from the resource only if the tenant's clusters have changed since
+            case Waiting, Accepted -> waiting(mayDiffer || now.isAfter(sent.at().plus(LOST_AFTER)));
+            case Replaced -> replaced(Objects.requireNonNull(wish), owner, hash, sent);
+        };
+    }
+
+    /** Returns the state of a resource whose application has changed after the resource was published. */
+    private static PublicationState replaced(Wish wish, String owner, String hash, ResourceStatus.Publication sent) {
+        boolean byThisHub = owner.equals(wish.author());
+        if (byThisHub && OwnerRelease.isReleased(wish) && wish.hash().equals(hash)) {
+            return waiting(true); // the resource was missing for a while
         }
         String retryHint =
                 ". To publish this resource again, give its annotation " + HubResource.TAKE_OVER + " a new value.";
-        return of(
-                owned
-                        ? ResourceHealth.stalled(
-                                "Superseded",
-                                "Kafka has a newer version from this hub, generation " + wish.generation()
-                                        + ", as after a restore of the hub" + retryHint)
-                        : ResourceHealth.stalled(
-                                "TakenOver",
-                                "The application was " + (wish.deleted() ? "deleted" : "taken over")
-                                        + AuthorNameSanitizer.by(wish.author()) + " in generation " + wish.generation()
-                                        + retryHint));
+        if (!byThisHub) {
+            return of(ResourceHealth.stalled(
+                    "TakenOver",
+                    "The application was " + (wish.deleted() ? "deleted" : "taken over")
+                            + AuthorNameSanitizer.by(wish.author()) + " in generation " + wish.generation()
+                            + retryHint));
+        }
+        return of(ResourceHealth.stalled(
+                "Superseded",
+                "Kafka has a newer " + (wish.deleted() ? "deletion" : "version") + " from this hub, generation "
+                        + wish.generation() + ", as after a restore of the hub"
+                        + (sent.offset() == ResourceStatus.Publication.WITHHELD
+                                ? ", and this resource would delete claims of it"
+                                : "")
+                        + retryHint));
     }
 
     /**
@@ -161,6 +196,18 @@ record PublicationState(
                 inForce == null ? null : inForce.generation(),
                 health.conditions(resource.generation(), resource.status(), now),
                 components,
-                sent);
+                sent,
+                code,
+                inForce == null
+                        ? List.of()
+                        : inForce.undoneWork().stream()
+                                .limit(MAX_COMPONENTS)
+                                .map(work -> SafeText.plain(work.sentence(), MAX_REASON_LENGTH))
+                                .toList(),
+                Optional.ofNullable(inForce)
+                        .map(AppStatus::pause)
+                        .map(pause -> new ResourceStatus.Paused(
+                                pause.author(), pause.since().truncatedTo(ChronoUnit.SECONDS)))
+                        .orElse(null));
     }
 }

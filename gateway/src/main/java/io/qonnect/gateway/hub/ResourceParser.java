@@ -14,7 +14,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.StringWriter;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -134,7 +136,12 @@ public final class ResourceParser {
                         .map(Instant::parse)
                         .orElse(null),
                 metadata.path("finalizers").valueStream().map(JsonNode::asText).toList(),
-                metadata.path("annotations").path(HubResource.TAKE_OVER).textValue(),
+                metadata.path("annotations")
+                        .propertyStream()
+                        .filter(field -> field.getKey().startsWith("qonnect.io/"))
+                        .collect(Collectors.toMap(
+                                Map.Entry::getKey, field -> field.getValue().asText())),
+                metadata.path("labels").has("velero.io/restore-name"),
                 deletionPolicy,
                 spec,
                 status);

@@ -1,5 +1,6 @@
 package io.qonnect.gateway.hub;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.kb.record.Json;
 import java.time.Instant;
@@ -16,6 +17,9 @@ import org.jspecify.annotations.Nullable;
  * @param generation the generation of the application in Kafka; null = the application does not run as this resource
  *     specifies
  * @param published the last record sent to Kafka for the resource; null = none was sent
+ * @param code the error code with which the resource is refused; null = it is not
+ * @param undoneWork what the application fails to do although its components serve, one sentence each
+ * @param pause null = the application is not paused
  */
 public record ResourceStatus(
         long observedGeneration,
@@ -23,8 +27,15 @@ public record ResourceStatus(
         @Nullable Long generation,
         List<Condition> conditions,
         List<Component> components,
-        @Nullable Publication published) {
-    public static final ResourceStatus NONE = new ResourceStatus(-1, null, null, List.of(), List.of(), null);
+        @Nullable Publication published,
+        @Nullable String code,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> undoneWork,
+        @Nullable Paused pause) {
+    public static final ResourceStatus NONE =
+            new ResourceStatus(-1, null, null, List.of(), List.of(), null, null, List.of(), null);
+
+    /** Who has paused the application, and when. */
+    public record Paused(@Nullable String by, Instant since) {}
 
     /** A condition as Kubernetes defines it. */
     public record Condition(
@@ -52,14 +63,18 @@ public record ResourceStatus(
      *
      * @param generation the resource's generation that was sent
      * @param takeOver the value of the annotation {@link HubResource#TAKE_OVER} when the record was sent
+     * @param offset {@link #WITHHELD} = nothing was sent, because the resource looks older than its application
      */
     public record Publication(long generation, @Nullable String takeOver, long offset, Instant at) {
+        static final long WITHHELD = -1;
+
         boolean isOf(HubResource resource) {
             return generation == resource.generation() && Objects.equals(takeOver, resource.takeOver());
         }
     }
 
     public ResourceStatus {
+        undoneWork = undoneWork == null ? List.of() : List.copyOf(undoneWork);
         conditions = conditions == null ? List.of() : List.copyOf(conditions);
         components = components == null ? List.of() : List.copyOf(components);
     }

@@ -7,6 +7,7 @@ import io.qonnect.gateway.api.ApiError;
 import io.qonnect.gateway.api.UserChangeWriter;
 import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
 import io.qonnect.kb.cluster.ClusterRegistration;
+import io.qonnect.kb.event.Event;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.order.OperatorOrder;
 import io.qonnect.kb.record.ChangeHeaders;
@@ -50,6 +51,15 @@ public final class KafkaUserChangeWriter implements UserChangeWriter, AutoClosea
         ChangeHeaders headers = ChangeHeaders.by(author);
         return write(
                 key, headers, () -> sender().send(Topics.ORDERS, RecordSender.ORDER, key, Json.bytes(order), headers));
+    }
+
+    @Override
+    public long event(Event event) {
+        String key = Objects.toString(event.application(), "");
+        return write(
+                key,
+                ChangeHeaders.NONE,
+                () -> sender().send(Topics.EVENTS, RecordSender.EVENT, key, Json.bytes(event)));
     }
 
     /** Sends and logs a change. Error messages name the brokers, so they go to the log and not to the user. */

@@ -15,6 +15,8 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +27,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** The present state of a federation. Not thread safe: {@link FederationModel} guards it. */
 public final class CurrentFederationState {
@@ -38,14 +39,18 @@ public final class CurrentFederationState {
     /** Applications whose cached status may be outdated. */
     private final Set<AppKey> dirty = new HashSet<>();
 
-    private @Nullable Instant deletionsResumedAt;
+    /** When deletions were last resumed, by namespace; the empty name stands for all namespaces. */
+    private final Map<String, Instant> deletionsResumedAt = new HashMap<>();
 
     /**
-     * Returns when an operator last ran {@code qonnect resume --deletions} to confirm a mass deletion, or empty if no
+     * Returns when an operator last ran {@code qonnect resume --deletions} to confirm a mass deletion in a namespace, or empty if no
      * such command has been read.
      */
-    public Optional<Instant> deletionsResumedAt() {
-        return Optional.ofNullable(deletionsResumedAt);
+    public Optional<Instant> deletionsResumedAt(String namespace) {
+        return Stream.of("", namespace)
+                .map(deletionsResumedAt::get)
+                .filter(Objects::nonNull)
+                .max(Comparator.naturalOrder());
     }
 
     public FederationView view() {
@@ -90,8 +95,15 @@ public final class CurrentFederationState {
     private void acceptOrder(TopicRecord record) {
         Optional.ofNullable(record.value())
                 .flatMap(value -> Json.tryRead(value, OperatorOrder.class))
-                .filter(order -> order.kind() == OperatorOrder.Kind.ResumeDeletions)
-                .ifPresent(order -> deletionsResumedAt = Instant.ofEpochMilli(record.timestamp()));
+                .map(order -> switch (order.kind()) {
+                    case ResumeDeletions -> "";
+                    case ResumeNamespaceDeletions ->
+                        Optional.ofNullable(order.namespace())
+                                .filter(DnsLabel::is)
+                                .orElse(null);
+                    default -> null;
+                })
+                .ifPresent(namespace -> deletionsResumedAt.put(namespace, Instant.ofEpochMilli(record.timestamp())));
     }
 
     /** Returns the data that the console shows for a cluster, without the timestamps that change with every report. */

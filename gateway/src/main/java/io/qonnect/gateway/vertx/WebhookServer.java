@@ -2,6 +2,7 @@ package io.qonnect.gateway.vertx;
 
 import io.qonnect.gateway.hub.AdmissionReviewHandler;
 import io.qonnect.gateway.hub.HubSettings;
+import io.qonnect.kb.tenant.Tenant;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.buffer.Buffer;
@@ -16,7 +17,9 @@ import io.vertx.ext.web.handler.BodyHandler;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletionException;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,11 +45,13 @@ public final class WebhookServer implements AutoCloseable {
             .setFileSystemOptions(
                     new FileSystemOptions().setFileCachingEnabled(false).setClassPathResolvingEnabled(false)));
     private final HubSettings.Webhook settings;
+    private final Function<String, Optional<Tenant>> tenants;
 
     /** The number of requests in progress. Accessed on the event loop only. */
     private int requests;
 
-    public WebhookServer(HubSettings.Webhook settings) {
+    public WebhookServer(HubSettings.Webhook settings, Function<String, Optional<Tenant>> tenants) {
+        this.tenants = tenants;
         this.settings = settings;
     }
 
@@ -56,7 +61,7 @@ public final class WebhookServer implements AutoCloseable {
         router.route().handler(this::limitRequests);
         router.post("/validate")
                 .handler(BodyHandler.create(false).setBodyLimit(MAX_BODY_BYTES))
-                .blockingHandler(WebhookServer::review, false);
+                .blockingHandler(this::review, false);
         router.route()
                 .failureHandler(context -> context.response()
                         .setStatusCode(Math.max(400, context.statusCode()))
@@ -101,10 +106,10 @@ public final class WebhookServer implements AutoCloseable {
         context.next();
     }
 
-    private static void review(RoutingContext context) {
+    private void review(RoutingContext context) {
         Buffer body = context.body().buffer();
         try {
-            byte[] reply = AdmissionReviewHandler.answer(body == null ? new byte[0] : body.getBytes());
+            byte[] reply = AdmissionReviewHandler.answer(body == null ? new byte[0] : body.getBytes(), tenants);
             context.response().putHeader("Content-Type", "application/json").end(Buffer.buffer(reply));
         } catch (IOException e) {
             context.response()

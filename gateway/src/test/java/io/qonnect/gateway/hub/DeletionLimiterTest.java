@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.qonnect.gateway.hub.DeletionLimiter.Verdict;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -23,7 +24,8 @@ class DeletionLimiterTest {
                 1,
                 START.plusSeconds(second),
                 List.of(HubResource.FINALIZER),
-                null,
+                Map.of(),
+                false,
                 null,
                 "{}",
                 status);
@@ -31,7 +33,7 @@ class DeletionLimiterTest {
 
     private Verdict alone(int number, int second) {
         HubResource resource = deleted(number, second, ResourceStatus.NONE);
-        return limiter.verdict(resource, List.of(resource), Optional.empty(), START.plusSeconds(second + 3L));
+        return limiter.verdict(resource, List.of(resource), any -> Optional.empty(), START.plusSeconds(second + 3L));
     }
 
     @Test
@@ -40,9 +42,9 @@ class DeletionLimiterTest {
                 .mapToObj(number -> deleted(number, 0, ResourceStatus.NONE))
                 .toList();
 
-        assertThat(limiter.verdict(six.get(0), six.subList(0, 1), Optional.empty(), START))
+        assertThat(limiter.verdict(six.get(0), six.subList(0, 1), any -> Optional.empty(), START))
                 .isEqualTo(Verdict.Wait);
-        assertThat(limiter.verdict(six.get(0), six, Optional.empty(), START.plusSeconds(3)))
+        assertThat(limiter.verdict(six.get(0), six, any -> Optional.empty(), START.plusSeconds(3)))
                 .isEqualTo(Verdict.Hold);
     }
 
@@ -61,15 +63,18 @@ class DeletionLimiterTest {
                 null,
                 ResourceHealth.stalled(DeletionLimiter.HELD, "").conditions(1, ResourceStatus.NONE, START),
                 List.of(),
+                null,
+                null,
+                List.of(),
                 null);
         HubResource held = deleted(1, 60, status);
         Instant later = START.plusSeconds(3_600);
 
-        assertThat(limiter.verdict(held, List.of(held), Optional.empty(), later))
+        assertThat(limiter.verdict(held, List.of(held), any -> Optional.empty(), later))
                 .isEqualTo(Verdict.Hold);
-        assertThat(limiter.verdict(held, List.of(held), Optional.of(START), later))
+        assertThat(limiter.verdict(held, List.of(held), any -> Optional.of(START), later))
                 .isEqualTo(Verdict.Hold);
-        assertThat(limiter.verdict(held, List.of(held), Optional.of(later), later))
+        assertThat(limiter.verdict(held, List.of(held), any -> Optional.of(later), later))
                 .isEqualTo(Verdict.Pass);
     }
 }

@@ -90,6 +90,9 @@ class HealthChecksIT {
                         null,
                         health.conditions(observed, ResourceStatus.NONE, Instant.EPOCH),
                         List.of(),
+                        null,
+                        null,
+                        List.of(),
                         null));
     }
 

@@ -17,6 +17,7 @@ import io.qonnect.gateway.kafka.KafkaUserChangeWriter;
 import io.qonnect.gateway.kafka.ModelUpdaters;
 import io.qonnect.gateway.model.GatewayModels;
 import io.qonnect.kb.cluster.ClusterRegistration;
+import io.qonnect.kb.event.Event;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.record.ChangeHeaders;
 import io.qonnect.kb.record.Json;
@@ -168,6 +169,20 @@ class HubCrashIT {
         }
 
         @Override
+        public HubResource writeAnnotation(HubResource resource, String name, String value) {
+            return parse(write(() -> hub.api.patch(
+                    LocalHubCluster.APPLICATIONS,
+                    NAMESPACE,
+                    resource.name(),
+                    Json.mapper().valueToTree(Map.of("metadata", Map.of("annotations", Map.of(name, value)))))));
+        }
+
+        @Override
+        public boolean exists(AppKey application) {
+            return read(application.name()).isPresent();
+        }
+
+        @Override
         public void writeStatus(HubResource resource, ResourceStatus status) {
             var unused = write(() -> hub.api.patchStatus(
                     LocalHubCluster.APPLICATIONS,
@@ -201,6 +216,11 @@ class HubCrashIT {
         @Override
         public long order(io.qonnect.kb.order.OperatorOrder order, String author) {
             throw new AssertionError("a hub gives no order");
+        }
+
+        @Override
+        public long event(Event event) {
+            return write(() -> kafka.event(event));
         }
     }
 }

@@ -35,6 +35,17 @@ spec:
               observedGeneration: {type: integer, format: int64, description: "The generation of this resource that the status describes; -1 = none yet."}
               serving: {type: string, description: "How many components serve, such as 3/4."}
               generation: {type: integer, format: int64, description: "The application's generation in Kafka, as qonnect history lists it."}
+              code: {type: string, description: "The error code with which the resource is refused, such as TENANT_HOST."}
+              undoneWork:
+                description: What the application fails to do although its components serve, such as a CronJob whose runs cannot start.
+                type: array
+                items: {type: string}
+              pause:
+                description: Set while the application is paused.
+                type: object
+                properties:
+                  by: {type: string}
+                  since: {type: string, format: date-time}
               conditions:
                 description: Ready, Reconciling and Stalled, of which one is true.
                 type: array
@@ -66,5 +77,5 @@ spec:
                 properties:
                   generation: {type: integer, format: int64}
                   takeOver: {type: string}
-                  offset: {type: integer, format: int64}
+                  offset: {type: integer, format: int64, description: "-1 = nothing was sent, because the resource would delete claims of a newer version."}
                   at: {type: string, format: date-time}

@@ -26,7 +26,7 @@ public final class EntryPointFieldWriter {
         List<JsonNode> objects = split.map(ComponentSpec::manifests).orElse(List.of());
         at.withArray("manifests").addAll(objects);
         ObjectNode field = at.objectNode().put("policy", entry.policy().name());
-        split.flatMap(one -> one.affinity().clusterNames().stream().findFirst())
+        split.flatMap(one -> one.affinity().asWritten().clusterNames().stream().findFirst())
                 .ifPresent(cluster -> field.put("cluster", cluster));
         if (entry.overlapSeconds() != null) {
             field.put("overlap", entry.overlapSeconds() + "s");

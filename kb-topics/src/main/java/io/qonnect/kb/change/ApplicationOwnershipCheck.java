@@ -1,6 +1,5 @@
 package io.qonnect.kb.change;
 
-import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.reader.ErrorCodes;
 import io.qonnect.kb.reader.Problem;
@@ -36,14 +35,5 @@ public final class ApplicationOwnershipCheck {
                         writer.owner() == null
                                 ? "Change the resource, or take the application over with --take-over"
                                 : "Change that resource, or take the application over with the annotation qonnect.io/take-over"));
-    }
-
-    /**
-     * Returns why a writer must not replace the current version of an application, by the rule of
-     * {@link #conflict(AppKey, String, ChangeHeaders)}; empty = the change is allowed. Any writer may change a deleted
-     * application.
-     */
-    public static Optional<Problem> conflict(Wish inForce, ChangeHeaders writer) {
-        return conflict(inForce.application(), inForce.deleted() ? null : inForce.owner(), writer);
     }
 }

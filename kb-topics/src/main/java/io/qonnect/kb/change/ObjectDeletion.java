@@ -3,8 +3,10 @@ package io.qonnect.kb.change;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.ClaimUsage;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.ObjectIds;
+import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.application.manifest.ToolMarks;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -20,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param object the object, as {@link ObjectIds} names it
  * @param component the component that lists it now
- * @param kept whether the object stays in the cluster, because it has {@code helm.sh/resource-policy: keep}
+ * @param kept whether the object stays in the cluster, because one of its {@link ToolMarks} says so
  */
 public record ObjectDeletion(
         String object,
@@ -36,11 +38,21 @@ public record ObjectDeletion(
         List<ComponentSpec> remaining = after == null ? List.of() : after.components();
         Set<String> listed = new HashSet<>();
         remaining.forEach(component -> listed.addAll(ObjectIds.listedBy(component)));
+        List<String> skipped = after == null ? List.of() : after.skippedObjects();
+        if (after != null) {
+            // the lead keeps a claim that pods still mount
+            ClaimUsage usage = new ClaimUsage(after);
+            remaining.forEach(component -> usage.unlisted(component.name())
+                    .forEach(claim -> listed.add(ObjectIds.of("v1", "PersistentVolumeClaim", claim))));
+        }
         List<ObjectDeletion> all = new ArrayList<>();
         for (ComponentSpec component : before.components()) {
             boolean ends = remaining.stream().noneMatch(other -> other.name().equals(component.name()));
             for (JsonNode manifest : component.manifests()) {
-                all.add(new ObjectDeletion(ObjectIds.of(manifest), component.name(), ToolMarks.keeps(manifest)));
+                all.add(new ObjectDeletion(
+                        ObjectIds.of(manifest),
+                        component.name(),
+                        ToolMarks.keeps(manifest) || skipped.contains(ObjectIds.of(manifest))));
                 // claims created by a StatefulSet outlive it, and are deleted only when the whole component is removed
                 List<String> claims = ends ? ObjectIds.claimsOf(manifest) : List.of();
                 for (int i = 0; i < claims.size(); i++) {
@@ -56,6 +68,13 @@ public record ObjectDeletion(
                 .toList();
     }
 
+    /** Returns what a giver loses in a hand-over although no taker lists it, such as the claims of a template that the taker has renamed. */
+    public static List<ObjectDeletion> ofGiver(ApplicationSpec before, Wish after) {
+        return of(before, after.spec()).stream()
+                .filter(deletion -> !after.transfersOrNone().to().containsKey(deletion.object))
+                .toList();
+    }
+
     public boolean destroysData() {
         return !kept && ObjectIds.isClaim(object);
     }
@@ -64,7 +83,7 @@ public record ObjectDeletion(
     public String sentence() {
         String what = ObjectIds.kind(object) + " " + ObjectIds.name(object) + " of " + component;
         if (kept) {
-            return what + " would be left in its cluster, by its helm.sh/resource-policy.";
+            return what + " would be left in its cluster, because it is marked to be kept.";
         }
         return what + " would be deleted" + (destroysData() ? ", with its data." : ".");
     }

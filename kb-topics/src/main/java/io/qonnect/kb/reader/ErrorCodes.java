@@ -192,6 +192,12 @@ public final class ErrorCodes {
             remedy = "Remove its `metadata.namespace`, or publish the application in that namespace.")
     public static final String FOREIGN_NAMESPACE = "FOREIGN_NAMESPACE";
 
+    @Doc(
+            meaning =
+                    "A Secret has the value `***`, which `history`, `diff` and the API show in place of the real one.",
+            remedy = "Write the real value. To go back to an earlier version with its Secrets, use `rollback`.")
+    public static final String MASKED_SECRET = "MASKED_SECRET";
+
     @Doc(meaning = "A label or annotation is in the domain `qonnect.io`.", remedy = "Remove it.")
     public static final String RESERVED_LABEL = "RESERVED_LABEL";
 
@@ -240,7 +246,7 @@ public final class ErrorCodes {
 
     @Doc(
             meaning = "Another application in the namespace has an object of the same kind and name.",
-            remedy = "Rename the object, or remove it from the other application first.")
+            remedy = "Take the object over with `adopt`, or rename it.")
     public static final String OBJECT_OWNED = "OBJECT_OWNED";
 
     @Doc(

@@ -1,6 +1,7 @@
 package io.qonnect.kb.record;
 
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -15,16 +16,38 @@ import org.jspecify.annotations.Nullable;
  * @param owner the only writer of the application from now on, such as a cluster that holds it as a Kubernetes
  *     resource; null = anybody may write it
  * @param takeOver whether the record may replace a version that has another owner
+ * @param offers what the owner knows about the application's neighbours
+ * @param restoredTo for a version from a backup, the clusters to which its tenant had confined it, where empty = all; null = the version is not from a backup
  */
 public record ChangeHeaders(
         @Nullable String author,
         @Nullable ExpectedGeneration expected,
         @Nullable String owner,
-        boolean takeOver) {
+        boolean takeOver,
+        Offers offers,
+        @Nullable List<String> restoredTo) {
+    /**
+     * The applications of the same owner and namespace from which a version may take objects without {@code adopt}.
+     *
+     * @param givers the names of all these applications
+     * @param leaving those of the givers that the owner deletes next, and whose remains need no quota therefore
+     */
+    public record Offers(List<String> givers, List<String> leaving) {
+        public static final Offers NONE = new Offers(List.of(), List.of());
+
+        public Offers {
+            givers = List.copyOf(givers);
+            leaving = List.copyOf(leaving);
+        }
+    }
+
     public static final String AUTHOR = "ce_author";
     public static final String EXPECTED_GENERATION = "ce_expectedgeneration";
     public static final String OWNER = "ce_owner";
     public static final String TAKE_OVER = "ce_takeover";
+    public static final String GIVERS = "ce_givers";
+    public static final String LEAVING = "ce_leaving";
+    public static final String RESTORED_TO = "ce_restoredto";
     public static final ChangeHeaders NONE = new ChangeHeaders(null, null);
 
     public ChangeHeaders {
@@ -34,7 +57,7 @@ public record ChangeHeaders(
 
     /** Creates headers that claim no ownership of the application. */
     public ChangeHeaders(@Nullable String author, @Nullable ExpectedGeneration expected) {
-        this(author, expected, null, false);
+        this(author, expected, null, false, Offers.NONE, null);
     }
 
     /** Returns headers that name the author of a change and expect no particular version of the application. */
@@ -47,15 +70,24 @@ public record ChangeHeaders(
      * {@code If-Match}; null = at any version.
      */
     public ChangeHeaders expecting(@Nullable ExpectedGeneration generation) {
-        return new ChangeHeaders(author, generation, owner, takeOver);
+        return new ChangeHeaders(author, generation, owner, takeOver, offers, restoredTo);
     }
 
-    public ChangeHeaders ownedBy(String writer) {
-        return new ChangeHeaders(author, expected, writer, takeOver);
+    public ChangeHeaders ownedBy(@Nullable String writer) {
+        return new ChangeHeaders(author, expected, writer, takeOver, offers, restoredTo);
     }
 
     public ChangeHeaders takingOver(boolean wanted) {
-        return new ChangeHeaders(author, expected, owner, wanted);
+        return new ChangeHeaders(author, expected, owner, wanted, offers, restoredTo);
+    }
+
+    public ChangeHeaders withOffers(Offers others) {
+        return new ChangeHeaders(author, expected, owner, takeOver, others, restoredTo);
+    }
+
+    /** Returns a copy that marks a version as restored from a backup, and confines it to these clusters; empty = to none in particular. */
+    public ChangeHeaders restoringTo(List<String> clusters) {
+        return new ChangeHeaders(author, expected, owner, takeOver, offers, List.copyOf(clusters));
     }
 
     /** Returns the headers that are set, by name. */
@@ -72,6 +104,13 @@ public record ChangeHeaders(
         }
         if (takeOver) {
             headers.put(TAKE_OVER, "true");
+        }
+        if (!offers.givers().isEmpty()) {
+            headers.put(GIVERS, String.join(",", offers.givers()));
+            headers.put(LEAVING, String.join(",", offers.leaving()));
+        }
+        if (restoredTo != null) {
+            headers.put(RESTORED_TO, String.join(",", restoredTo));
         }
         return headers;
     }

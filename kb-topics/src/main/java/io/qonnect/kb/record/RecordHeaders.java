@@ -1,14 +1,17 @@
 package io.qonnect.kb.record;
 
+import io.qonnect.kb.name.DnsLabel;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.Headers;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +42,9 @@ public final class RecordHeaders {
 
     private static final Pattern TRACE = Pattern.compile("00-[0-9a-f]{32}-[0-9a-f]{16}-[0-9a-f]{2}");
     private static final SecureRandom RANDOM = new SecureRandom();
+
+    /** Limit for a header with a list of names: enough for a thousand of the longest. */
+    private static final int MAX_NAMES_BYTES = 64 * 1024;
 
     private RecordHeaders() {}
 
@@ -120,12 +126,24 @@ public final class RecordHeaders {
 
     /** Reads the author, the expected generation and the owner from the headers of an untrusted record. */
     public static ChangeHeaders change(Headers headers) {
+        Header restored = headers.lastHeader(ChangeHeaders.RESTORED_TO);
         String expected = truncatedValue(headers.lastHeader(ChangeHeaders.EXPECTED_GENERATION));
         return new ChangeHeaders(
                 truncatedValue(headers.lastHeader(ChangeHeaders.AUTHOR)),
                 expected == null ? null : new ExpectedGeneration(expected),
                 truncatedValue(headers.lastHeader(ChangeHeaders.OWNER)),
-                "true".equals(truncatedValue(headers.lastHeader(ChangeHeaders.TAKE_OVER))));
+                "true".equals(truncatedValue(headers.lastHeader(ChangeHeaders.TAKE_OVER))),
+                new ChangeHeaders.Offers(
+                        names(headers.lastHeader(ChangeHeaders.GIVERS)),
+                        names(headers.lastHeader(ChangeHeaders.LEAVING))),
+                restored == null ? null : names(restored));
+    }
+
+    /** Decodes a list of names that commas separate. Anything that is not a name is left out. */
+    private static List<String> names(@Nullable Header header) {
+        byte[] value = header == null || header.value() == null ? new byte[0] : header.value();
+        String text = new String(value, 0, Math.min(value.length, MAX_NAMES_BYTES), StandardCharsets.UTF_8);
+        return Stream.of(text.split(",", -1)).filter(DnsLabel::is).toList();
     }
 
     /**

@@ -75,12 +75,12 @@ public record QuotaUsage(int components, long cpuMillis, long memoryBytes) {
         return new QuotaUsage(0, product(pod.cpuMillis(), added), product(pod.memoryBytes(), added));
     }
 
-    /** An integration matches by name alone, because Camel K gives its name to the objects that run it. */
+    /** Kubernetes accepts the kind in any case. An integration matches by name alone, because Camel K gives its name to the objects that run it. */
     private static boolean scales(JsonNode autoscaler, ManifestKind kind, JsonNode workload) {
         JsonNode target = autoscaler.at("/spec/scaleTargetRef");
         String targetKind = target.path("kind").asText("Deployment");
         return target.path("name").equals(workload.at("/metadata/name"))
-                && (kind.isIntegration() || targetKind.equals(kind.name()));
+                && (kind.isIntegration() || targetKind.equalsIgnoreCase(kind.name()));
     }
 
     private static ManifestKind kindOf(JsonNode manifest) {
@@ -99,6 +99,14 @@ public record QuotaUsage(int components, long cpuMillis, long memoryBytes) {
     public QuotaUsage plus(QuotaUsage other) {
         return new QuotaUsage(
                 components + other.components, sum(cpuMillis, other.cpuMillis), sum(memoryBytes, other.memoryBytes));
+    }
+
+    /** Returns what this usage has above another, for each resource. */
+    public QuotaUsage minus(QuotaUsage other) {
+        return new QuotaUsage(
+                Math.max(0, components - other.components),
+                Math.max(0, cpuMillis - other.cpuMillis),
+                Math.max(0, memoryBytes - other.memoryBytes));
     }
 
     /** Adds with saturation, so that huge requests cannot overflow to a small sum. */

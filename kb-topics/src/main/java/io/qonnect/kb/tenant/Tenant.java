@@ -1,9 +1,6 @@
 package io.qonnect.kb.tenant;
 
 import io.qonnect.kb.application.Application;
-import io.qonnect.kb.application.ApplicationSpec;
-import io.qonnect.kb.application.ClusterAffinity;
-import io.qonnect.kb.application.ComponentSpec;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -54,35 +51,8 @@ public record Tenant(
                 .anyMatch(own -> own.startsWith("*.") ? name.endsWith(own.substring(1)) : name.equals(own));
     }
 
-    /** Returns the tenant's clusters that the affinity names, or all of the tenant's clusters if it names none. */
-    List<String> clustersFor(ClusterAffinity affinity) {
-        return affinity.clusterNames().isEmpty()
-                ? clusters
-                : affinity.clusterNames().stream().filter(clusters::contains).toList();
-    }
-
-    /**
-     * Returns the application with each component's cluster affinity narrowed to the clusters that the tenant may use.
-     * Scoring and placement then respect this limit without knowing about tenants.
-     */
+    /** Returns the application with each component's cluster affinity narrowed to the clusters that the tenant may use. */
     public Application restrictToClusters(Application application) {
-        ApplicationSpec spec = application.spec();
-        return clusters.isEmpty()
-                ? application
-                : new Application(
-                        application.key(),
-                        spec.withComponents(spec.components().stream()
-                                .map(this::restrictToClusters)
-                                .toList()));
-    }
-
-    private ComponentSpec restrictToClusters(ComponentSpec component) {
-        ClusterAffinity own = component.affinity();
-        List<String> allowed = clustersFor(own);
-        // keep the affinity if no cluster is allowed, because an empty list would mean any cluster; TenantCheck refuses
-        // such a component
-        return allowed.isEmpty()
-                ? component
-                : component.withAffinity(new ClusterAffinity(allowed, own.matchLabels(), own.exclude()));
+        return new Application(application.key(), new ClusterLimit(clusters).applyTo(application.spec()));
     }
 }

@@ -41,13 +41,16 @@ public final class TenantCheck {
     private void component(ComponentSpec component) {
         String path = "component " + component.name();
         if (!tenant.clusters().isEmpty()
-                && tenant.clustersFor(component.affinity()).isEmpty()) {
+                && new ClusterLimit(tenant.clusters())
+                        .clustersFor(component.affinity())
+                        .isEmpty()) {
             problems.add(new Problem(
                     ErrorCodes.TENANT_CLUSTER,
                     path,
                     0,
                     0,
-                    "is limited to " + String.join(", ", component.affinity().clusterNames()),
+                    "is limited to "
+                            + String.join(", ", component.affinity().asWritten().clusterNames()),
                     "the tenant " + tenant.namespace() + " may use only " + String.join(", ", tenant.clusters()),
                     "Name one of those, or none"));
         }

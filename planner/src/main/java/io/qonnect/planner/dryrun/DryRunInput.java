@@ -3,6 +3,7 @@ package io.qonnect.planner.dryrun;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ApplicationSpecHasher;
 import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.change.ChangeAdmission;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.qos.sheet.ScoreRequest;
@@ -69,7 +70,12 @@ public record DryRunInput(
     public Wish accepted(AppKey application, ApplicationSpec wanted) {
         String hash = ApplicationSpecHasher.of(wanted);
         Wish inForce = wishes.get(application);
-        if (inForce != null && inForce.hash().equals(hash)) {
+        if (inForce != null
+                && ChangeAdmission.isSameVersion(
+                        inForce,
+                        new Wish(application, inForce.generation(), hash, false, wanted)
+                                .published(inForce.author(), inForce.at())
+                                .ownedBy(inForce.owner()))) {
             return inForce;
         }
         Decision decision = decisions.get(application);

@@ -1,39 +1,48 @@
 package io.qonnect.streams.intake;
 
-import io.qonnect.kb.application.ApplicationSpecHasher;
 import io.qonnect.kb.application.Wish;
-import io.qonnect.kb.tenant.QuotaUsage;
-import java.util.Objects;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
+import io.qonnect.kb.change.CurrentVersion;
+import io.qonnect.kb.record.Json;
+import io.qonnect.kb.record.UnreadableRecordException;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.util.zip.DeflaterOutputStream;
+import java.util.zip.InflaterInputStream;
 
 /**
- * A summary of an application's last accepted spec, kept in memory to check later updates against it.
+ * An application's last accepted version, as Intake holds it in memory. The wish itself is compressed, because only a hand-over, a release or a repeated record needs it.
  *
- * @param generation offset of the spec in the topic {@code specs}
- * @param hash hash of the spec, used to detect updates that change nothing
- * @param kept key of the full {@link Wish} in the state store
- * @param owner the cluster that manages the application as a Kubernetes resource and alone may change it; null = there
- *     is none, or the application is deleted
- * @param usage how much of its namespace's quota the application uses
+ * @param kept key of the {@link Wish} in the state store
  */
-record AcceptedWish(
-        long generation, String hash, String kept, @Nullable String owner, QuotaUsage usage) {
+record AcceptedWish(CurrentVersion version, String kept) {
     static AcceptedWish of(Wish wish, String kept) {
-        return new AcceptedWish(
-                wish.generation(),
-                wish.hash(),
-                kept,
-                wish.deleted() ? null : wish.owner(),
-                QuotaUsage.of(Stream.of(wish)));
+        byte[] packed = pack(wish);
+        return new AcceptedWish(CurrentVersion.detached(wish, () -> unpack(packed)), kept);
     }
 
-    boolean deleted() {
-        return hash.equals(ApplicationSpecHasher.DELETED);
+    long generation() {
+        return version.generation();
     }
 
-    /** Whether the given application version equals the current one, so that accepting it would change nothing. */
-    boolean equalsWish(Wish wish) {
-        return hash.equals(wish.hash()) && (wish.deleted() || Objects.equals(owner, wish.owner()));
+    private static byte[] pack(Wish wish) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (OutputStream out = new DeflaterOutputStream(bytes)) {
+            out.write(Json.bytes(wish));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return bytes.toByteArray();
+    }
+
+    private static Wish unpack(byte[] packed) {
+        try (InputStream in = new InflaterInputStream(new ByteArrayInputStream(packed))) {
+            return Json.read(in.readAllBytes(), Wish.class);
+        } catch (IOException | UnreadableRecordException e) {
+            throw new IllegalStateException("an accepted version cannot be read again", e);
+        }
     }
 }

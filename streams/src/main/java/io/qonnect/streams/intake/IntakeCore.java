@@ -2,12 +2,14 @@ package io.qonnect.streams.intake;
 
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.ApplicationSpec;
-import io.qonnect.kb.application.ApplicationSpecHasher;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.application.reading.ApplicationReader;
-import io.qonnect.kb.application.reading.OrphanDeletionFormat;
-import io.qonnect.kb.change.ApplicationOwnershipCheck;
-import io.qonnect.kb.change.ObjectOwnerIndex;
+import io.qonnect.kb.change.AdmissionResult;
+import io.qonnect.kb.change.ChangeAdmission;
+import io.qonnect.kb.change.ChangeCheck;
+import io.qonnect.kb.change.ChangeRequest;
+import io.qonnect.kb.change.CurrentVersion;
+import io.qonnect.kb.change.NamespaceState;
 import io.qonnect.kb.event.Event.Severity;
 import io.qonnect.kb.event.EventReasons;
 import io.qonnect.kb.name.AppKey;
@@ -20,9 +22,7 @@ import io.qonnect.kb.reader.StrictDocumentParser;
 import io.qonnect.kb.record.AuthorNameSanitizer;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.record.UnreadableRecordException;
-import io.qonnect.kb.tenant.QuotaUsage;
 import io.qonnect.kb.tenant.Tenant;
-import io.qonnect.kb.tenant.TenantCheck;
 import io.qonnect.kb.tenant.TenantDocumentCodec;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.streams.core.IncomingRecord;
@@ -51,7 +51,7 @@ public final class IntakeCore {
 
     private final Map<AppKey, AcceptedWish> accepted = new HashMap<>();
     private final TenantDirectory tenants = new TenantDirectory();
-    private final ObjectOwnerIndex ownership = new ObjectOwnerIndex();
+    private final Map<String, NamespaceState> namespaces = new HashMap<>();
     private final RecentRefusals refusals = new RecentRefusals();
     private final VersionArchive versions = new VersionArchive();
     private final List<String> superseded = new ArrayList<>();
@@ -107,12 +107,10 @@ public final class IntakeCore {
      */
     public List<StreamEffect> spec(IncomingRecord record) {
         byte[] value = record.value();
-        if (value == null) {
-            return delete(record, false);
-        }
-        DocumentParseResult inspected = StrictDocumentParser.inspect(value);
-        if (OrphanDeletionFormat.isOrphan(inspected)) {
-            return delete(record, true);
+        DocumentParseResult inspected = value == null ? null : StrictDocumentParser.inspect(value);
+        Optional<ChangeRequest.Kind> kind = ChangeRequest.kindWithoutDocument(inspected);
+        if (inspected == null || kind.isPresent()) {
+            return withoutDocument(record, kind.orElseThrow());
         }
         if (TenantDocumentCodec.isTenant(inspected)) {
             ReadResult<Tenant> tenant = TenantDocumentCodec.read(inspected, record.offset());
@@ -129,66 +127,15 @@ public final class IntakeCore {
         if (declaredKey != null) {
             RecordKeyCheck.mismatch(record, declaredKey).ifPresent(problems::add);
         }
-        return read.isOk()
-                ? application(record, read.orElseThrow(), problems)
-                : RejectedRecordReporter.of(record, declaredKey, problems);
-    }
-
-    /**
-     * Accepts or refuses an application that was parsed without errors. Checks that it stays within its namespace's
-     * limits, and that none of its Kubernetes objects belongs to another application.
-     *
-     * @param problems problems already found in the record, such as a wrong key; any problem refuses the record
-     */
-    private List<StreamEffect> application(IncomingRecord record, Application application, List<Problem> problems) {
-        AppKey key = application.key();
-        if (tenants.isSetSince(key.namespace(), record.offset())) {
+        if (!problems.isEmpty()) {
+            return RejectedRecordReporter.of(record, declaredKey, problems);
+        }
+        if (tenants.isSetSince(read.orElseThrow().key().namespace(), record.offset())) {
             // The namespace's limits come from a later offset, so this record is being read again after a restart. It
             // was already checked against the limits of its time.
             return List.of();
         }
-        Optional<Tenant> tenant = tenants.of(key.namespace());
-        Wish wish = published(
-                record,
-                tenant.map(limits -> limits.restrictToClusters(application))
-                        .orElse(application)
-                        .wish(record.offset()));
-        if (isSuperseded(key, record.offset())) {
-            // A later spec is already accepted, so this record is being read again after a restart. Do not check it
-            // again, because its Kubernetes objects may belong to other applications by now.
-            return versions.rearchive(wish);
-        }
-        List<Problem> conflicts = new ArrayList<>(ownership.conflicts(key, application.spec()));
-        AcceptedWish before = accepted.get(key);
-        if (before == null || !before.hash().equals(wish.hash())) {
-            tenant.ifPresent(limits -> conflicts.addAll(TenantCheck.problems(
-                    limits,
-                    application.spec(),
-                    usageOfOthers(key),
-                    before == null ? QuotaUsage.NONE : before.usage())));
-        }
-        problems.addAll(conflicts);
-        if (!problems.isEmpty()) {
-            List<StreamEffect> effects =
-                    new ArrayList<>(conflicts.isEmpty() ? List.of() : refusals.add(key, record.offset()));
-            effects.addAll(RejectedRecordReporter.of(record, key, problems));
-            return effects;
-        }
-        if (refusals.has(key, record.offset())) {
-            // This record is being read again after a restart, and was refused the first time. It must stay refused,
-            // even though the objects or the quota that it needs are free now.
-            return List.of();
-        }
-        return accept(record, wish);
-    }
-
-    /** Returns what the other applications of a namespace request. */
-    private QuotaUsage usageOfOthers(AppKey key) {
-        return accepted.entrySet().stream()
-                .filter(other -> other.getKey().namespace().equals(key.namespace())
-                        && !other.getKey().equals(key))
-                .map(other -> other.getValue().usage())
-                .reduce(QuotaUsage.NONE, QuotaUsage::plus);
+        return admit(record, ChangeRequest.publishing(read.orElseThrow(), record.change()));
     }
 
     /**
@@ -199,7 +146,8 @@ public final class IntakeCore {
         return tenants.publishAll();
     }
 
-    private List<StreamEffect> delete(IncomingRecord record, boolean orphan) {
+    /** Handles a deletion or a release, whose application only the key of the record names. */
+    private List<StreamEffect> withoutDocument(IncomingRecord record, ChangeRequest.Kind kind) {
         String text = record.keyText();
         AppKey key;
         try {
@@ -208,70 +156,90 @@ public final class IntakeCore {
             key = null;
         }
         if (key == null) {
+            boolean tombstone = kind == ChangeRequest.Kind.Delete;
+            boolean release = kind == ChangeRequest.Kind.Release;
             Problem problem = new Problem(
                     ErrorCodes.KEY_MISSING,
                     "",
                     0,
                     0,
-                    (orphan ? "asks for a deletion under " : "is null under ")
+                    (tombstone ? "is null under " : "asks for a " + (release ? "release" : "deletion") + " under ")
                             + (text == null ? "no key" : "the key " + SafeText.quoted(text)),
-                    (orphan ? "it" : "a null value") + " deletes the application that the key names",
+                    (tombstone ? "a null value" : "it") + (release ? " releases" : " deletes")
+                            + " the application that the key names",
                     "Write the application's name, or namespace/name, as the key");
             return RejectedRecordReporter.of(record, null, List.of(problem));
         }
-        Wish wish =
-                published(record, new Wish(key, record.offset(), ApplicationSpecHasher.DELETED, true, null, orphan));
-        if (isSuperseded(key, record.offset())) {
-            return versions.rearchive(wish);
-        }
-        AcceptedWish before = accepted.get(key);
-        if (before == null) {
-            return List.of(newEvent(
-                    Severity.Warning,
-                    EventReasons.SPEC_UNCHANGED,
-                    key,
-                    key + " is not there, so there is nothing to delete."));
-        }
-        String writer = record.change().owner();
-        if (writer != null && !before.deleted() && !writer.equals(before.owner())) {
-            return List.of(newEvent(
-                    Severity.Normal,
-                    EventReasons.SPEC_UNCHANGED,
-                    key,
-                    key + " stays, because it does not belong to its deleted resource in " + writer + "."));
-        }
-        return accept(record, wish);
+        return admit(record, new ChangeRequest(kind, key, null, record.change()));
     }
 
-    private static Wish published(IncomingRecord record, Wish wish) {
-        return wish.published(record.change().author(), record.at())
-                .ownedBy(record.change().owner());
-    }
-
-    private List<StreamEffect> accept(IncomingRecord record, Wish wish) {
-        AppKey key = wish.application();
+    private List<StreamEffect> admit(IncomingRecord record, ChangeRequest request) {
+        AppKey key = request.key();
+        NamespaceState namespace = namespaces.getOrDefault(key.namespace(), new NamespaceState());
         AcceptedWish before = accepted.get(key);
         if (before != null && record.offset() == before.generation()) {
-            List<StreamEffect> republishEffects =
-                    new ArrayList<>(List.of(new StreamEffect.Publish(key.toString(), wish)));
-            republishEffects.addAll(versions.rearchive(wish));
-            return republishEffects;
+            return repeat(namespace, record.offset());
         }
-        Optional<Problem> owned =
-                ApplicationOwnershipCheck.conflict(key, before == null ? null : before.owner(), record.change());
-        if (owned.isPresent()) {
-            return RejectedRecordReporter.of(record, key, List.of(owned.get()));
+        AdmissionResult result =
+                ChangeAdmission.decide(request, namespace, tenants.of(key.namespace()), record.offset(), record.at());
+        if (before != null && record.offset() < before.generation()) {
+            // A later version is already accepted, so this record is being read again after a restart. Its problems
+            // mean nothing, because its objects may belong to other applications by now. A release has no content of
+            // its own.
+            return request.kind() == ChangeRequest.Kind.Release ? List.of() : versions.rearchive(result.wish());
         }
-        if (before != null && before.equalsWish(wish)) {
-            String what = wish.deleted() ? " is deleted already." : " is unchanged.";
-            return List.of(newEvent(Severity.Normal, EventReasons.SPEC_UNCHANGED, key, key + what));
+        if (result.isRefused()) {
+            List<StreamEffect> effects =
+                    new ArrayList<>(dependsOnNeighbours(result) ? refusals.add(key, record.offset()) : List.of());
+            effects.addAll(RejectedRecordReporter.of(record, key, result.problems()));
+            return effects;
         }
-        // Check the expected generation (the optimistic lock) last. A client that retries a successful update then gets
-        // "unchanged" from the check above instead of a conflict.
-        Optional<Problem> unmet = GenerationCheck.problem(record.change().expected(), key, before);
-        if (unmet.isPresent()) {
-            return RejectedRecordReporter.of(record, key, List.of(unmet.get()));
+        if (refusals.has(key, record.offset())) {
+            // This record is being read again after a restart, and was refused the first time. It must stay refused,
+            // even though the objects or the quota that it needs are free now.
+            return List.of();
         }
+        String noEffect = result.noEffect();
+        if (noEffect != null) {
+            return List.of(newEvent(
+                    before == null ? Severity.Warning : Severity.Normal, EventReasons.SPEC_UNCHANGED, key, noEffect));
+        }
+        return result.newVersions().stream()
+                .flatMap(wish -> store(wish, key).stream())
+                .toList();
+    }
+
+    /** Whether a later change of another application could remove the reason for a refusal. */
+    private static boolean dependsOnNeighbours(AdmissionResult result) {
+        return result.problems().stream()
+                .map(Problem::code)
+                .anyMatch(code -> ChangeCheck.ObjectOwners.codes().contains(code)
+                        || ChangeCheck.TenantLimits.codes().contains(code));
+    }
+
+    /**
+     * Writes the versions that a record has created again, since the crash after which it is read again may have lost them. They are taken as stored: this release might derive something else from the record.
+     */
+    private List<StreamEffect> repeat(NamespaceState namespace, long offset) {
+        List<StreamEffect> effects = new ArrayList<>();
+        for (CurrentVersion version : namespace.versions()) {
+            if (version.generation() == offset) {
+                Wish wish = version.wish().get();
+                effects.add(new StreamEffect.Publish(version.key().toString(), wish));
+                effects.addAll(versions.rearchive(wish));
+            }
+        }
+        return effects;
+    }
+
+    /**
+     * Makes a version the current one.
+     *
+     * @param changed the application that the record is for; any other one has handed objects over to it
+     */
+    private List<StreamEffect> store(Wish wish, AppKey changed) {
+        AppKey key = wish.application();
+        AcceptedWish before = accepted.get(key);
         String kept = WISH + key + "/" + wish.generation();
         setCurrentWish(wish, kept);
         List<StreamEffect> effects = new ArrayList<>();
@@ -281,15 +249,18 @@ public final class IntakeCore {
         if (before != null) {
             effects.add(new StreamEffect.StoreValue(before.kept(), null));
         }
+        String message =
+                accepted(wish) + (key.equals(changed) ? "" : " It has handed objects over to " + changed + ".");
         effects.add(new StreamEffect.EmitEvent(
-                Severity.Normal, EventReasons.SPEC_ACCEPTED, key.toString(), null, accepted(wish), wish.author()));
+                Severity.Normal, EventReasons.SPEC_ACCEPTED, key.toString(), null, message, wish.author()));
         return effects;
     }
 
     /** Removes the versions of applications that were deleted long ago. Called periodically. */
     public List<StreamEffect> expireVersions(Instant now) {
         return versions.expire(
-                now, key -> !accepted.containsKey(key) || accepted.get(key).deleted());
+                now,
+                key -> !accepted.containsKey(key) || accepted.get(key).version().deleted());
     }
 
     /** Returns the offset in the topic {@code specs} of the newest accepted record; -1 = none was accepted. */
@@ -327,19 +298,10 @@ public final class IntakeCore {
 
     private void setCurrentWish(Wish wish, String kept) {
         AppKey key = wish.application();
-        accepted.put(key, AcceptedWish.of(wish, kept));
+        AcceptedWish current = AcceptedWish.of(wish, kept);
+        accepted.put(key, current);
+        namespaces.computeIfAbsent(key.namespace(), any -> new NamespaceState()).put(current.version());
         newest = Math.max(newest, wish.generation());
-        ApplicationSpec spec = wish.spec();
-        if (spec == null) {
-            ownership.release(key);
-        } else {
-            ownership.own(key, spec);
-        }
-    }
-
-    private boolean isSuperseded(AppKey key, long offset) {
-        AcceptedWish now = accepted.get(key);
-        return now != null && offset < now.generation();
     }
 
     private static StreamEffect newEvent(

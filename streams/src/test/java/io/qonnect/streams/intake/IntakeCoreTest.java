@@ -175,7 +175,7 @@ class IntakeCoreTest {
         assertThat(refused(put(2, null, other)).problems())
                 .containsExactly(
                         "spec.components has Deployment shop/web, which application shop/shop owns; no object may belong to two"
-                                + " applications. Rename it, or delete shop/shop first.");
+                                + " applications. Write adopt: true to take it over as it runs, or rename it.");
         put(3, "shop", null);
         assertThat(published(put(4, null, other)).application()).hasToString("shop/copy");
     }

@@ -17,7 +17,6 @@ import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.OperationProgress;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.name.AppKey;
-import io.qonnect.kb.record.ChangeHeaders;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.tenant.TenantDocumentCodec;
 import io.qonnect.kb.topic.TopicSpec;
@@ -86,7 +85,7 @@ public final class RestoreCommand extends BaseCommand {
         List<String> awaited = awaited(backup);
         FederationView known =
                 connection.view(ConnectionOptions.ViewTopic.Clusters, ConnectionOptions.ViewTopic.Applications);
-        RestorePlan plan = RestorePlan.of(backup, known.wishes(), named);
+        RestorePlan plan = RestorePlan.of(backup, known.wishes(), known.tenants(), named);
         try (RecordSender sender = connection.sender()) {
             if (plan.rebuilds()) {
                 register(backup, known, sender);
@@ -100,11 +99,7 @@ public final class RestoreCommand extends BaseCommand {
                             RecordSender.SPEC,
                             key.toString(),
                             Json.bytes(document),
-                            new ChangeHeaders(
-                                    ConnectionOptions.author(),
-                                    null,
-                                    backup.owners().get(key),
-                                    false)));
+                            backup.headers(key, ConnectionOptions.author())));
             // restore tenants last, because their limits might refuse an application that was accepted before the
             // limits were set
             backup.tenants().stream()

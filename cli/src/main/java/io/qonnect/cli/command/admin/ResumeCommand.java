@@ -6,16 +6,21 @@ import io.qonnect.cli.command.cluster.ClusterRegistrationStore;
 import io.qonnect.cli.command.options.ArgumentParser;
 import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.client.RequestFailed;
+import io.qonnect.client.change.HeldDeletions;
 import io.qonnect.client.kafka.RecordSender;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.PlacementBlockers;
+import io.qonnect.client.view.PublishWarnings;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.name.DnsLabel;
 import io.qonnect.kb.order.OperatorOrder;
+import io.qonnect.kb.reader.SafeText;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.topic.Topics;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -30,7 +35,14 @@ import picocli.CommandLine.Parameters;
                     + "components are replaced. With APP: retries the application in clusters where it failed, as a"
                     + " new version would, and in those where it missed a service level."
         },
-        footer = {"", "Examples:", "  qonnect resume", "  qonnect resume bookinfo"})
+        footer = {
+            "",
+            "Examples:",
+            "  qonnect resume",
+            "  qonnect resume bookinfo",
+            "  qonnect resume --deletions --dry-run   # which deletions wait?",
+            "  qonnect resume --deletions -n shop"
+        })
 public final class ResumeCommand extends BaseCommand {
 
     @Parameters(
@@ -47,6 +59,16 @@ public final class ResumeCommand extends BaseCommand {
                     "Instead, let the deletions of Application resources go on that wait because they were too many.")
     boolean deletions;
 
+    @Option(
+            names = {"-n", "--namespace"},
+            paramLabel = "NS",
+            description = "With --deletions: only those of this namespace. Default: all.")
+    @Nullable
+    String namespace;
+
+    @Option(names = "--dry-run", description = "With --deletions: list them, and change nothing.")
+    boolean dryRun;
+
     @Mixin
     ConnectionOptions connection = new ConnectionOptions();
 
@@ -55,19 +77,59 @@ public final class ResumeCommand extends BaseCommand {
         if (deletions) {
             return resumeDeletions();
         }
+        if (namespace != null || dryRun) {
+            throw RequestFailed.usage("--namespace and --dry-run go with --deletions.");
+        }
         return name == null ? federation() : application(ArgumentParser.app(name), name);
     }
 
     private int resumeDeletions() {
         if (name != null) {
-            throw RequestFailed.usage("--deletions resumes all deletions that wait, so it takes no application.");
+            throw RequestFailed.usage(
+                    "--deletions takes no application. To resume only some deletions, name their namespace with -n.");
         }
-        RecordMetadata at = send("", new OperatorOrder(OperatorOrder.Kind.ResumeDeletions, null, null, Instant.now()));
+        if (namespace != null && !DnsLabel.is(namespace)) {
+            throw RequestFailed.usage(
+                    "--namespace is " + SafeText.quoted(namespace) + "; it must be the name of a namespace.");
+        }
+        Optional<FederationView> view = dryRun
+                ? Optional.of(
+                        connection.view(ConnectionOptions.ViewTopic.Applications, ConnectionOptions.ViewTopic.Events))
+                : connection.viewIfAllowed(
+                        ConnectionOptions.ViewTopic.Applications, ConnectionOptions.ViewTopic.Events);
+        view.ifPresent(this::listDeletions);
+        if (dryRun) {
+            return ExitCode.OK;
+        }
+        OperatorOrder.Kind kind =
+                namespace == null ? OperatorOrder.Kind.ResumeDeletions : OperatorOrder.Kind.ResumeNamespaceDeletions;
+        RecordMetadata at = send("", new OperatorOrder(kind, null, null, Instant.now(), namespace));
         console()
-                .data("The resources that are marked for deletion now are deleted with their applications: "
+                .data("The resources " + (namespace == null ? "" : "of " + namespace + " ")
+                        + "that are marked for deletion now are deleted with their applications: "
                         + ClusterRegistrationStore.position(at));
         console().suggestNext("get apps -w");
         return ExitCode.OK;
+    }
+
+    /** Prints the held deletions, each with the data that it destroys. Only a dry run has them as its output. */
+    private void listDeletions(FederationView view) {
+        List<AppKey> held = HeldDeletions.of(view).stream()
+                .filter(key -> namespace == null || key.namespace().equals(namespace))
+                .toList();
+        if (held.isEmpty()) {
+            console()
+                    .message("No hub has reported a held deletion"
+                            + (namespace == null ? "." : " in " + namespace + "."));
+        }
+        for (AppKey key : held) {
+            if (dryRun) {
+                console().data(key.toString());
+            } else {
+                console().message("To be deleted: " + key);
+            }
+            PublishWarnings.ofDeletion(key, view.wishes()).forEach(console()::message);
+        }
     }
 
     private int federation() {

@@ -2,34 +2,29 @@ package io.qonnect.cli.command.application;
 
 import io.qonnect.cli.Console;
 import io.qonnect.cli.command.options.ConnectionOptions;
+import io.qonnect.client.change.ApplicationChange;
+import io.qonnect.client.change.ApplicationChangeService;
+import io.qonnect.client.change.ChangeWarnings;
 import io.qonnect.client.dryrun.ServerDryRun;
 import io.qonnect.client.view.FederationView;
-import io.qonnect.client.view.PublishWarnings;
-import io.qonnect.kb.application.Application;
-import io.qonnect.planner.connectivity.UnroutedCallDetector;
+import io.qonnect.kb.change.AdmissionResult;
+import java.util.Optional;
 
 /** Prints what a version of an application would do, before it is published. */
 final class ChangePreviewPrinter {
     private ChangePreviewPrinter() {}
 
-    /** Prints where the components would be placed, and everything that would be replaced or removed. */
+    /** Prints where the components would be placed, and everything that would be replaced, removed or taken over. Fails if Intake would refuse the version. */
     static void show(
-            ConnectionOptions connection, Console console, PublishCommand.Output output, Application application) {
-        ServerDryRun.Result answer = DryRunExecutor.runDryRun(connection, application.key(), application.spec());
+            ConnectionOptions connection, Console console, PublishCommand.Output output, ApplicationChange change) {
+        FederationView view = DryRunExecutor.view(connection);
+        ApplicationChangeService service = new CommandLineChanges(connection, Optional.of(view)).service();
+        AdmissionResult admitted = CommandLineChanges.require(service.checkAsOwner(change.request()));
+        ServerDryRun.Result answer = service.preview(admitted);
         DryRunExecutor.show(console, output, answer.outlook());
+        ChangeWarnings.ofHandovers(admitted).forEach(console::message);
         answer.replacements().forEach(console::message);
         answer.unlinked().forEach(console::message);
-        ServerDryRun.uncheckedKinds(application.spec()).ifPresent(console::message);
-    }
-
-    /**
-     * Prints which objects would be deleted and which calls cannot be routed between clusters. Needs only the accepted
-     * applications, and no dry run.
-     */
-    static void warn(Console console, Application application, FederationView view) {
-        PublishWarnings.ofChange(application.key(), application.spec(), view.wishes())
-                .forEach(console::message);
-        UnroutedCallDetector.unlinked(application.key(), application.spec(), view.wishes())
-                .forEach(console::message);
+        ServerDryRun.uncheckedKinds(admitted.wish().wanted().orElseThrow()).ifPresent(console::message);
     }
 }

@@ -9,18 +9,14 @@ import io.qonnect.cli.command.options.KindConverter;
 import io.qonnect.cli.command.options.NamespaceOption;
 import io.qonnect.cli.command.options.WaitOptions;
 import io.qonnect.client.RequestFailed;
+import io.qonnect.client.change.ApplicationChange;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.FederationView;
-import io.qonnect.client.view.OperationProgress;
 import io.qonnect.client.view.PublishWarnings;
-import io.qonnect.kb.application.ApplicationSpecHasher;
-import io.qonnect.kb.application.reading.OrphanDeletionFormat;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.record.ExpectedGeneration;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -104,13 +100,12 @@ public final class DeleteCommand extends BaseCommand {
                 ConnectionOptions.ViewTopic.Decisions,
                 ConnectionOptions.ViewTopic.Profiles);
         view.ifPresentOrElse(known -> check(known, keys), this::checkWithoutReadAccess);
-        view.ifPresent(known -> generation.check(connection, known, keys.get(0), ApplicationSpecHasher.DELETED));
-        Map<AppKey, List<String>> staysOpen = new LinkedHashMap<>();
-        keys.forEach(key -> staysOpen.put(
-                key,
-                view.map(known -> OperationProgress.blockedRemovals(known, key)).orElse(List.of())));
-        return new SpecPublisher(connection, console(), waiting, takeOver, output == Output.name)
-                .delete(staysOpen, orphan ? OrphanDeletionFormat.orphan() : null, expected);
+        return new SpecPublisher(
+                        connection, console(), waiting, new CommandLineChanges(connection, view), output == Output.name)
+                .delete(keys.stream()
+                        .map(key -> ApplicationChange.deleting(
+                                key, orphan, takeOver.headers().expecting(expected)))
+                        .toList());
     }
 
     private void checkWithoutReadAccess() {
@@ -121,7 +116,7 @@ public final class DeleteCommand extends BaseCommand {
         console().message("This Kafka user may not read, so nothing is known of what is deleted.");
     }
 
-    /** Refuses applications that cannot be deleted as requested, and prints which data will be deleted. */
+    /** Refuses unknown applications, and an {@code --orphan} that would have no effect. Intake only ignores these. */
     private void check(FederationView view, List<AppKey> keys) {
         List<String> missing = keys.stream()
                 .filter(key -> view.decisionState().decision(key).isEmpty()
@@ -131,11 +126,8 @@ public final class DeleteCommand extends BaseCommand {
         if (!missing.isEmpty()) {
             throw RequestFailed.notAccepted(missing);
         }
-        for (AppKey key : keys) {
-            takeOver.check(view, key);
-            if (!orphan) {
-                PublishWarnings.ofDeletion(key, view.wishes()).forEach(console()::message);
-            } else if (view.wishes().containsKey(key)
+        for (AppKey key : orphan ? keys : List.<AppKey>of()) {
+            if (view.wishes().containsKey(key)
                     && PublishWarnings.currentSpec(key, view.wishes()).isEmpty()) {
                 throw RequestFailed.notAccepted(
                         DisplayFormatter.app(key) + " is deleted already, so --orphan comes too late.");

@@ -5,14 +5,19 @@ import io.qonnect.cli.command.BaseCommand;
 import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.command.options.NamespaceOption;
 import io.qonnect.client.RequestFailed;
+import io.qonnect.client.change.ChangeWarnings;
 import io.qonnect.client.versions.SpecDiffGenerator;
 import io.qonnect.client.versions.VersionHistory;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.TenantLimitPredictor;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.change.AdmissionResult;
+import io.qonnect.kb.change.ChangeRequest;
 import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.record.ChangeHeaders;
 import java.io.IOException;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IModelTransformer;
@@ -118,6 +123,16 @@ public final class DiffCommand extends BaseCommand {
                     "The file is of the application " + key + ", but another name or namespace is given.");
         }
         FederationView view = connection.view(ConnectionOptions.ViewTopic.Applications);
+        AdmissionResult result = new CommandLineChanges(connection, Optional.of(view))
+                .service()
+                .checkAsOwner(ChangeRequest.publishing(file, ChangeHeaders.NONE));
+        // the difference is shown anyway, since it is what explains most refusals
+        if (result.isRefused()) {
+            console().message("Publishing this would be refused:");
+            CommandLineChanges.refusal(key, result.problems()).sentences().forEach(console()::message);
+        } else {
+            ChangeWarnings.ofHandovers(result).forEach(console()::message);
+        }
         return ofFile(view, file);
     }
 

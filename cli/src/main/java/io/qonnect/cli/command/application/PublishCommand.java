@@ -6,19 +6,21 @@ import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.command.options.WaitOptions;
 import io.qonnect.cli.page.PlacementExplanationFormatter;
 import io.qonnect.client.RequestFailed;
+import io.qonnect.client.change.ApplicationChange;
+import io.qonnect.client.change.ApplicationChangeService;
 import io.qonnect.client.publish.ApplicationFileReader.PreparedApplication;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.PublishWarnings;
 import io.qonnect.client.view.QualifiedNames;
-import io.qonnect.client.view.TenantLimitPredictor;
-import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.FormatConversion;
+import io.qonnect.kb.reader.Problem;
 import io.qonnect.kb.record.ExpectedGeneration;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.planner.connectivity.UnroutedCallDetector;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -101,6 +103,10 @@ public final class PublishCommand extends BaseCommand {
             PlacementExplanationFormatter.lines(converted).forEach(console()::message);
         }
         if (dryRun == DryRun.client) {
+            List<Problem> problems = ApplicationChangeService.problemsWithoutFederation(published.application());
+            if (!problems.isEmpty()) {
+                throw CommandLineChanges.refusal(published.application().key(), problems);
+            }
             UnroutedCallDetector.unlinked(
                             published.application().key(),
                             published.application().spec(),
@@ -109,40 +115,20 @@ public final class PublishCommand extends BaseCommand {
             show(published);
             return ExitCode.OK;
         }
+        ApplicationChange change = ApplicationChange.publishing(
+                published.application(), published.bytes(), takeOver.headers().expecting(expected));
         if (dryRun == DryRun.server) {
-            if (expected != null) {
-                checkGeneration(connection.view(ConnectionOptions.ViewTopic.Applications), published.application());
-            }
-            preview(published);
+            ChangePreviewPrinter.show(connection, console(), output, change);
+            notPublished("Nothing was published.");
             return ExitCode.OK;
         }
-        warn(published.application());
-        return new SpecPublisher(connection, console(), waiting, takeOver, output == Output.name)
-                .publish(published.application(), published.bytes(), expected);
-    }
-
-    /**
-     * Prints what the version would delete or disconnect, and which calls cannot be routed between clusters, before
-     * anything is sent.
-     */
-    private void warn(Application application) {
         Optional<FederationView> view = connection.viewIfAllowed(ConnectionOptions.ViewTopic.Applications);
         if (view.isEmpty()) {
             console().message("This Kafka user may not read, so nothing is known of what this version deletes.");
-            return;
         }
-        checkGeneration(view.get(), application);
-        takeOver.check(view.get(), application);
-        ChangePreviewPrinter.warn(console(), application, view.get());
-    }
-
-    private void checkGeneration(FederationView view, Application application) {
-        generation.check(connection, view, application.key(), TenantLimitPredictor.hash(view, application));
-    }
-
-    private void preview(PreparedApplication published) {
-        ChangePreviewPrinter.show(connection, console(), output, published.application());
-        notPublished("Nothing was published.");
+        return new SpecPublisher(
+                        connection, console(), waiting, new CommandLineChanges(connection, view), output == Output.name)
+                .publish(change);
     }
 
     private void notPublished(String sentence) {

@@ -166,7 +166,8 @@ final class PublishInputOptions {
             sentences.add("To leave out what only operators may apply: "
                     + console.commands().of("publish -f " + toArguments()));
         }
-        throw RequestFailed.refused(sentences);
+        throw RequestFailed.refused(
+                CommandLineChanges.withCode(sentences, read.problems().get(0).code()));
     }
 
     boolean hasOptions() {

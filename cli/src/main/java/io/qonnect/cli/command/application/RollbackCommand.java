@@ -5,6 +5,7 @@ import io.qonnect.cli.command.BaseCommand;
 import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.command.options.NamespaceOption;
 import io.qonnect.cli.command.options.WaitOptions;
+import io.qonnect.client.change.ApplicationChange;
 import io.qonnect.client.versions.ApplicationVersionCollector;
 import io.qonnect.client.versions.Rollback;
 import io.qonnect.client.versions.SpecDiffGenerator;
@@ -12,7 +13,10 @@ import io.qonnect.client.versions.VersionHistory;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.TenantLimitPredictor;
 import io.qonnect.kb.application.Application;
+import io.qonnect.kb.change.AdmissionResult;
 import io.qonnect.kb.name.AppKey;
+import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -73,32 +77,36 @@ public final class RollbackCommand extends BaseCommand {
         AppKey key = namespace.app(name);
         FederationView view = new FederationView();
         ApplicationVersionCollector collector = connection.versions(key, view);
-        Rollback rollback = Rollback.of(collector, key, generation);
-        GenerationOption.check(
-                rollback.expected(), key, connection.newest(view, key).wish());
+        Rollback rollback = Rollback.of(collector, view, key, generation);
+        ApplicationChange change = CommandLineChanges.require(ApplicationChange.republishing(
+                key, rollback.content(), takeOver.headers().expecting(rollback.expected())));
         if (dryRun != null) {
             if (output == PublishCommand.Output.text) {
                 SpecDiffGenerator.Side from = VersionHistory.of(collector, key).side(rollback.from());
-                String diff = diff(view, from, rollback.to().generation(), rollback.application());
+                String diff = diff(
+                        view,
+                        from,
+                        rollback.to().generation(),
+                        new Application(
+                                key, Objects.requireNonNull(change.request().spec())));
                 console().raw(diff.isEmpty() ? "" : diff + "\n");
             }
-            ChangePreviewPrinter.show(connection, console(), output, rollback.application());
+            ChangePreviewPrinter.show(connection, console(), output, change);
             console().message("Nothing was published. To go back, leave out --dry-run.");
             return ExitCode.OK;
         }
-        takeOver.check(view, rollback.application());
+        CommandLineChanges changes = new CommandLineChanges(connection, Optional.of(view));
+        AdmissionResult admitted = changes.require(change);
         console()
                 .message(
-                        TenantLimitPredictor.hash(view, rollback.application())
-                                        .equals(rollback.from().hash())
+                        admitted.noEffect() != null
                                 ? "The content of generation " + rollback.to().generation()
                                         + " is in force already, so nothing changes."
                                 : "Going back from generation "
                                         + rollback.from().generation() + " to the content of generation "
                                         + rollback.to().generation() + ".");
-        ChangePreviewPrinter.warn(console(), rollback.application(), view);
-        return new SpecPublisher(connection, console(), waiting, takeOver, output == PublishCommand.Output.name)
-                .publish(rollback.application(), rollback.bytes(), rollback.expected());
+        return new SpecPublisher(connection, console(), waiting, changes, output == PublishCommand.Output.name)
+                .publish(change, admitted);
     }
 
     /** Compares the current version with an earlier one, restricted to the clusters that its tenant has now. */

@@ -1,25 +1,22 @@
 package io.qonnect.cli.command.application;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.cli.ExitCode;
 import io.qonnect.cli.command.BaseCommand;
 import io.qonnect.cli.command.options.ArgumentParser;
 import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.command.options.WaitOptions;
 import io.qonnect.client.RequestFailed;
+import io.qonnect.client.change.ApplicationChange;
 import io.qonnect.client.publish.ApplicationExporter;
 import io.qonnect.client.publish.NewestSpecFinder;
 import io.qonnect.client.view.FederationView;
-import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.Objective;
-import io.qonnect.kb.application.reading.ApplicationReader;
 import io.qonnect.kb.name.AppKey;
-import io.qonnect.kb.reader.ReadResult;
-import io.qonnect.kb.record.Json;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -93,24 +90,23 @@ public final class SetQosCommand extends BaseCommand {
         NewestSpecFinder.NewestSpec base = connection.newest(view, key);
         ApplicationSpec newest =
                 base.spec().orElseThrow(() -> RequestFailed.notAccepted(ArgumentParser.noApplication(name)));
-        ObjectNode document = ApplicationExporter.document(key, newest, wanted);
-        byte[] bytes = Json.bytes(document);
-        ReadResult<Application> read = ApplicationReader.read(bytes);
-        if (!read.isOk()) {
-            throw RequestFailed.refused(read.sentences());
-        }
+        ApplicationChange change = CommandLineChanges.require(ApplicationChange.republishing(
+                key,
+                ApplicationExporter.written(view, key, newest),
+                wanted,
+                takeOver.headers().expecting(base.expected())));
         if (dryRun != null) {
-            DryRunExecutor.show(
-                    console(),
-                    output,
-                    DryRunExecutor.runDryRun(connection, key, read.orElseThrow().spec())
-                            .outlook());
+            ChangePreviewPrinter.show(connection, console(), output, change);
             console().message("Nothing was published. To publish it, leave out --dry-run.");
             return ExitCode.OK;
         }
-        takeOver.check(view, read.orElseThrow());
-        return new SpecPublisher(connection, console(), waiting, takeOver, output == PublishCommand.Output.name)
-                .publish(read.orElseThrow(), bytes, base.expected());
+        return new SpecPublisher(
+                        connection,
+                        console(),
+                        waiting,
+                        new CommandLineChanges(connection, Optional.of(view)),
+                        output == PublishCommand.Output.name)
+                .publish(change);
     }
 
     public static Map<Objective, Double> weights(Map<String, String> rawWeights) {

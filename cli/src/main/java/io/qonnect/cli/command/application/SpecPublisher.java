@@ -6,21 +6,22 @@ import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.command.options.ProgressWaiter;
 import io.qonnect.cli.command.options.WaitOptions;
 import io.qonnect.client.RequestFailed;
-import io.qonnect.client.kafka.RecordSender;
+import io.qonnect.client.change.ApplicationChange;
+import io.qonnect.client.change.SentChange;
 import io.qonnect.client.text.DisplayFormatter;
+import io.qonnect.client.view.ChangeVerdict;
+import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.OperationProgress;
 import io.qonnect.client.view.QualifiedNames;
-import io.qonnect.client.view.TenantLimitPredictor;
-import io.qonnect.kb.application.Application;
+import io.qonnect.kb.change.AdmissionResult;
 import io.qonnect.kb.name.AppKey;
-import io.qonnect.kb.record.ExpectedGeneration;
+import io.qonnect.kb.record.DeadLetter;
 import io.qonnect.kb.topic.Topics;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.apache.kafka.clients.producer.RecordMetadata;
-import org.jspecify.annotations.Nullable;
+import java.util.Optional;
 
 /** Sends specs and deletes to the {@code specs} topic and optionally waits for their effect. */
 final class SpecPublisher {
@@ -28,7 +29,7 @@ final class SpecPublisher {
     private final ConnectionOptions connection;
     private final Console console;
     private final WaitOptions waiting;
-    private final TakeOverOption takeOver;
+    private final CommandLineChanges changes;
     private final boolean nameOnly;
 
     /**
@@ -40,29 +41,34 @@ final class SpecPublisher {
             ConnectionOptions connection,
             Console console,
             WaitOptions waiting,
-            TakeOverOption takeOver,
+            CommandLineChanges changes,
             boolean nameOnly) {
         this.connection = connection;
         this.console = console;
         this.waiting = waiting;
-        this.takeOver = takeOver;
+        this.changes = changes;
         this.nameOnly = nameOnly;
     }
 
-    /**
-     * Publishes an application and returns the exit code.
-     *
-     * @param expected the generation that the application must have; null = the change has no condition
-     */
-    int publish(Application application, byte[] bytes, @Nullable ExpectedGeneration expected) {
-        AppKey key = application.key();
+    /** Checks a version, prints what it would delete, disconnect or take over, and publishes it. Returns the exit code. */
+    int publish(ApplicationChange change) {
+        return publish(change, changes.require(change));
+    }
+
+    /** Like {@link #publish(ApplicationChange)}, for a version that has passed the checks. */
+    int publish(ApplicationChange change, AdmissionResult admitted) {
+        AppKey key = change.key();
         Duration timeout = waiting.timeout();
+        changes.service().warnings(admitted).forEach(console::message);
         refuseWaitingWithoutRights();
-        RecordMetadata at = send(key, bytes, expected);
-        sent(
-                key,
-                DisplayFormatter.app(key) + " published: " + at.topic() + " partition " + at.partition() + " offset "
-                        + at.offset() + " = generation " + at.offset());
+        // the hash cannot show whether such a version is accepted, but an earlier release of Streams says so in an
+        // event
+        boolean needsEvents = admitted.noEffect() == null
+                && changes.read(view -> Optional.ofNullable(view.wishes().get(key))
+                        .filter(wish -> wish.hash().equals(admitted.wish().hash()))
+                        .isPresent());
+        SentChange sent = changes.service().send(change);
+        sent(key, DisplayFormatter.app(key) + " published: " + position(sent) + " = generation " + sent.offset());
         if (!waiting.waits()) {
             console.suggestNext("get components " + DisplayFormatter.app(key) + " -w");
             return ExitCode.OK;
@@ -71,7 +77,8 @@ final class SpecPublisher {
                 connection,
                 console,
                 timeout,
-                view -> OperationProgress.ofSpec(view, key, at.offset(), TenantLimitPredictor.hash(view, application)));
+                needsEvents ? List.of(ConnectionOptions.ViewTopic.Events) : List.of(),
+                view -> progress(view, sent));
         if (end.outcome() == OperationProgress.Outcome.Refused) {
             throw RequestFailed.refused(end.sentences());
         }
@@ -89,27 +96,42 @@ final class SpecPublisher {
         return ProgressWaiter.exitCode(end.outcome());
     }
 
+    private static OperationProgress progress(FederationView view, SentChange sent) {
+        ChangeVerdict verdict = sent.verdict(view);
+        DeadLetter refusal = verdict.refusal();
+        return refusal == null
+                ? OperationProgress.ofSpec(view, sent.request().key(), sent.offset(), verdict)
+                : new OperationProgress(
+                        OperationProgress.Outcome.Refused,
+                        CommandLineChanges.withCode(refusal.problems(), refusal.code()));
+    }
+
+    /** Returns where a record stands. The topic has one partition, because its offsets are the generations. */
+    private static String position(SentChange sent) {
+        return Topics.SPECS + " partition 0 offset " + sent.offset();
+    }
+
     /**
-     * Deletes applications. Sends all deletes first, and only then waits for their effect.
+     * Deletes applications. Checks all deletes first, then sends all, and only then waits for their effect.
      *
-     * @param staysOpen for each application, the component copies that cannot be removed now; printed only when the
-     *     command does not wait
-     * @param options the value of each record; null = a plain delete
-     * @param expected the generation that each application must have; null = the deletes have no condition
+     * @param deletions at least one
      */
-    int delete(Map<AppKey, List<String>> staysOpen, byte @Nullable [] options, @Nullable ExpectedGeneration expected) {
+    int delete(List<ApplicationChange> deletions) {
         Duration timeout = waiting.timeout();
+        deletions.stream()
+                .map(changes::require)
+                .toList()
+                .forEach(admitted -> changes.service().warnings(admitted).forEach(console::message));
         refuseWaitingWithoutRights();
         Map<AppKey, Long> sent = new LinkedHashMap<>();
-        staysOpen.forEach((key, open) -> {
-            RecordMetadata at = send(key, options, expected);
+        deletions.forEach(deletion -> {
+            AppKey key = deletion.key();
+            SentChange at = changes.service().send(deletion);
             sent.put(key, at.offset());
-            sent(
-                    key,
-                    DisplayFormatter.app(key) + " deleted: " + at.topic() + " partition " + at.partition() + " offset "
-                            + at.offset());
+            sent(key, DisplayFormatter.app(key) + " deleted: " + position(at));
             if (!waiting.waits()) {
-                open.forEach(this::printResult);
+                changes.read(view -> OperationProgress.blockedRemovals(view, key))
+                        .forEach(this::printResult);
             }
         });
         int code = ExitCode.OK;
@@ -118,7 +140,7 @@ final class SpecPublisher {
                 code = Math.max(code, waitForDelete(one.getKey(), one.getValue(), timeout));
             }
         }
-        AppKey first = staysOpen.keySet().iterator().next();
+        AppKey first = deletions.get(0).key();
         console.suggestNext(waiting.waits() ? "get apps" : "get components " + DisplayFormatter.app(first) + " -w");
         return code;
     }
@@ -152,17 +174,6 @@ final class SpecPublisher {
             console.message(sentence);
         } else {
             console.data(sentence);
-        }
-    }
-
-    private RecordMetadata send(AppKey key, byte @Nullable [] bytes, @Nullable ExpectedGeneration expected) {
-        try (RecordSender sender = connection.sender()) {
-            return sender.send(
-                    Topics.SPECS,
-                    RecordSender.SPEC,
-                    key.toString(),
-                    bytes,
-                    takeOver.headers().expecting(expected));
         }
     }
 }

@@ -13,10 +13,18 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Follows the topics until an operation is over, and prints what it waits for. */
 public final class ProgressWaiter {
     private static final Duration POLL_TIME = Duration.ofMillis(100);
+
+    private static final List<ConnectionOptions.ViewTopic> TOPICS = List.of(
+            ConnectionOptions.ViewTopic.Applications,
+            ConnectionOptions.ViewTopic.Decisions,
+            ConnectionOptions.ViewTopic.Profiles,
+            ConnectionOptions.ViewTopic.Reports,
+            ConnectionOptions.ViewTopic.RefusedSpecs);
 
     private ProgressWaiter() {}
 
@@ -47,7 +55,17 @@ public final class ProgressWaiter {
             Console console,
             Duration timeout,
             Function<FederationView, OperationProgress> progress) {
-        return until(connection, console, timeout, "It goes on by itself.", progress);
+        return until(connection, console, timeout, List.of(), progress);
+    }
+
+    /** Like {@link #until(ConnectionOptions, Console, Duration, Function)}, for a view that needs further topics. */
+    public static OperationProgress until(
+            ConnectionOptions connection,
+            Console console,
+            Duration timeout,
+            List<ConnectionOptions.ViewTopic> further,
+            Function<FederationView, OperationProgress> progress) {
+        return follow(connection, console, timeout, "It goes on by itself.", further, progress);
     }
 
     /**
@@ -62,17 +80,23 @@ public final class ProgressWaiter {
             Duration timeout,
             String afterwards,
             Function<FederationView, OperationProgress> progress) {
+        return follow(connection, console, timeout, afterwards, List.of(), progress);
+    }
+
+    private static OperationProgress follow(
+            ConnectionOptions connection,
+            Console console,
+            Duration timeout,
+            String afterwards,
+            List<ConnectionOptions.ViewTopic> further,
+            Function<FederationView, OperationProgress> progress) {
         FederationView view = new FederationView();
         long startNanos = System.nanoTime();
         List<String> before = List.of();
         try (Spinner spinner = console.spinner("reading the topics");
                 TopicFollower follower = connection.follow(
                         view,
-                        ConnectionOptions.ViewTopic.Applications,
-                        ConnectionOptions.ViewTopic.Decisions,
-                        ConnectionOptions.ViewTopic.Profiles,
-                        ConnectionOptions.ViewTopic.Reports,
-                        ConnectionOptions.ViewTopic.RefusedSpecs)) {
+                        Stream.concat(TOPICS.stream(), further.stream()).toArray(ConnectionOptions.ViewTopic[]::new))) {
             follower.readToEnd();
             while (true) {
                 OperationProgress now = progress.apply(view);

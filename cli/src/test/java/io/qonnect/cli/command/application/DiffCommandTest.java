@@ -1,7 +1,6 @@
 package io.qonnect.cli.command.application;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.qonnect.client.versions.SpecDiffGenerator;
 import io.qonnect.client.view.FederationView;
@@ -35,15 +34,6 @@ class DiffCommandTest {
 
         assertThat(RollbackCommand.diff(view, SpecDiffGenerator.Side.of(2, stored.spec()), 0, earlier))
                 .isEmpty();
-    }
-
-    @Test
-    void dryRunRefusesClustersThatTheTenantHasLost() {
-        Application file = new Application(Bookinfo.KEY, Bookinfo.spec().build());
-        Application earlier = allow(1, "fog-cost").restrictToClusters(file);
-        allow(3, "fog-energy");
-
-        assertThatThrownBy(() -> DryRunExecutor.runDryRun(view, earlier)).hasMessageContaining("only fog-energy");
     }
 
     private Tenant allow(long offset, String cluster) {

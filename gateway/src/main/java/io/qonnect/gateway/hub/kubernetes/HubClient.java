@@ -1,6 +1,7 @@
 package io.qonnect.gateway.hub.kubernetes;
 
 import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
 import io.kubernetes.client.openapi.ApiClient;
 import io.kubernetes.client.openapi.ApiException;
 import io.kubernetes.client.openapi.Pair;
@@ -10,6 +11,7 @@ import io.qonnect.gateway.hub.ResourceHealth;
 import io.qonnect.gateway.hub.ResourceParser;
 import io.qonnect.gateway.hub.ResourceStatus;
 import io.qonnect.kb.application.reading.ApplicationReader;
+import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.record.Json;
 import java.io.IOException;
 import java.io.InputStream;
@@ -69,6 +71,49 @@ final class HubClient implements HubApi {
     }
 
     @Override
+    public HubResource writeAnnotation(HubResource resource, String name, String value) throws IOException {
+        return send(
+                resource,
+                "",
+                "application/merge-patch+json",
+                Map.of(
+                        "metadata",
+                        Map.of("resourceVersion", resource.resourceVersion(), "annotations", Map.of(name, value))));
+    }
+
+    @Override
+    public boolean exists(AppKey application) throws IOException {
+        // a list needs no right that the informer does not need
+        Request list = request(
+                api,
+                "GET",
+                path(application.namespace()),
+                List.of(new Pair("fieldSelector", "metadata.name=" + application.name())),
+                "application/json",
+                null);
+        try (Response response = api.getHttpClient().newCall(list).execute()) {
+            if (response.code() == 404) {
+                return false;
+            }
+
+            try (JsonParser in = ResourceParser.open(body(response))) {
+                while (in.nextToken() == JsonToken.FIELD_NAME) {
+                    boolean items = in.currentName().equals("items");
+                    if (in.nextToken() == JsonToken.START_ARRAY && items) {
+                        return in.nextToken() == JsonToken.START_OBJECT;
+                    }
+                    in.skipChildren();
+                }
+            }
+            return false;
+        }
+    }
+
+    private static String path(String namespace) {
+        return "/apis/" + ApplicationReader.API_VERSION + "/namespaces/" + namespace + "/applications";
+    }
+
+    @Override
     public void writeStatus(HubResource resource, ResourceStatus status) throws IOException {
         patch(resource, "/status", "/status", status);
     }
@@ -77,9 +122,12 @@ final class HubClient implements HubApi {
         List<?> patch = List.of(
                 Map.of("op", "replace", "path", "/metadata/resourceVersion", "value", resource.resourceVersion()),
                 Map.of("op", "add", "path", field, "value", value));
-        String path = "/apis/" + ApplicationReader.API_VERSION + "/namespaces/" + resource.namespace()
-                + "/applications/" + resource.name() + subresource;
-        try (Response response = send("PATCH", path, "application/json-patch+json", patch)) {
+        return send(resource, subresource, "application/json-patch+json", patch);
+    }
+
+    private HubResource send(HubResource resource, String subresource, String type, Object patch) throws IOException {
+        try (Response response =
+                send("PATCH", path(resource.namespace()) + "/" + resource.name() + subresource, type, patch)) {
             if (response.code() == 404 || response.code() == 409) {
                 throw new HubApi.StaleResourceException(resource.id());
             }

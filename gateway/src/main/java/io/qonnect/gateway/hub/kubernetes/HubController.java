@@ -18,6 +18,7 @@ import io.qonnect.gateway.hub.kubernetes.ApplicationListerWatcher.Item;
 import io.qonnect.gateway.model.FederationModel;
 import io.qonnect.kb.access.LogThrottle;
 import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.name.DnsLabel;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.Files;
@@ -26,6 +27,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -73,7 +75,7 @@ public final class HubController implements AutoCloseable {
         election = new HubElection(
                 api,
                 settings.leaseNamespace(),
-                this::queueAll,
+                this::queueOnElection,
                 failure -> warn("The lease of the hub cannot be read or renewed.", failure));
     }
 
@@ -100,12 +102,18 @@ public final class HubController implements AutoCloseable {
         informer.addEventHandler(new ResourceEventHandler<>() {
             @Override
             public void onAdd(Item item) {
+                reconciler.observe(item.resource());
                 queue.add(item.resource().id());
             }
 
             @Override
             public void onUpdate(Item old, Item item) {
+                reconciler.observe(item.resource());
                 queue.add(item.resource().id());
+                // the generation also rises when a deletion begins
+                if (old.resource().generation() != item.resource().generation()) {
+                    queueRefused(item.resource().namespace());
+                }
             }
 
             @Override
@@ -135,6 +143,19 @@ public final class HubController implements AutoCloseable {
         informer.getIndexer().listKeys().forEach(queue::add);
     }
 
+    private void queueOnElection() {
+        queueAll();
+        reconciler.ownedApplications().forEach(application -> queue.add(application.toString()));
+    }
+
+    /** Queues the resources that may have waited for objects which a neighbour now gives up. */
+    private void queueRefused(String namespace) {
+        client.resources().stream()
+                .filter(resource ->
+                        resource.namespace().equals(namespace) && ApplicationResourceReconciler.isRefused(resource))
+                .forEach(resource -> queue.add(resource.id()));
+    }
+
     private void work() {
         try {
             for (String id = queue.get(); id != null; id = queue.get()) {
@@ -152,6 +173,9 @@ public final class HubController implements AutoCloseable {
             if (item == null) {
                 reconciler.forget(id);
                 client.forget(id);
+                if (election.isLeader() && Stream.of(id.split("/", 2)).allMatch(DnsLabel::is)) {
+                    reconciler.reconcileMissing(AppKey.parse(id)).ifPresent(delay -> queue.addAfter(id, delay));
+                }
             } else if (election.isLeader() && !client.isOutdated(item.resource())) {
                 reconciler.reconcile(item.resource()).ifPresent(delay -> queue.addAfter(id, delay));
             }

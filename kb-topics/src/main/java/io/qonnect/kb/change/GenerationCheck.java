@@ -1,4 +1,4 @@
-package io.qonnect.streams.intake;
+package io.qonnect.kb.change;
 
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.reader.ErrorCodes;
@@ -24,7 +24,7 @@ final class GenerationCheck {
      * @param inForce the current version; null = the application has no version
      */
     static Optional<Problem> problem(
-            @Nullable ExpectedGeneration expected, AppKey application, @Nullable AcceptedWish inForce) {
+            @Nullable ExpectedGeneration expected, AppKey application, @Nullable CurrentVersion inForce) {
         Long generation = inForce == null ? null : inForce.generation();
         boolean exists = inForce != null && !inForce.deleted();
         if (expected == null || expected.isMetBy(generation, exists)) {

@@ -1,0 +1,107 @@
+package io.qonnect.cli.command.application;
+
+import io.qonnect.cli.command.options.ConnectionOptions;
+import io.qonnect.client.RequestFailed;
+import io.qonnect.client.SuggestedCommandFormatter;
+import io.qonnect.client.change.ApplicationChange;
+import io.qonnect.client.change.ApplicationChangeService;
+import io.qonnect.client.kafka.RecordSender;
+import io.qonnect.client.text.DisplayFormatter;
+import io.qonnect.client.view.FederationView;
+import io.qonnect.kb.change.AdmissionResult;
+import io.qonnect.kb.change.NamespaceState;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.reader.ErrorCodes;
+import io.qonnect.kb.reader.Problem;
+import io.qonnect.kb.reader.ReadResult;
+import io.qonnect.kb.record.ChangeHeaders;
+import io.qonnect.kb.topic.Topics;
+import java.time.Clock;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Connects the {@link ApplicationChangeService} to the options of a command, and turns its refusals into exit codes. */
+final class CommandLineChanges implements ApplicationChangeService.Federation {
+    private final ConnectionOptions connection;
+    private final Optional<FederationView> view;
+    private final ApplicationChangeService service = new ApplicationChangeService(this, Clock.systemUTC());
+
+    /**
+     * Creates the connection.
+     *
+     * @param view contains the accepted applications; empty = the Kafka user may not read
+     */
+    CommandLineChanges(ConnectionOptions connection, Optional<FederationView> view) {
+        this.connection = connection;
+        this.view = view;
+    }
+
+    ApplicationChangeService service() {
+        return service;
+    }
+
+    /** Returns what Intake would accept for a change, and fails if Intake would refuse it. */
+    AdmissionResult require(ApplicationChange change) {
+        return require(service.check(change.request()));
+    }
+
+    static AdmissionResult require(AdmissionResult result) {
+        if (result.isRefused()) {
+            throw refusal(result.wish().application(), result.problems());
+        }
+        return result;
+    }
+
+    /** Returns the change, and fails if the reader refuses its document. */
+    static ApplicationChange require(ReadResult<ApplicationChange> read) {
+        return read.value()
+                .orElseThrow(() -> RequestFailed.refused(
+                        withCode(read.sentences(), read.problems().get(0).code())));
+    }
+
+    /** Returns the failure for a refused change. Its input counts as invalid only if the reason is not who writes or when. */
+    static RequestFailed refusal(AppKey application, List<Problem> problems) {
+        Problem first = problems.get(0);
+        return switch (first.code()) {
+            case ErrorCodes.APPLICATION_OWNED ->
+                RequestFailed.notAccepted(withCode(
+                        List.of("The command " + first.found() + ". " + first.fix() + ". Nothing was changed."),
+                        first.code()));
+            case ErrorCodes.GENERATION_CONFLICT ->
+                RequestFailed.notAccepted(withCode(
+                        List.of("The change " + first.found() + ". Nothing was changed. To see its versions: "
+                                + SuggestedCommandFormatter.PROGRAM + " history " + DisplayFormatter.app(application)),
+                        first.code()));
+            default ->
+                RequestFailed.refused(
+                        withCode(problems.stream().map(Problem::sentence).toList(), first.code()));
+        };
+    }
+
+    /** Adds the error code, which is the one that a dead letter and the API would give. */
+    static List<String> withCode(List<String> sentences, String code) {
+        return Stream.concat(sentences.stream(), Stream.of("Error code: " + code))
+                .toList();
+    }
+
+    @Override
+    public <T> T read(Function<FederationView, T> query) {
+        return query.apply(view.orElseGet(FederationView::new));
+    }
+
+    @Override
+    public Optional<NamespaceState> afterPendingRecords(AppKey application) {
+        return view.map(known -> connection.newest(known, application).namespace());
+    }
+
+    @Override
+    public long send(AppKey application, byte @Nullable [] value, ChangeHeaders headers) {
+        try (RecordSender sender = connection.sender()) {
+            return sender.send(Topics.SPECS, RecordSender.SPEC, application.toString(), value, headers)
+                    .offset();
+        }
+    }
+}

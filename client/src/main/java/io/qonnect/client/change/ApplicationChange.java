@@ -1,0 +1,67 @@
+package io.qonnect.client.change;
+
+import io.qonnect.client.publish.ApplicationExporter;
+import io.qonnect.client.publish.StoredDocumentUpgrader;
+import io.qonnect.kb.application.Application;
+import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.Objective;
+import io.qonnect.kb.application.reading.ApplicationReader;
+import io.qonnect.kb.application.reading.OrphanDeletionFormat;
+import io.qonnect.kb.change.ChangeRequest;
+import io.qonnect.kb.change.OwnerRelease;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.reader.ReadResult;
+import io.qonnect.kb.record.ChangeHeaders;
+import io.qonnect.kb.record.Json;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A change of an application that is ready to be sent.
+ *
+ * @param request what the change asks for
+ * @param value the value of its record in {@code specs}; null = a tombstone
+ */
+@SuppressWarnings("ArrayRecordComponent") // the array holds bytes for Kafka and is never compared
+public record ApplicationChange(ChangeRequest request, byte @Nullable [] value) {
+    /** Returns the change that publishes a document, which has been read as {@code application}. */
+    public static ApplicationChange publishing(Application application, byte[] document, ChangeHeaders headers) {
+        return new ApplicationChange(ChangeRequest.publishing(application, headers), document);
+    }
+
+    /**
+     * Returns the change that publishes a stored version again, or the problems of a version that the reader no longer accepts.
+     *
+     * @param stored as {@link ApplicationExporter#written} returns it
+     */
+    public static ReadResult<ApplicationChange> republishing(
+            AppKey key, ApplicationSpec stored, Map<Objective, Double> weights, ChangeHeaders headers) {
+        byte[] document =
+                Json.bytes(StoredDocumentUpgrader.upgrade(ApplicationExporter.document(key, stored, weights)));
+        return ApplicationReader.read(document)
+                .then(application -> ReadResult.ok(publishing(application, document, headers)));
+    }
+
+    /** Like {@link #republishing(AppKey, ApplicationSpec, Map, ChangeHeaders)}, with the version's own weights. */
+    public static ReadResult<ApplicationChange> republishing(
+            AppKey key, ApplicationSpec stored, ChangeHeaders headers) {
+        return republishing(key, stored, stored.qos().weights(), headers);
+    }
+
+    public static ApplicationChange deleting(AppKey key, boolean orphan, ChangeHeaders headers) {
+        return orphan
+                ? new ApplicationChange(
+                        new ChangeRequest(ChangeRequest.Kind.Orphan, key, null, headers), OrphanDeletionFormat.orphan())
+                : new ApplicationChange(new ChangeRequest(ChangeRequest.Kind.Delete, key, null, headers), null);
+    }
+
+    /** Returns the change with which the owner in the headers gives an application up. */
+    public static ApplicationChange releasing(AppKey key, ChangeHeaders headers) {
+        return new ApplicationChange(
+                new ChangeRequest(ChangeRequest.Kind.Release, key, null, headers), OwnerRelease.record());
+    }
+
+    public AppKey key() {
+        return request.key();
+    }
+}

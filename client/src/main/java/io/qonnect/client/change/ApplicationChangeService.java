@@ -1,0 +1,141 @@
+package io.qonnect.client.change;
+
+import io.qonnect.client.dryrun.DryRunSnapshot;
+import io.qonnect.client.dryrun.ServerDryRun;
+import io.qonnect.client.view.FederationView;
+import io.qonnect.client.view.TenantLimitPredictor;
+import io.qonnect.kb.application.Application;
+import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.change.AdmissionResult;
+import io.qonnect.kb.change.ChangeAdmission;
+import io.qonnect.kb.change.ChangeRequest;
+import io.qonnect.kb.change.CurrentVersion;
+import io.qonnect.kb.change.NamespaceState;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.reader.Problem;
+import io.qonnect.kb.record.ChangeHeaders;
+import io.qonnect.kb.record.ExpectedGeneration;
+import io.qonnect.kb.tenant.Tenant;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks, previews and sends changes of applications. The checks are those of Intake, which makes them again and may decide otherwise if another change arrives first. {@link SentChange#verdict} says what Intake has decided.
+ */
+public final class ApplicationChangeService {
+    /** How the service reads a federation and writes to it. */
+    public interface Federation {
+        /** Runs a query on a view that has at least the applications and tenants. */
+        <T> T read(Function<FederationView, T> query);
+
+        /**
+         * Returns the state of an application's namespace after the records that still wait in {@code specs}; empty = the caller does not read that topic.
+         */
+        default Optional<NamespaceState> afterPendingRecords(AppKey application) {
+            return Optional.empty();
+        }
+
+        /** Writes a record to {@code specs}, and returns its offset. */
+        long send(AppKey application, byte @Nullable [] value, ChangeHeaders headers);
+    }
+
+    private final Federation federation;
+    private final InstantSource clock;
+
+    public ApplicationChangeService(Federation federation, InstantSource clock) {
+        this.federation = federation;
+        this.clock = clock;
+    }
+
+    /** Returns the problems that a version has in any federation that does not know the application yet. */
+    public static List<Problem> problemsWithoutFederation(Application application) {
+        return ChangeAdmission.decide(
+                        ChangeRequest.publishing(application, ChangeHeaders.NONE),
+                        new NamespaceState(),
+                        Optional.empty(),
+                        0,
+                        null)
+                .problems();
+    }
+
+    /** Predicts what Intake does with a change. */
+    public AdmissionResult check(ChangeRequest request) {
+        AdmissionResult result = predict(request, Optional.empty());
+        ExpectedGeneration expected = request.headers().expected();
+        if (!result.isRefused() && expected == null) {
+            return result;
+        }
+        // a record that was sent a moment ago may free what the change needs, or replace the expected version
+        Optional<NamespaceState> pending = federation.afterPendingRecords(request.key());
+        if (pending.isPresent()) {
+            return predict(request, pending);
+        }
+        return expected == null || isOutdated(request.key(), expected)
+                ? result
+                : predict(request.withHeaders(request.headers().expecting(null)), Optional.empty());
+    }
+
+    /** Whether a generation has been replaced for certain. Any other expectation may only be ahead of the view, and is left to Intake. */
+    private boolean isOutdated(AppKey key, ExpectedGeneration expected) {
+        Optional<Wish> current =
+                federation.read(view -> Optional.ofNullable(view.wishes().get(key)));
+        return current.filter(wish ->
+                        expected.text().matches("[0-9]{1,18}") && Long.parseLong(expected.text()) < wish.generation())
+                .isPresent();
+    }
+
+    private AdmissionResult predict(ChangeRequest request, Optional<NamespaceState> known) {
+        String name = request.key().namespace();
+        record Limits(List<Wish> wishes, Optional<Tenant> tenant) {}
+        Limits limits = federation.read(view -> new Limits(
+                TenantLimitPredictor.wishesOf(view, name).toList(), TenantLimitPredictor.tenant(view, name)));
+        NamespaceState namespace = known.orElseGet(() -> NamespaceState.of(limits.wishes().stream()));
+        long offset = namespace.versions().stream()
+                        .mapToLong(CurrentVersion::generation)
+                        .max()
+                        .orElse(-1)
+                + 1;
+        return ChangeAdmission.decide(request, namespace, limits.tenant(), offset, clock.instant());
+    }
+
+    /** Predicts what Intake does with a change if the application's owner makes it. Anybody may preview what only the owner may change. */
+    public AdmissionResult checkAsOwner(ChangeRequest request) {
+        Optional<String> owner =
+                federation.read(view -> Optional.ofNullable(view.wishes().get(request.key()))
+                        .filter(wish -> !wish.deleted())
+                        .map(Wish::owner));
+        return check(owner.map(name -> request.withHeaders(request.headers().ownedBy(name)))
+                .orElse(request));
+    }
+
+    /**
+     * Returns what the user should know before a change is sent: what it deletes, disconnects and takes over.
+     *
+     * @param admitted the result of a check that has passed
+     */
+    public List<String> warnings(AdmissionResult admitted) {
+        return federation.read(view -> ChangeWarnings.of(admitted, view));
+    }
+
+    /**
+     * Predicts where the components of a version would run. The view must have the topics that {@link DryRunSnapshot#reads} names.
+     *
+     * @param admitted the result of a check that has passed
+     */
+    public ServerDryRun.Result preview(AdmissionResult admitted) {
+        return new ServerDryRun(federation.read(DryRunSnapshot::of)).run(admitted.wish(), admitted.givers());
+    }
+
+    /** Sends a change, whether or not it has been checked. */
+    public SentChange send(ApplicationChange change) {
+        Instant at = clock.instant();
+        return new SentChange(
+                change.request(),
+                federation.send(change.key(), change.value(), change.request().headers()),
+                at);
+    }
+}

@@ -1,0 +1,84 @@
+package io.qonnect.client.change;
+
+import io.qonnect.client.text.DisplayFormatter;
+import io.qonnect.client.view.FederationView;
+import io.qonnect.client.view.PublishWarnings;
+import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.ClusterAffinity;
+import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.SharedObjectFinder;
+import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.change.AdmissionResult;
+import io.qonnect.kb.change.CurrentVersion;
+import io.qonnect.kb.change.ObjectDeletion;
+import io.qonnect.kb.cluster.Resources;
+import io.qonnect.planner.connectivity.UnroutedCallDetector;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Says what an admitted change deletes, disconnects and takes from other applications. */
+public final class ChangeWarnings {
+    private ChangeWarnings() {}
+
+    static List<String> of(AdmissionResult admitted, FederationView view) {
+        Wish wish = admitted.wish();
+        ApplicationSpec spec = wish.spec();
+        if (spec == null) {
+            return wish.orphan() ? List.of() : PublishWarnings.ofDeletion(wish.application(), view.wishes());
+        }
+        List<String> warnings = new ArrayList<>(PublishWarnings.ofChange(wish.application(), spec, view.wishes()));
+        for (Wish giver : admitted.givers()) {
+            PublishWarnings.currentSpec(giver.application(), view.wishes())
+                    .flatMap(before -> ObjectDeletion.dataWarning(ObjectDeletion.ofGiver(before, giver)))
+                    .ifPresent(warnings::add);
+        }
+        warnings.addAll(ofHandovers(admitted));
+        warnings.addAll(UnroutedCallDetector.unlinked(wish.application(), spec, view.wishes()));
+        return warnings;
+    }
+
+    /** Returns a sentence for each application from which a change takes objects, and for each object that the taker's pods need but leave behind. */
+    public static List<String> ofHandovers(AdmissionResult admitted) {
+        List<String> sentences = new ArrayList<>();
+        Wish taker = admitted.wish();
+        for (Wish giver : admitted.givers()) {
+            List<String> objects = taker.transfersOrNone().from().entrySet().stream()
+                    .filter(one -> one.getValue().equals(giver.application().name()))
+                    .map(Map.Entry::getKey)
+                    .toList();
+            sentences.add("This takes over from " + DisplayFormatter.app(giver.application()) + ": "
+                    + String.join(", ", objects) + "."
+                    + (giver.deleted() ? " Nothing is left of that application, so it is deleted." : ""));
+            giver.wanted()
+                    .ifPresent(rest -> leftBehind(taker.wanted().orElseThrow(), rest)
+                            .forEach(object -> sentences.add("Warning: pods use " + object + ", which stays with "
+                                    + DisplayFormatter.app(giver.application())
+                                    + " and no longer goes where they run. Give them a copy under another name.")));
+        }
+        return sentences;
+    }
+
+    private static List<String> leftBehind(ApplicationSpec taker, ApplicationSpec rest) {
+        Set<String> left = CurrentVersion.objectsOf(rest);
+        List<ComponentSpec> together = new ArrayList<>(taker.components());
+        together.add(new ComponentSpec(
+                "",
+                List.of(),
+                0,
+                Resources.ZERO,
+                ClusterAffinity.ANY,
+                List.of(),
+                rest.components().stream()
+                        .flatMap(component -> component.manifests().stream())
+                        .toList()));
+        return SharedObjectFinder.resolve(together)
+                .subList(0, taker.components().size())
+                .stream()
+                .flatMap(component -> component.shared().stream())
+                .filter(left::contains)
+                .distinct()
+                .toList();
+    }
+}

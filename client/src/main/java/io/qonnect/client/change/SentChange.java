@@ -1,0 +1,54 @@
+package io.qonnect.client.change;
+
+import io.qonnect.client.view.ChangeVerdict;
+import io.qonnect.client.view.FederationView;
+import io.qonnect.client.view.TenantLimitPredictor;
+import io.qonnect.kb.application.Application;
+import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.change.ChangeAdmission;
+import io.qonnect.kb.change.ChangeRequest;
+import io.qonnect.kb.event.EventReasons;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Objects;
+
+/**
+ * A change that Kafka has stored.
+ *
+ * @param offset the offset of its record in {@code specs}
+ * @param at when it was sent
+ */
+public record SentChange(ChangeRequest request, long offset, Instant at) {
+    /** Allows for the difference between the clocks of the sender and of Streams. */
+    private static final Duration CLOCK_SKEW = Duration.ofMinutes(1);
+
+    /** Returns Intake's verdict, as far as a view shows it. */
+    public ChangeVerdict verdict(FederationView view) {
+        return ChangeVerdict.of(view, request.key(), offset, wish -> isAskedFor(view, wish));
+    }
+
+    private boolean isAskedFor(FederationView view, Wish stored) {
+        ApplicationSpec spec = request.spec();
+        if (spec == null) {
+            return request.kind() == ChangeRequest.Kind.Release
+                    ? stored.deleted()
+                            || !Objects.equals(stored.owner(), request.headers().owner())
+                    : stored.deleted();
+        }
+        Wish asked = TenantLimitPredictor.accepted(view, new Application(request.key(), spec))
+                .wish(offset)
+                .published(request.headers().author(), at)
+                .ownedBy(request.headers().owner());
+        return ChangeAdmission.isSameVersion(stored, asked)
+                || (stored.hash().equals(asked.hash()) && wasCalledUnchanged(view));
+    }
+
+    /** Whether Intake has said that nothing changes. An earlier release of Streams says so for every equal hash. */
+    private boolean wasCalledUnchanged(FederationView view) {
+        return view.events().stream()
+                .anyMatch(event -> event.reason().equals(EventReasons.SPEC_UNCHANGED)
+                        && request.key().toString().equals(event.application())
+                        && event.at().isAfter(at.minus(CLOCK_SKEW)));
+    }
+}

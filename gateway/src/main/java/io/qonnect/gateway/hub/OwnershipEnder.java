@@ -1,0 +1,77 @@
+package io.qonnect.gateway.hub;
+
+import io.qonnect.client.change.ApplicationChange;
+import io.qonnect.client.change.SentChange;
+import io.qonnect.client.publish.ApplicationExporter;
+import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.change.ChangeRequest;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.record.ChangeHeaders;
+import io.qonnect.kb.record.DeadLetter;
+import io.qonnect.kb.record.ExpectedGeneration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Ends the hub's ownership of applications, by deleting or releasing them, and follows Intake's verdict. Thread safe for different applications. */
+final class OwnershipEnder {
+    private final HubContext context;
+
+    /** The last record that this process has sent for each application. Another leader sends it again, which does no harm. */
+    private final Map<AppKey, SentChange> sent = new ConcurrentHashMap<>();
+
+    OwnershipEnder(HubContext context) {
+        this.context = context;
+    }
+
+    /** Returns the record that was sent for an application, unless it is so old that Kafka may have lost it. */
+    Optional<SentChange> pending(AppKey key) {
+        return Optional.ofNullable(sent.get(key))
+                .filter(change -> context.clock().instant().isBefore(change.at().plus(PublicationState.LOST_AFTER)));
+    }
+
+    boolean isDeleting(AppKey key) {
+        return pending(key)
+                .filter(change -> change.request().kind() == ChangeRequest.Kind.Delete)
+                .isPresent();
+    }
+
+    /** Sends the deletion of an application once. Returns why Intake has refused it; empty = it has not. */
+    Optional<DeadLetter> delete(AppKey key) {
+        SentChange change = isDeleting(key)
+                ? pending(key).orElseThrow()
+                : send(ApplicationChange.deleting(key, false, context.headers()));
+        return Optional.ofNullable(context.verdict(change).refusal());
+    }
+
+    /** Sends the release of an application once. Returns why Intake has refused it; empty = it has not. */
+    Optional<DeadLetter> release(Wish owned) {
+        AppKey key = owned.application();
+        SentChange change = pending(key)
+                .filter(earlier -> earlier.offset() > owned.generation())
+                .orElseGet(() -> send(ApplicationChange.releasing(key, context.headers())));
+        Optional<DeadLetter> refusal =
+                Optional.ofNullable(context.verdict(change).refusal());
+        if (refusal.isEmpty() || change.request().kind() != ChangeRequest.Kind.Release) {
+            return refusal;
+        }
+        // an earlier release of Streams knows no release, but accepts the current version without an owner
+        ChangeHeaders headers =
+                ChangeHeaders.by(context.owner()).takingOver(true).expecting(ExpectedGeneration.of(owned.generation()));
+        Optional<ApplicationChange> again = ApplicationChange.republishing(
+                        key, context.model().read(state -> ApplicationExporter.written(state.view(), owned)), headers)
+                .value();
+        again.ifPresent(this::send);
+        return again.isPresent() ? Optional.empty() : refusal;
+    }
+
+    private SentChange send(ApplicationChange change) {
+        SentChange result = context.changes().send(change);
+        sent.put(change.key(), result);
+        return result;
+    }
+
+    void forget(AppKey key) {
+        sent.remove(key);
+    }
+}

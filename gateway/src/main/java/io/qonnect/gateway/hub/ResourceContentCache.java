@@ -1,0 +1,78 @@
+package io.qonnect.gateway.hub;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.client.view.TenantLimitPredictor;
+import io.qonnect.gateway.model.FederationModel;
+import io.qonnect.kb.application.Application;
+import io.qonnect.kb.application.ObjectIds;
+import io.qonnect.kb.change.CurrentVersion;
+import io.qonnect.kb.reader.Problem;
+import io.qonnect.kb.reader.ReadResult;
+import io.qonnect.kb.record.Json;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Remembers the result of reading each resource, which is the most expensive step of a reconciliation. Thread safe. */
+final class ResourceContentCache {
+    /**
+     * What a resource says.
+     *
+     * @param hash the hash that its application has once it is accepted; null = the resource is invalid
+     * @param objects the ids of the objects that it lists, as far as they can be told
+     */
+    record Content(@Nullable String hash, List<Problem> problems, Set<String> objects) {}
+
+    /** A cached content, with the spec and the tenant that it depends on. */
+    private record Entry(List<?> version, Content content) {}
+
+    private final FederationModel model;
+    private final Map<String, Entry> entries = new ConcurrentHashMap<>();
+
+    ResourceContentCache(FederationModel model) {
+        this.model = model;
+    }
+
+    Content of(HubResource resource) {
+        List<?> version = List.of(
+                resource.uid(),
+                resource.spec(),
+                model.read(state -> TenantLimitPredictor.tenant(state.view(), resource.namespace())));
+        Entry known = entries.get(resource.id());
+        if (known == null || !known.version().equals(version)) {
+            known = new Entry(version, read(resource));
+            entries.put(resource.id(), known);
+        }
+        return known.content();
+    }
+
+    private Content read(HubResource resource) {
+        ReadResult<Application> read = resource.read();
+        return read.value()
+                .map(application -> new Content(
+                        model.read(state -> TenantLimitPredictor.hash(state.view(), application)),
+                        List.of(),
+                        CurrentVersion.objectsOf(application.spec())))
+                .orElseGet(() -> new Content(null, read.problems(), objectsOfInvalid(resource)));
+    }
+
+    /** Returns the objects of a resource that the reader refuses. A typo in a renamed resource must not cost the data that it was to get. */
+    private static Set<String> objectsOfInvalid(HubResource resource) {
+        return Json.tryRead(resource.spec().getBytes(StandardCharsets.UTF_8), JsonNode.class).stream()
+                .flatMap(spec -> spec.findValues("manifests").stream())
+                .flatMap(JsonNode::valueStream)
+                .flatMap(manifest ->
+                        manifest.has("items") ? manifest.path("items").valueStream() : Stream.of(manifest))
+                .map(ObjectIds::of)
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
+    void forget(String id) {
+        entries.remove(id);
+    }
+}

@@ -1,0 +1,157 @@
+package io.qonnect.gateway.hub;
+
+import io.qonnect.client.change.ApplicationChange;
+import io.qonnect.gateway.hub.ResourceStatus.Publication;
+import io.qonnect.kb.application.Application;
+import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.change.CurrentVersion;
+import io.qonnect.kb.change.OwnerRelease;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.reader.ErrorCodes;
+import io.qonnect.kb.record.ChangeHeaders;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Publishes a resource that is not being deleted, and reports the outcome in its status. Thread safe for different resources. */
+final class ResourcePublisher {
+    private final HubContext context;
+    private final ResourceContentCache contents;
+    private final HandoverMatcher handovers;
+
+    /** The offers with which each resource was last sent, if there were any. */
+    private final Map<String, ChangeHeaders.Offers> offered = new ConcurrentHashMap<>();
+
+    /** For each resource whose change destroys data, when this process first saw that generation. */
+    private final Map<String, Sighting> destructive = new ConcurrentHashMap<>();
+
+    private record Sighting(long generation, Instant at) {}
+
+    ResourcePublisher(HubContext context, ResourceContentCache contents, HandoverMatcher handovers) {
+        this.context = context;
+        this.contents = contents;
+        this.handovers = handovers;
+    }
+
+    /** Returns the delay after which to look at the resource again; empty = an event will tell. */
+    Optional<Duration> publish(HubResource found) throws IOException {
+        HubResource resource = noteUsedTakeOver(found);
+        ResourceContentCache.Content content = contents.of(resource);
+        String hash = content.hash();
+        Publication sent = resource.status().published();
+        if (hash == null) {
+            context.report(resource, PublicationState.invalid(content.problems()), sent);
+            return Optional.empty();
+        }
+        AppKey key = resource.key().orElseThrow();
+        if (sent == null || !sent.isOf(resource) || isWorthRepeating(resource, state(resource, hash, sent))) {
+            Application application = resource.read().orElseThrow();
+            Optional<Wish> current = context.current(key)
+                    .filter(wish -> context.owner().equals(wish.owner())
+                            || (OwnerRelease.isReleased(wish) && context.owner().equals(wish.author())));
+            boolean destroys = current.flatMap(Wish::wanted)
+                    .filter(spec -> HandoverMatcher.destroysData(spec, application.spec()))
+                    .isPresent();
+            if (sent == null && destroys && !resource.asksToTakeOver()) {
+                // a new resource for an application that this hub knows is what a restore of an old backup creates
+                sent = publication(resource, Publication.WITHHELD);
+            } else if (mustWait(resource, content, destroys)) {
+                return Optional.of(HandoverMatcher.RECHECK);
+            } else {
+                sent = publication(resource, send(resource, application));
+            }
+        }
+        context.report(resource, state(resource, hash, sent), sent);
+        return Optional.empty();
+    }
+
+    private HubResource noteUsedTakeOver(HubResource resource) throws IOException {
+        String value = resource.takeOver();
+        Publication sent = resource.status().published();
+        return value != null
+                        && sent != null
+                        && value.equals(sent.takeOver())
+                        && !value.equals(resource.annotations().get(HubResource.TAKEN_OVER))
+                ? context.hub().writeAnnotation(resource, HubResource.TAKEN_OVER, value)
+                : resource;
+    }
+
+    private boolean isWorthRepeating(HubResource resource, PublicationState state) {
+        if (state.publishAgain()) {
+            return true;
+        }
+        if (!ErrorCodes.OBJECT_OWNED.equals(state.code())) {
+            return false;
+        }
+        ChangeHeaders.Offers offers = handovers.offersTo(resource);
+        return !offers.givers().isEmpty() && !offers.equals(offered.get(resource.id()));
+    }
+
+    /** Whether a change waits for another resource to take over the objects that it drops. If so, the status says why. */
+    private boolean mustWait(HubResource resource, ResourceContentCache.Content content, boolean destroys)
+            throws IOException {
+        Set<String> dropped = new HashSet<>(resource.key()
+                .flatMap(context::owned)
+                .flatMap(Wish::wanted)
+                .map(CurrentVersion::objectsOf)
+                .orElse(Set.of()));
+        dropped.removeAll(content.objects());
+        Optional<ResourceHealth> reason = handovers.whyWait(resource, dropped);
+        if (reason.isPresent()) {
+            context.report(resource, reason.get());
+            return true;
+        }
+        if (!destroys) {
+            return false;
+        }
+        Instant now = context.clock().instant();
+        Sighting first = destructive.merge(
+                resource.id(),
+                new Sighting(resource.generation(), now),
+                (old, next) -> old.generation() == next.generation() ? old : next);
+        return now.isBefore(first.at().plus(HandoverMatcher.GRACE));
+    }
+
+    private long send(HubResource resource, Application application) {
+        ChangeHeaders.Offers offers = handovers.offersTo(resource);
+        ChangeHeaders headers =
+                context.headers().takingOver(resource.asksToTakeOver()).withOffers(offers);
+        // Intake's own verdict goes into the status, so a prediction of it would add nothing
+        long offset = context.changes()
+                .send(ApplicationChange.publishing(application, resource.document(), headers))
+                .offset();
+        offered.compute(resource.id(), (id, old) -> offers.givers().isEmpty() ? null : offers);
+        return offset;
+    }
+
+    private Publication publication(HubResource resource, long offset) {
+        return new Publication(
+                resource.generation(),
+                resource.takeOver(),
+                offset,
+                context.clock().instant().truncatedTo(ChronoUnit.SECONDS));
+    }
+
+    private PublicationState state(HubResource resource, String hash, Publication sent) {
+        return context.model()
+                .read(state -> PublicationState.of(
+                        state,
+                        resource.key().orElseThrow(),
+                        context.owner(),
+                        hash,
+                        resource.status(),
+                        sent,
+                        context.clock().instant()));
+    }
+
+    void forget(String id) {
+        offered.remove(id);
+        destructive.remove(id);
+    }
+}
