@@ -60,6 +60,24 @@ spec:
                 type: integer
                 format: int64
                 description: The application's generation in Kafka, as qonnect history lists it.
+              code:
+                type: string
+                description: The error code with which the resource is refused, such as TENANT_HOST.
+              undoneWork:
+                description: What the application fails to do although its components serve, such as a CronJob whose runs
+                  cannot start.
+                type: array
+                items:
+                  type: string
+              pause:
+                description: Set while the application is paused.
+                type: object
+                properties:
+                  by:
+                    type: string
+                  since:
+                    type: string
+                    format: date-time
               conditions:
                 description: Ready, Reconciling and Stalled, of which one is true.
                 type: array
@@ -117,6 +135,7 @@ spec:
                   offset:
                     type: integer
                     format: int64
+                    description: -1 = nothing was sent, because the resource would delete claims of a newer version.
                   at:
                     type: string
                     format: date-time

@@ -35,6 +35,7 @@ public final class ChangeWarnings {
                     .ifPresent(warnings::add);
         }
         warnings.addAll(ofHandovers(admitted));
+        warnings.addAll(PublishWarnings.ofExpiringClaims(wish.application(), spec, view));
         warnings.addAll(UnroutedCallDetector.unlinked(wish.application(), spec, view.wishes()));
         return warnings;
     }

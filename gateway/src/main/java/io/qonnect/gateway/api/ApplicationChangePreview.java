@@ -63,6 +63,7 @@ record ApplicationChangePreview(
         List<String> warnings = new ArrayList<>(PublishWarnings.ofDocument(wanted.spec()));
         ObjectDeletion.dataWarning(result.deletions()).ifPresent(warnings::add);
         warnings.addAll(ChangeWarnings.ofHandovers(admitted));
+        warnings.addAll(model.read(state -> PublishWarnings.ofExpiringClaims(key, wanted.spec(), state.view())));
         ServerDryRun.uncheckedKinds(wanted.spec()).ifPresent(warnings::add);
         return new ApplicationChangePreview(
                 key,

@@ -7,6 +7,7 @@ import io.qonnect.client.change.ApplicationChangeService;
 import io.qonnect.client.change.ChangeWarnings;
 import io.qonnect.client.dryrun.ServerDryRun;
 import io.qonnect.client.view.FederationView;
+import io.qonnect.client.view.PublishWarnings;
 import io.qonnect.kb.change.AdmissionResult;
 import java.util.Optional;
 
@@ -23,6 +24,8 @@ final class ChangePreviewPrinter {
         ServerDryRun.Result answer = service.preview(admitted);
         DryRunExecutor.show(console, output, answer.outlook());
         ChangeWarnings.ofHandovers(admitted).forEach(console::message);
+        PublishWarnings.ofExpiringClaims(change.key(), admitted.wish().wanted().orElseThrow(), view)
+                .forEach(console::message);
         answer.replacements().forEach(console::message);
         answer.unlinked().forEach(console::message);
         ServerDryRun.uncheckedKinds(admitted.wish().wanted().orElseThrow()).ifPresent(console::message);

@@ -122,7 +122,13 @@ public final class PublishCommand extends BaseCommand {
             notPublished("Nothing was published.");
             return ExitCode.OK;
         }
-        Optional<FederationView> view = connection.viewIfAllowed(ConnectionOptions.ViewTopic.Applications);
+        // only the agents' reports say whether a claim would get the data of a deleted one
+        Optional<FederationView> view = PublishWarnings.listsClaims(
+                        published.application().spec())
+                ? connection
+                        .viewIfAllowed(ConnectionOptions.ViewTopic.Applications, ConnectionOptions.ViewTopic.Reports)
+                        .or(() -> connection.viewIfAllowed(ConnectionOptions.ViewTopic.Applications))
+                : connection.viewIfAllowed(ConnectionOptions.ViewTopic.Applications);
         if (view.isEmpty()) {
             console().message("This Kafka user may not read, so nothing is known of what this version deletes.");
         }

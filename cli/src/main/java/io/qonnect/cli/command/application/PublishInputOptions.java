@@ -155,6 +155,7 @@ final class PublishInputOptions {
         if (read.isOk()) {
             return adopt ? read.orElseThrow().adopting() : read.orElseThrow();
         }
+        console.message(CommandLineChanges.codeLine(read.problems().get(0).code()));
         console.message("Refused; nothing was published. " + read.problems().size() + " to correct:");
         List<String> sentences = new ArrayList<>(InputProblemFormatter.sentences(read.problems()));
         if (InputProblemFormatter.isPlainManifests(read.problems())) {
@@ -166,8 +167,7 @@ final class PublishInputOptions {
             sentences.add("To leave out what only operators may apply: "
                     + console.commands().of("publish -f " + toArguments()));
         }
-        throw RequestFailed.refused(
-                CommandLineChanges.withCode(sentences, read.problems().get(0).code()));
+        throw RequestFailed.refused(sentences);
     }
 
     boolean hasOptions() {
