@@ -97,6 +97,10 @@ public final class CopyCommandRenderer {
     public static Command withOutsideObjects(Command command, Wish wish, CopyObjects objects) {
         Map<String, String> takeOver = new TreeMap<>(wish.transfersOrNone().from());
         takeOver.keySet().retainAll(objects.listed());
-        return command.withTakeOver(takeOver);
+        return withSkippedObjects(command.withTakeOver(takeOver), wish); }
+
+/** Tells a command to leave alone the objects that a mark of Argo CD or Flux skips. */
+public static Command withSkippedObjects(Command command, Wish wish) {
+return command.withSkipped(wish.wanted().map(ApplicationSpec::skippedObjects).orElse(List.of()));
     }
 }

@@ -1,0 +1,335 @@
+# Generated from kb-topics/schemas/application.schema.json by GeneratedFilesTest.
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  name: applications.qonnect.io
+  annotations:
+    helm.sh/resource-policy: keep
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
+spec:
+  group: qonnect.io
+  scope: Namespaced
+  names:
+    kind: Application
+    plural: applications
+    singular: application
+    shortNames:
+    - qapp
+  versions:
+  - name: v1alpha1
+    served: true
+    storage: true
+    subresources:
+      status: {}
+    additionalPrinterColumns:
+    - name: Ready
+      type: string
+      jsonPath: .status.conditions[?(@.type=="Ready")].status
+    - name: State
+      type: string
+      jsonPath: .status.conditions[?(@.type=="Ready")].reason
+    - name: Serving
+      type: string
+      jsonPath: .status.serving
+    - name: Age
+      type: date
+      jsonPath: .metadata.creationTimestamp
+    - name: Message
+      type: string
+      priority: 1
+      jsonPath: .status.conditions[?(@.type=="Ready")].message
+    schema:
+      openAPIV3Schema:
+        description: An application whose components QONNECT places on the clusters of its federation.
+        type: object
+        properties:
+          status:
+            description: What QONNECT has made of the application.
+            type: object
+            default:
+              observedGeneration: -1
+            properties:
+              observedGeneration:
+                type: integer
+                format: int64
+                description: The generation of this resource that the status describes; -1 = none yet.
+              serving:
+                type: string
+                description: How many components serve, such as 3/4.
+              generation:
+                type: integer
+                format: int64
+                description: The application's generation in Kafka, as qonnect history lists it.
+              conditions:
+                description: Ready, Reconciling and Stalled, of which one is true.
+                type: array
+                x-kubernetes-list-type: map
+                x-kubernetes-list-map-keys:
+                - type
+                items:
+                  type: object
+                  required:
+                  - type
+                  - status
+                  - reason
+                  - message
+                  - lastTransitionTime
+                  properties:
+                    type:
+                      type: string
+                    status:
+                      type: string
+                    reason:
+                      type: string
+                    message:
+                      type: string
+                    observedGeneration:
+                      type: integer
+                      format: int64
+                    lastTransitionTime:
+                      type: string
+                      format: date-time
+              components:
+                description: The first 100 components.
+                type: array
+                items:
+                  type: object
+                  properties:
+                    name:
+                      type: string
+                    state:
+                      type: string
+                    cluster:
+                      type: string
+                      description: The cluster in which it serves.
+                    why:
+                      type: string
+                      description: Why that cluster was chosen, or why none can take it.
+              published:
+                description: The last record that was sent to Kafka for this resource.
+                type: object
+                properties:
+                  generation:
+                    type: integer
+                    format: int64
+                  takeOver:
+                    type: string
+                  offset:
+                    type: integer
+                    format: int64
+                  at:
+                    type: string
+                    format: date-time
+          spec:
+            type: object
+            x-kubernetes-preserve-unknown-fields: true
+            properties:
+              components:
+                type: array
+                items:
+                  type: object
+                  x-kubernetes-preserve-unknown-fields: true
+                  properties:
+                    name:
+                      type: string
+                    tier:
+                      description: Tiers in order of preference; any or absent = every tier.
+                      x-kubernetes-preserve-unknown-fields: true
+                    replicas:
+                      description: Of each of its Deployments and StatefulSets; when absent, each has those of its manifest.
+                      type: integer
+                    manifests:
+                      description: Kubernetes objects.
+                      type: array
+                      items:
+                        type: object
+                        x-kubernetes-preserve-unknown-fields: true
+                    connectivity:
+                      description: The components it consumes, and the addresses that it should be close to.
+                      type: array
+                      items:
+                        type: object
+                        x-kubernetes-preserve-unknown-fields: true
+                        properties:
+                          target:
+                            type: string
+                          application:
+                            description: 'Another application whose Service it calls: name, or namespace/name.'
+                            type: string
+                          address:
+                            description: HOST:PORT outside the application, such as a broker. Agents measure the round trip
+                              to it.
+                            type: string
+                          service:
+                            type: string
+                          port:
+                            type: integer
+                          maxLatency:
+                            description: The longest round trip between the clusters of both components, or to the address,
+                              with its unit, such as 20 ms.
+                            type: string
+                          enforcement:
+                            description: 'Of maxLatency. Preferred: it is broken only where no place in the tier keeps it.
+                              One of Required, Preferred.'
+                            type: string
+                    placement:
+                      type: object
+                      x-kubernetes-preserve-unknown-fields: true
+                      properties:
+                        clusterAffinity:
+                          type: object
+                          x-kubernetes-preserve-unknown-fields: true
+                          properties:
+                            clusterNames:
+                              type: array
+                              items:
+                                type: string
+                            labelSelector:
+                              type: object
+                              x-kubernetes-preserve-unknown-fields: true
+                              properties:
+                                matchLabels:
+                                  type: object
+                                  x-kubernetes-preserve-unknown-fields: true
+                            exclude:
+                              type: array
+                              items:
+                                type: string
+                    startDeadline:
+                      description: 'How long a component may take to become Available in a cluster before another one is tried:
+                        a span of time with its unit, at least 1 s. When absent: the longest progressDeadlineSeconds of its
+                        manifests, else 10 minutes.'
+                      type: string
+                    adopt:
+                      description: Take over objects of the same names that somebody else made, with their pods.
+                      type: boolean
+                    entry:
+                      description: What the component's Ingresses, routes and load balancers do when it moves.
+                      x-kubernetes-preserve-unknown-fields: true
+                    serviceLevel:
+                      description: What the users of the component must get. When its readings miss a limit for a whole window,
+                        it tries the next best cluster, once.
+                      type: object
+                      x-kubernetes-preserve-unknown-fields: true
+                      properties:
+                        latencyP95:
+                          description: The highest allowed value of the readings service.latency.p95, with its unit, such
+                            as 200ms.
+                          type: string
+                        errorRate:
+                          description: The highest allowed value of the readings service.errors, such as 1%.
+                          type: string
+                        window:
+                          description: A span of time with its unit, from 10s to 6h.
+                          type: string
+              placement:
+                description: For components without their own.
+                type: object
+                x-kubernetes-preserve-unknown-fields: true
+                properties:
+                  clusterAffinity:
+                    type: object
+                    x-kubernetes-preserve-unknown-fields: true
+                    properties:
+                      clusterNames:
+                        type: array
+                        items:
+                          type: string
+                      labelSelector:
+                        type: object
+                        x-kubernetes-preserve-unknown-fields: true
+                        properties:
+                          matchLabels:
+                            type: object
+                            x-kubernetes-preserve-unknown-fields: true
+                      exclude:
+                        type: array
+                        items:
+                          type: string
+              startDeadline:
+                description: For components without their own.
+                type: string
+              adopt:
+                description: For components without their own.
+                type: boolean
+              deletionPolicy:
+                description: 'What deleting the Application resource in a hub does: Delete deletes the application, Orphan
+                  leaves it running without an owner. One of Delete, Orphan.'
+                type: string
+              qos:
+                type: object
+                x-kubernetes-preserve-unknown-fields: true
+                properties:
+                  weights:
+                    description: 'At least one above 0; normalised to the sum 1. When absent: energy, cost and performance,
+                      equally.'
+                    type: object
+                    x-kubernetes-preserve-unknown-fields: true
+                    properties:
+                      energy:
+                        type: number
+                      cost:
+                        type: number
+                      pricing:
+                        description: Another name for cost.
+                        type: number
+                      performance:
+                        type: number
+                      carbon:
+                        type: number
+                      latency:
+                        type: number
+                  algorithm:
+                    description: One of Borda, WeightedSum, TOPSIS, Proportional.
+                    type: string
+                  moreIsBetter:
+                    description: Metrics of your own of which more is better.
+                    type: array
+                    items:
+                      type: string
+                  constraints:
+                    type: array
+                    items:
+                      type: object
+                      x-kubernetes-preserve-unknown-fields: true
+                      properties:
+                        metric:
+                          description: A built-in metric, or one of your own.
+                          type: string
+                        op:
+                          description: One of lt, lte, gt, gte.
+                          type: string
+                        value:
+                          description: With its unit, such as 3 W, 0.40 EUR/h, 5 Gbit/s, 4Gi.
+                          x-kubernetes-preserve-unknown-fields: true
+                        enforcement:
+                          description: 'Preferred: a cluster that keeps it comes first, and one that does not is taken where
+                            no other is left. One of Required, Preferred.'
+                          type: string
+                  whenUnknown:
+                    description: One of Exclude, Penalize, Ignore.
+                    type: string
+              failover:
+                type: object
+                x-kubernetes-preserve-unknown-fields: true
+                properties:
+                  cluster:
+                    type: object
+                    x-kubernetes-preserve-unknown-fields: true
+                    properties:
+                      tolerationSeconds:
+                        description: How long a lost cluster is tolerated before failover.
+                        type: integer
+                  fencing:
+                    description: 'Strict: a component never runs twice. It starts elsewhere only when its old copy has surely
+                      stopped; its pods are those of Deployments and StatefulSets without autoscaler. One of None, Strict.'
+                    type: string
+              rescheduling:
+                type: object
+                x-kubernetes-preserve-unknown-fields: true
+                properties:
+                  minImprovementPercent:
+                    type: number
+                  cooldown:
+                    description: A span of time with its unit.
+                    x-kubernetes-preserve-unknown-fields: true

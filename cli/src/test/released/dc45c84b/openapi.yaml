@@ -1,0 +1,1406 @@
+openapi: 3.1.0
+info:
+  title: QONNECT
+  version: v1
+  description: |
+    Reads and changes a federation. Replies show only the namespaces that the user may view, and never the values of
+    Secrets. Later versions may add fields and values of enums. Unknown parameters are refused.
+  license: {name: Apache-2.0, identifier: Apache-2.0}
+servers:
+- url: /api/v1
+security:
+- bearer: []
+- {}
+tags: [{name: session}, {name: federation}, {name: applications}, {name: clusters}]
+paths:
+  /session:
+    get:
+      operationId: getSession
+      tags: [session]
+      description: "Says who you are, and what you may do. Needs no login."
+      responses:
+        "200":
+          description: OK
+          content: {application/json: {schema: {$ref: "#/components/schemas/Session"}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /openapi.yaml:
+    get:
+      operationId: getOpenApi
+      tags: [session]
+      description: "Returns this file. Needs no login."
+      responses:
+        "200":
+          description: OK
+          content: {application/yaml: {schema: {type: string}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /stream:
+    get:
+      operationId: stream
+      tags: [federation]
+      description: "Streams server-sent events. `beat` (schema Beat) comes at once and every 5 s. `change` (schema Change) names what to fetch again. After `expired`, connect again."
+      responses:
+        "200":
+          description: OK
+          content: {text/event-stream: {schema: {type: string}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /overview:
+    get:
+      operationId: getOverview
+      tags: [federation]
+      description: "Returns what the first page of the console shows. `since` applies to the moves; its default is 24h."
+      parameters:
+      - $ref: "#/components/parameters/since"
+      - $ref: "#/components/parameters/namespace"
+      responses:
+        "200":
+          description: OK
+          content: {application/json: {schema: {$ref: "#/components/schemas/Overview"}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /findings:
+    get:
+      operationId: listFindings
+      tags: [federation]
+      description: "Lists the warnings and problems of `doctor`, grouped by cause. etcd is not checked."
+      parameters:
+      - $ref: "#/components/parameters/namespace"
+      responses:
+        "200":
+          description: OK
+          content: {application/json: {schema: {$ref: "#/components/schemas/FindingGroupPage"}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /events:
+    get:
+      operationId: listEvents
+      tags: [federation]
+      description: "Lists events, newest first. The gateway keeps the last 10,000."
+      parameters:
+      - $ref: "#/components/parameters/namespace"
+      - $ref: "#/components/parameters/application"
+      - $ref: "#/components/parameters/cluster"
+      - $ref: "#/components/parameters/severity"
+      - $ref: "#/components/parameters/since"
+      - $ref: "#/components/parameters/limit"
+      - $ref: "#/components/parameters/after"
+      responses:
+        "200":
+          description: OK
+          content: {application/json: {schema: {$ref: "#/components/schemas/EventPage"}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /moves:
+    get:
+      operationId: listMoves
+      tags: [federation]
+      description: "Lists moves, newest first."
+      parameters:
+      - $ref: "#/components/parameters/namespace"
+      - $ref: "#/components/parameters/application"
+      - $ref: "#/components/parameters/cluster"
+      - $ref: "#/components/parameters/since"
+      - $ref: "#/components/parameters/limit"
+      - $ref: "#/components/parameters/after"
+      responses:
+        "200":
+          description: OK
+          content: {application/json: {schema: {$ref: "#/components/schemas/MovePage"}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /search:
+    get:
+      operationId: search
+      tags: [federation]
+      description: "Finds up to 20 applications, clusters and components by a part of their name."
+      parameters:
+      - $ref: "#/components/parameters/q"
+      responses:
+        "200":
+          description: OK
+          content: {application/json: {schema: {$ref: "#/components/schemas/SearchHitPage"}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /savings:
+    get:
+      operationId: getSavings
+      tags: [federation]
+      description: "Estimates money, energy and carbon against the baseline. The default of `since` is 7d; `limit` and `after` apply to the applications."
+      parameters:
+      - $ref: "#/components/parameters/since"
+      - $ref: "#/components/parameters/namespace"
+      - $ref: "#/components/parameters/limit"
+      - $ref: "#/components/parameters/after"
+      responses:
+        "200":
+          description: OK
+          content: {application/json: {schema: {$ref: "#/components/schemas/SavingsReport"}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /savings.csv:
+    get:
+      operationId: exportSavings
+      tags: [federation]
+      description: "Returns the same estimates with a row for each application and quantity."
+      parameters:
+      - $ref: "#/components/parameters/since"
+      - $ref: "#/components/parameters/namespace"
+      responses:
+        "200":
+          description: OK
+          content: {text/csv: {schema: {type: string}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /what-if:
+    post:
+      operationId: whatIf
+      tags: [federation]
+      description: "Says what would move if something changed. Changes nothing."
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: "#/components/schemas/WhatIfQuestion"}}}
+      responses:
+        "200":
+          description: OK
+          content: {application/json: {schema: {$ref: "#/components/schemas/WhatIfAnswer"}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /resume:
+    post:
+      operationId: resumeFederation
+      tags: [federation]
+      description: "Ends a mass-failure stop. Needs the right to operate."
+      responses:
+        "202": {$ref: "#/components/responses/Accepted"}
+        default: {$ref: "#/components/responses/Problem"}
+  /applications:
+    get:
+      operationId: listApplications
+      tags: [applications]
+      description: "Lists applications by namespace and name."
+      parameters:
+      - $ref: "#/components/parameters/namespace"
+      - $ref: "#/components/parameters/cluster"
+      - $ref: "#/components/parameters/state"
+      - $ref: "#/components/parameters/q"
+      - $ref: "#/components/parameters/limit"
+      - $ref: "#/components/parameters/after"
+      responses:
+        "200":
+          description: OK
+          content: {application/json: {schema: {$ref: "#/components/schemas/ApplicationSummaryPage"}}}
+        default: {$ref: "#/components/responses/Problem"}
+    post:
+      operationId: publishApplication
+      tags: [applications]
+      description: "Publishes a new or changed application."
+      parameters:
+      - $ref: "#/components/parameters/dryRun"
+      - $ref: "#/components/parameters/ifMatch"
+      - $ref: "#/components/parameters/ifNoneMatch"
+      requestBody: {$ref: "#/components/requestBodies/Application"}
+      responses:
+        "200":
+          description: The preview, with `dryRun=true`
+          content: {application/json: {schema: {$ref: "#/components/schemas/Preview"}}}
+        "202": {$ref: "#/components/responses/Accepted"}
+        default: {$ref: "#/components/responses/Problem"}
+  /components:
+    get:
+      operationId: listComponents
+      tags: [applications]
+      description: "Lists components by namespace, application and name."
+      parameters:
+      - $ref: "#/components/parameters/namespace"
+      - $ref: "#/components/parameters/cluster"
+      - $ref: "#/components/parameters/state"
+      - $ref: "#/components/parameters/q"
+      - $ref: "#/components/parameters/limit"
+      - $ref: "#/components/parameters/after"
+      responses:
+        "200":
+          description: OK
+          content: {application/json: {schema: {$ref: "#/components/schemas/ComponentStatusPage"}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /applications/{namespace}/{name}:
+    get:
+      operationId: getApplication
+      tags: [applications]
+      description: "Returns an application with its components, calls and timeline. The `ETag` is its generation."
+      parameters:
+      - $ref: "#/components/parameters/inNamespace"
+      - $ref: "#/components/parameters/name"
+      responses:
+        "200":
+          description: OK
+          content: {application/json: {schema: {$ref: "#/components/schemas/ApplicationDetail"}}}
+        default: {$ref: "#/components/responses/Problem"}
+    put:
+      operationId: replaceApplication
+      tags: [applications]
+      description: "Publishes the application that the path names."
+      parameters:
+      - $ref: "#/components/parameters/inNamespace"
+      - $ref: "#/components/parameters/name"
+      - $ref: "#/components/parameters/dryRun"
+      - $ref: "#/components/parameters/ifMatch"
+      - $ref: "#/components/parameters/ifNoneMatch"
+      requestBody: {$ref: "#/components/requestBodies/Application"}
+      responses:
+        "200":
+          description: The preview, with `dryRun=true`
+          content: {application/json: {schema: {$ref: "#/components/schemas/Preview"}}}
+        "202": {$ref: "#/components/responses/Accepted"}
+        default: {$ref: "#/components/responses/Problem"}
+    delete:
+      operationId: deleteApplication
+      tags: [applications]
+      description: "Deletes an application with its objects and data."
+      parameters:
+      - $ref: "#/components/parameters/inNamespace"
+      - $ref: "#/components/parameters/name"
+      - $ref: "#/components/parameters/dryRun"
+      - $ref: "#/components/parameters/ifMatch"
+      - $ref: "#/components/parameters/orphan"
+      responses:
+        "200":
+          description: The preview, with `dryRun=true`
+          content: {application/json: {schema: {$ref: "#/components/schemas/Preview"}}}
+        "202": {$ref: "#/components/responses/Accepted"}
+        default: {$ref: "#/components/responses/Problem"}
+  /applications/{namespace}/{name}/spec:
+    get:
+      operationId: getSpec
+      tags: [applications]
+      description: "Returns a version as a document, with `***` for each value of a Secret."
+      parameters:
+      - $ref: "#/components/parameters/inNamespace"
+      - $ref: "#/components/parameters/name"
+      - $ref: "#/components/parameters/generation"
+      responses:
+        "200":
+          description: OK
+          content: {application/yaml: {schema: {type: string}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /applications/{namespace}/{name}/versions:
+    get:
+      operationId: listVersions
+      tags: [applications]
+      description: "Lists the last ten versions, newest first."
+      parameters:
+      - $ref: "#/components/parameters/inNamespace"
+      - $ref: "#/components/parameters/name"
+      responses:
+        "200":
+          description: OK
+          content: {application/json: {schema: {$ref: "#/components/schemas/VersionPage"}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /applications/{namespace}/{name}/diff:
+    get:
+      operationId: getDiff
+      tags: [applications]
+      description: "Compares two versions; by default the one before the version in force with that one."
+      parameters:
+      - $ref: "#/components/parameters/inNamespace"
+      - $ref: "#/components/parameters/name"
+      - $ref: "#/components/parameters/from"
+      - $ref: "#/components/parameters/to"
+      responses:
+        "200":
+          description: OK
+          content: {application/json: {schema: {$ref: "#/components/schemas/VersionDiff"}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /applications/{namespace}/{name}/explanation:
+    get:
+      operationId: getExplanation
+      tags: [applications]
+      description: "Says why each component is where it is, as `explain` does."
+      parameters:
+      - $ref: "#/components/parameters/inNamespace"
+      - $ref: "#/components/parameters/name"
+      responses:
+        "200":
+          description: OK
+          content: {application/json: {schema: {$ref: "#/components/schemas/AppExplanation"}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /applications/{namespace}/{name}/components/{component}/ranking:
+    get:
+      operationId: getRanking
+      tags: [applications]
+      description: "Scores every cluster for a component, and says why each other one is not chosen."
+      parameters:
+      - $ref: "#/components/parameters/inNamespace"
+      - $ref: "#/components/parameters/name"
+      - $ref: "#/components/parameters/component"
+      responses:
+        "200":
+          description: OK
+          content: {application/json: {schema: {$ref: "#/components/schemas/Ranking"}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /applications/{namespace}/{name}/weights:
+    put:
+      operationId: setWeights
+      tags: [applications]
+      description: "Publishes the version in force with other weights. Objectives that are not named weigh 0."
+      parameters:
+      - $ref: "#/components/parameters/inNamespace"
+      - $ref: "#/components/parameters/name"
+      - $ref: "#/components/parameters/dryRun"
+      - $ref: "#/components/parameters/ifMatch"
+      requestBody:
+        required: true
+        content: {application/json: {schema: {type: object, additionalProperties: {type: number, minimum: 0}, examples: [{energy: 3, cost: 1}]}}}
+      responses:
+        "200":
+          description: The preview, with `dryRun=true`
+          content: {application/json: {schema: {$ref: "#/components/schemas/Preview"}}}
+        "202": {$ref: "#/components/responses/Accepted"}
+        default: {$ref: "#/components/responses/Problem"}
+  /applications/{namespace}/{name}/rollback:
+    post:
+      operationId: rollBack
+      tags: [applications]
+      description: "Publishes an earlier version again."
+      parameters:
+      - $ref: "#/components/parameters/inNamespace"
+      - $ref: "#/components/parameters/name"
+      - $ref: "#/components/parameters/dryRun"
+      - $ref: "#/components/parameters/ifMatch"
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: "#/components/schemas/RollbackRequest"}}}
+      responses:
+        "200":
+          description: The preview, with `dryRun=true`
+          content: {application/json: {schema: {$ref: "#/components/schemas/Preview"}}}
+        "202": {$ref: "#/components/responses/Accepted"}
+        default: {$ref: "#/components/responses/Problem"}
+  /applications/{namespace}/{name}/resume:
+    post:
+      operationId: resumeApplication
+      tags: [applications]
+      description: "Tries an application again in the clusters where it failed."
+      parameters:
+      - $ref: "#/components/parameters/inNamespace"
+      - $ref: "#/components/parameters/name"
+      responses:
+        "202": {$ref: "#/components/responses/Accepted"}
+        default: {$ref: "#/components/responses/Problem"}
+  /clusters:
+    get:
+      operationId: listClusters
+      tags: [clusters]
+      description: "Lists clusters by name."
+      parameters:
+      - $ref: "#/components/parameters/tier"
+      - $ref: "#/components/parameters/clusterState"
+      - $ref: "#/components/parameters/q"
+      - $ref: "#/components/parameters/limit"
+      - $ref: "#/components/parameters/after"
+      responses:
+        "200":
+          description: OK
+          content: {application/json: {schema: {$ref: "#/components/schemas/ClusterCardPage"}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /clusters/{cluster}:
+    get:
+      operationId: getCluster
+      tags: [clusters]
+      description: "Returns a cluster with all its values."
+      parameters:
+      - $ref: "#/components/parameters/ofCluster"
+      responses:
+        "200":
+          description: OK
+          content: {application/json: {schema: {$ref: "#/components/schemas/ClusterDetail"}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /clusters/{cluster}/curves:
+    get:
+      operationId: getCurves
+      tags: [clusters]
+      description: "Returns the values of the last three days, and the coming ones."
+      parameters:
+      - $ref: "#/components/parameters/ofCluster"
+      responses:
+        "200":
+          description: OK
+          content: {application/json: {schema: {$ref: "#/components/schemas/Curves"}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /clusters/{cluster}/cordon:
+    post:
+      operationId: cordon
+      tags: [clusters]
+      description: "Places nothing new on a cluster."
+      parameters:
+      - $ref: "#/components/parameters/ofCluster"
+      - $ref: "#/components/parameters/dryRun"
+      responses:
+        "200":
+          description: The preview, with `dryRun=true`
+          content: {application/json: {schema: {$ref: "#/components/schemas/WhatIfAnswer"}}}
+        "202": {$ref: "#/components/responses/Accepted"}
+        default: {$ref: "#/components/responses/Problem"}
+  /clusters/{cluster}/uncordon:
+    post:
+      operationId: uncordon
+      tags: [clusters]
+      description: "Ends a cordon or a drain."
+      parameters:
+      - $ref: "#/components/parameters/ofCluster"
+      - $ref: "#/components/parameters/dryRun"
+      responses:
+        "200":
+          description: The preview, with `dryRun=true`
+          content: {application/json: {schema: {$ref: "#/components/schemas/WhatIfAnswer"}}}
+        "202": {$ref: "#/components/responses/Accepted"}
+        default: {$ref: "#/components/responses/Problem"}
+  /clusters/{cluster}/drain:
+    post:
+      operationId: drain
+      tags: [clusters]
+      description: "Moves everything away from a cluster."
+      parameters:
+      - $ref: "#/components/parameters/ofCluster"
+      - $ref: "#/components/parameters/dryRun"
+      - $ref: "#/components/parameters/force"
+      responses:
+        "200":
+          description: The preview, with `dryRun=true`
+          content: {application/json: {schema: {$ref: "#/components/schemas/WhatIfAnswer"}}}
+        "202": {$ref: "#/components/responses/Accepted"}
+        default: {$ref: "#/components/responses/Problem"}
+  /clusters/{cluster}/values:
+    put:
+      operationId: declareValues
+      tags: [clusters]
+      description: "Changes what is declared of a cluster, with the fields of `qonnect set cluster`. An empty value takes a declaration back."
+      parameters:
+      - $ref: "#/components/parameters/ofCluster"
+      - $ref: "#/components/parameters/dryRun"
+      requestBody:
+        required: true
+        content: {application/json: {schema: {type: object, additionalProperties: {type: string}, examples: [{price: 0.5 EUR/h}]}}}
+      responses:
+        "200":
+          description: The preview, with `dryRun=true`
+          content: {application/json: {schema: {$ref: "#/components/schemas/WhatIfAnswer"}}}
+        "202": {$ref: "#/components/responses/Accepted"}
+        default: {$ref: "#/components/responses/Problem"}
+components:
+  securitySchemes:
+    bearer: {type: http, scheme: bearer, description: "The token of `up`, of an OpenID provider or of Kubernetes, as the gateway is set up."}
+  parameters:
+    inNamespace:
+      name: namespace
+      in: path
+      required: true
+      description: "the namespace of the application"
+      schema: {type: string, pattern: "^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$"}
+    name:
+      name: name
+      in: path
+      required: true
+      description: "the name of the application"
+      schema: {type: string, pattern: "^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$"}
+    component:
+      name: component
+      in: path
+      required: true
+      description: "the name of the component"
+      schema: {type: string, pattern: "^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$"}
+    ofCluster:
+      name: cluster
+      in: path
+      required: true
+      description: "the name of the cluster"
+      schema: {type: string, pattern: "^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$"}
+    namespace:
+      name: namespace
+      in: query
+      description: "only this namespace"
+      schema: {type: string}
+    application:
+      name: application
+      in: query
+      description: "only this application, as namespace/name"
+      schema: {type: string}
+    cluster:
+      name: cluster
+      in: query
+      description: "only what concerns this cluster"
+      schema: {type: string}
+    q:
+      name: q
+      in: query
+      description: "only names that contain this text"
+      schema: {type: string}
+    state:
+      name: state
+      in: query
+      description: "only these states"
+      explode: false
+      schema: {type: array, items: {$ref: "#/components/schemas/AppState"}}
+    clusterState:
+      name: state
+      in: query
+      description: "only these states"
+      explode: false
+      schema: {type: array, items: {$ref: "#/components/schemas/ClusterState"}}
+    tier:
+      name: tier
+      in: query
+      description: "only these tiers"
+      explode: false
+      schema: {type: array, items: {$ref: "#/components/schemas/Tier"}}
+    severity:
+      name: severity
+      in: query
+      description: "only these severities"
+      explode: false
+      schema: {type: array, items: {$ref: "#/components/schemas/Severity"}}
+    since:
+      name: since
+      in: query
+      description: "a span or a time; records are kept for up to 35 days"
+      schema: {type: string, examples: [24h, "2026-05-04T10:00:00Z"]}
+    limit:
+      name: limit
+      in: query
+      description: "the size of a page"
+      schema: {type: integer, minimum: 1, maximum: 1000, default: 100}
+    after:
+      name: after
+      in: query
+      description: "`next` of the page before"
+      schema: {type: string}
+    generation:
+      name: generation
+      in: query
+      description: "by default the one in force"
+      schema: {type: integer, minimum: 0}
+    from:
+      name: from
+      in: query
+      description: "a generation"
+      schema: {type: integer, minimum: 0}
+    to:
+      name: to
+      in: query
+      description: "a generation"
+      schema: {type: integer, minimum: 0}
+    dryRun:
+      name: dryRun
+      in: query
+      description: "change nothing and answer with the preview, which needs only the right to view unless the body has Secrets"
+      schema: {type: boolean, default: false}
+    orphan:
+      name: orphan
+      in: query
+      description: "leave the objects running"
+      schema: {type: boolean, default: false}
+    force:
+      name: force
+      in: query
+      description: "end running Jobs instead of waiting for them"
+      schema: {type: boolean, default: false}
+    ifMatch:
+      name: If-Match
+      in: header
+      description: "the generation that the change replaces, or `*` if the application must exist"
+      schema: {type: string, examples: ['"12"']}
+    ifNoneMatch:
+      name: If-None-Match
+      in: header
+      description: "the application must not exist"
+      schema: {const: "*"}
+  requestBodies:
+    Application:
+      description: An Application of up to 1 MiB, as `kb-topics/schemas/application.schema.json` describes it.
+      required: true
+      content:
+        application/yaml: {schema: {type: object}}
+        application/json: {schema: {type: object}}
+  responses:
+    Accepted:
+      description: Kafka has the change.
+      content: {application/json: {schema: {$ref: "#/components/schemas/Receipt"}}}
+    Problem:
+      description: |
+        400: a wrong parameter. 401: no valid login. 403: no right. 404: no such thing. 409: not possible in the present
+        state. 412: another version is in force. 413: over 1 MiB. 422: invalid input, with every finding. 429: over a
+        limit. 503: nothing was done; try again. 504: the change may have been made; sending it again is safe.
+      content: {application/problem+json: {schema: {$ref: "#/components/schemas/ProblemDetails"}}}
+  schemas:
+    AddedCluster:
+      description: "A new, empty cluster with the nodes, values, labels and distances of an existing one."
+      type: object
+      required: [name, like]
+      properties:
+        name: {type: string}
+        like: {type: string}
+    Algorithm:
+      description: The method that turns weighted objectives into a ranking.
+      enum: [Borda, WeightedSum, TOPSIS, Proportional, UNKNOWN]
+    AppExplanation:
+      description: "Explains where the components of an application run: the sentences of the decision, and the terms of the newest score sheet."
+      type: object
+      required: [application, generation, components]
+      properties:
+        application: {type: string, description: "`ns/name`"}
+        generation: {type: integer, description: "the generation that the sheet scores; -1 = there is no sheet yet"}
+        components: {type: array, items: {$ref: "#/components/schemas/ComponentExplanation"}, description: the explanation of each component}
+        converted: {$ref: "#/components/schemas/Conversion", description: "how the wish was converted from another format; absent = it was not converted"}
+    AppState:
+      description: The state of an application or a component.
+      enum: [Serving, Accepted, Placing, Moving, Stalled, FailingOver, Pending, NotAvailable, Disconnected, Retiring, Deleting, Deleted]
+    AppStatus:
+      description: The status of an application.
+      type: object
+      required: [application, generation, state, components, serving, clusters, weights]
+      properties:
+        application: {type: string, description: "`ns/name`"}
+        generation: {type: integer, description: generation of the newest accepted wish}
+        state: {$ref: "#/components/schemas/AppState", description: the summary}
+        components: {type: integer, description: number of components in the wish}
+        serving: {type: integer, description: number of components that serve or have finished their work; those that are NotAvailable do not count}
+        clusters: {type: object, additionalProperties: {type: string}, description: the cluster that is to serve each component}
+        weights: {type: object, additionalProperties: {type: number}, description: weights of the objectives}
+        algorithm: {type: string, description: the ranking method; absent when deleted}
+        decidedAt: {type: string, format: date-time, description: "time of the last decision, by the lead's clock; absent = never"}
+        stamp: {type: string, description: "stamp of the last decision; absent = none"}
+        troubles: {type: array, items: {type: string}, description: "present problems of its components and calls; empty = none are known"}
+    ApplicationDetail:
+      description: An application with all that its page shows.
+      type: object
+      required: [status, components, calls, timeline]
+      properties:
+        status: {$ref: "#/components/schemas/AppStatus"}
+        author: {type: string, description: "who published the version in force; absent = not said"}
+        publishedAt: {type: string, format: date-time, description: "absent = not known"}
+        owner: {type: string, description: "the hub whose Application resource owns it, so that the API refuses changes; absent = none"}
+        components: {type: array, items: {$ref: "#/components/schemas/ComponentStatus"}}
+        calls: {type: array, items: {$ref: "#/components/schemas/ComponentCall"}}
+        timeline: {type: array, items: {$ref: "#/components/schemas/Lane"}}
+    ApplicationSummary:
+      description: An application in a list.
+      type: object
+      required: [application, generation, state, components, serving, clusters, weights]
+      properties:
+        application: {type: string, description: "`ns/name`"}
+        generation: {type: integer, description: generation of the newest accepted wish}
+        state: {$ref: "#/components/schemas/AppState", description: the summary}
+        components: {type: integer, description: number of components in the wish}
+        serving: {type: integer, description: number of components that serve or have finished their work; those that are NotAvailable do not count}
+        clusters: {type: object, additionalProperties: {type: string}, description: the cluster that is to serve each component}
+        weights: {type: object, additionalProperties: {type: number}, description: weights of the objectives}
+        algorithm: {type: string, description: the ranking method; absent when deleted}
+        decidedAt: {type: string, format: date-time, description: "time of the last decision, by the lead's clock; absent = never"}
+        stamp: {type: string, description: "stamp of the last decision; absent = none"}
+        troubles: {type: array, items: {type: string}, description: "present problems of its components and calls; empty = none are known"}
+        author: {type: string, description: "who published the version in force; absent = not said"}
+    ApplicationSummaryPage:
+      type: object
+      required: [items, total]
+      properties:
+        items: {type: array, items: {$ref: "#/components/schemas/ApplicationSummary"}}
+        total: {type: integer, description: the number of items on all pages}
+        next: {type: string, description: "the value of `after` for the next page; absent on the last one"}
+    Beat:
+      description: The sign of life of a stream.
+      type: object
+      required: [at, current]
+      properties:
+        at: {type: string, format: date-time}
+        current: {type: boolean, description: "false = the gateway does not hear from Kafka, and what it shows may be outdated"}
+        currentAt: {type: string, format: date-time, description: "the last time at which the gateway was known to have all records; absent = never"}
+    BlockedComponent:
+      type: object
+      required: [application, component, cluster, why]
+      properties:
+        application: {type: string}
+        component: {type: string}
+        cluster: {type: string}
+        why: {type: string}
+    CallState:
+      description: "Whether calls arrive. `Obstructed` ones do not reach the chosen cluster, and are not known to fail."
+      enum: [Working, Obstructed, Failing]
+    Candidate:
+      description: A feasible cluster for a component.
+      type: object
+      required: [cluster, total, tierRank, terms]
+      properties:
+        cluster: {type: string, description: name of the cluster}
+        total: {type: number, description: "0 (worst) to 1 (best)"}
+        tierRank: {type: integer, description: "position of its tier in the component's ordered tiers, from 0; 0 when any tier will do"}
+        terms: {type: array, items: {$ref: "#/components/schemas/Term"}, description: "all terms for the best, the present and the nearest ones; empty for the rest (byte budget)"}
+        broken: {type: integer, description: how many of the Preferred limits it does not keep}
+    Capacity:
+      description: "Capacity of the ready, schedulable nodes of a cluster: totals, and the free amounts on a single node."
+      type: object
+      required: [nodes, allocatable, requested, largestNodeFree]
+      properties:
+        nodes: {type: integer, description: "number of ready, schedulable nodes"}
+        allocatable: {$ref: "#/components/schemas/Resources", description: sum over those nodes}
+        requested: {$ref: "#/components/schemas/Resources", description: sum of what all pods on them request}
+        largestNodeFree: {$ref: "#/components/schemas/Resources", description: "maximum free amount on one node, for each resource; they may be on different nodes. If no node has all of them, a pod that seems to fit stays pending, and the copy moves at its progress deadline"}
+        growth: {$ref: "#/components/schemas/Growth", description: "capacity that the autoscaler may still add; absent = the cluster is not declared elastic"}
+    Change:
+      description: Names what has changed.
+      type: object
+      required: [applications, clusters, all]
+      properties:
+        applications: {type: array, items: {type: string}}
+        clusters: {type: array, items: {type: string}}
+        all: {type: boolean, description: whether more has changed than the lists name}
+    ClusterCard:
+      description: A cluster at a glance.
+      type: object
+      required: [cluster, tier, state, components, reserved, values]
+      properties:
+        cluster: {type: string}
+        tier: {$ref: "#/components/schemas/Tier"}
+        region: {type: string, description: "absent = not known"}
+        state: {$ref: "#/components/schemas/ClusterState"}
+        reason: {type: string, description: why it is not Ready; absent when it is}
+        components: {type: integer, description: the number of copies in it that the user may view}
+        reserved: {$ref: "#/components/schemas/ReservedShare"}
+        values: {type: object, additionalProperties: {$ref: "#/components/schemas/ShownValue"}, description: "the known ones of price, power and carbon, by metric"}
+    ClusterCardPage:
+      type: object
+      required: [items, total]
+      properties:
+        items: {type: array, items: {$ref: "#/components/schemas/ClusterCard"}}
+        total: {type: integer, description: the number of items on all pages}
+        next: {type: string, description: "the value of `after` for the next page; absent on the last one"}
+    ClusterDetail:
+      description: "A cluster with all its values, their sources and their ages."
+      type: object
+      required: [status, card]
+      properties:
+        status: {$ref: "#/components/schemas/ClusterStatus"}
+        card: {$ref: "#/components/schemas/ClusterCard"}
+    ClusterState:
+      description: The state of a cluster.
+      enum: [Ready, Cordoned, Draining, NotReady, Silent, Unregistered]
+    ClusterStatus:
+      description: The status of a cluster.
+      type: object
+      required: [cluster, tier, state, copies, capacity, facts, labels]
+      properties:
+        cluster: {type: string, description: name of the cluster}
+        tier: {$ref: "#/components/schemas/Tier", description: "cloud, fog or edge"}
+        state: {$ref: "#/components/schemas/ClusterState", description: the summary}
+        reason: {type: string, description: why it is not Ready; absent when it is}
+        region: {type: string, description: "absent = not known"}
+        gatewayAddress: {type: string, description: "absent = none"}
+        copies: {type: integer, description: number of copies that it must run}
+        capacity: {$ref: "#/components/schemas/Capacity", description: capacity of its nodes}
+        facts: {type: object, additionalProperties: {$ref: "#/components/schemas/Fact"}, description: values by metric}
+        labels: {type: object, additionalProperties: {type: string}, description: "labels for `clusterAffinity`"}
+        lastReport: {type: string, format: date-time, description: "time of the agent's last report; absent = never"}
+    ComponentCall:
+      description: The calls of a component to a Service.
+      type: object
+      required: [from, to, service, fromCluster, state, detail]
+      properties:
+        from: {type: string}
+        to: {type: string, description: "the component that answers, or else the name that is called"}
+        service: {type: string}
+        fromCluster: {type: string}
+        toCluster: {type: string, description: "absent = no copy answers"}
+        state: {$ref: "#/components/schemas/CallState"}
+        detail: {type: string, description: "the way that the calls take, or what is in their way"}
+    ComponentExplanation:
+      description: Explains where one component runs.
+      type: object
+      required: [component, cluster, why]
+      properties:
+        component: {type: string, description: name of the component}
+        cluster: {type: string, description: "the cluster of the last placement; empty = none"}
+        why: {type: array, items: {type: string}, description: "the reasons, the most important first"}
+        scores: {$ref: "#/components/schemas/ComponentScores", description: "all terms of the sheet; absent = the sheet has none"}
+        now: {type: array, items: {type: string}, description: "present problems, from the reports of the clusters; empty = none are known"}
+    ComponentScores:
+      description: The scores of all clusters for one component.
+      type: object
+      required: [component, candidates, feasible, reasons, rejections]
+      properties:
+        component: {type: string, description: name of the component}
+        candidates: {type: array, items: {$ref: "#/components/schemas/Candidate"}, description: "feasible clusters, best first in the total order (tierRank and broken ascending, total descending, then the better values, then the name); at most 32"}
+        feasible: {type: integer, description: "how many clusters are feasible, listed or not"}
+        reasons: {type: object, additionalProperties: {type: integer}, description: "number of rejected clusters by `Rejection#code()`"}
+        rejections: {type: array, items: {$ref: "#/components/schemas/Rejection"}, description: "the rejected ones worth naming: each cluster it is on now, then the nearest; at most 8"}
+        offers: {$ref: "#/components/schemas/Offers", description: "the only moves for a better score that may be made; absent = the lead judges them by the terms"}
+    ComponentStatus:
+      description: The status of a component.
+      type: object
+      required: [application, component, state, generation, copies]
+      properties:
+        application: {type: string, description: "`ns/name`"}
+        component: {type: string, description: name of the component}
+        state: {$ref: "#/components/schemas/AppState", description: the summary}
+        cluster: {type: string, description: "the cluster where it serves; absent = none"}
+        generation: {type: integer, description: generation of the newest wish}
+        copies: {type: array, items: {$ref: "#/components/schemas/CopyStatus"}, description: "its copies, ordered by cluster"}
+        pending: {type: string, description: why no cluster can take it; absent when one can}
+    ComponentStatusPage:
+      type: object
+      required: [items, total]
+      properties:
+        items: {type: array, items: {$ref: "#/components/schemas/ComponentStatus"}}
+        total: {type: integer, description: the number of items on all pages}
+        next: {type: string, description: "the value of `after` for the next page; absent on the last one"}
+    Consumption:
+      description: "Estimated money, energy and carbon."
+      type: object
+      properties:
+        money: {type: object, additionalProperties: {type: number}, description: "by currency; empty = not known"}
+        wattHours: {type: number, description: "absent = not known"}
+        grams: {type: number, description: "gCO2eq; absent = not known"}
+    Conversion:
+      description: Describes how an application was converted from another document format.
+      type: object
+      required: [from, notes]
+      properties:
+        from: {type: string, description: apiVersion of the other format}
+        notes: {type: array, items: {type: string}, description: "changes, one sentence each"}
+    CopyCondition:
+      description: "Condition of a copy at its stamp, as the agent sees it."
+      enum: [Progressing, Available, Failed, Blocked, Fenced, Gone, UNKNOWN]
+    CopyState:
+      description: "State of a copy, with the states that can follow. An exclusive copy that its watchdog has stopped returns to Preparing from any state."
+      enum: [Preparing, Serving, Stranded, Draining, Retired, UNKNOWN]
+    CopyStatus:
+      description: The status of a copy.
+      type: object
+      required: [cluster, state, ready, generation, stamp, replicas, reason]
+      properties:
+        cluster: {type: string, description: "the copy's cluster"}
+        state: {$ref: "#/components/schemas/CopyState", description: the state that the lead decided}
+        seen: {$ref: "#/components/schemas/CopyCondition", description: "the agent's condition for the copy at its stamp or a higher one; absent = not reported yet"}
+        ready: {type: string, description: "ready and wanted pods, such as `1/1`; `-` when nothing is reported"}
+        generation: {type: integer, description: generation of the wish that it runs}
+        stamp: {type: string, description: "`epoch.seq`"}
+        replicas: {type: integer, description: wanted replicas}
+        reason: {type: string, description: "reason of its state, and the agent's message"}
+        code: {type: string, description: "the agent's code for the problem, such as `Terminating`; absent = no problem"}
+        message: {type: string, description: "the agent's message about the problem; absent = no problem"}
+        missing: {type: integer, description: number of pods that are not ready and keep the copy from being Available; completed Jobs do not count}
+        idle: {type: boolean, description: whether its autoscaler has put it to sleep}
+    Course:
+      description: "How a fact that comes from readings has run lately, and how it goes on."
+      type: object
+      required: [until, recent, lately, outlook]
+      properties:
+        until: {type: string, format: date-time, description: end of the time for which the source vouches for a value}
+        recent: {$ref: "#/components/schemas/Range", description: "the values by which a move is judged: those of the last minute, or more if the value swings"}
+        lately: {$ref: "#/components/schemas/Range", description: "the values by which a limit is judged: those of the last minutes"}
+        unconfirmed: {type: number, description: "a measurement that differs so much that it waits for a second one; absent = none"}
+        outlook: {$ref: "#/components/schemas/Outlook", description: where the steps come from}
+        steps: {type: array, items: {$ref: "#/components/schemas/Step"}, description: "the coming values, in order; the last one is taken to go on"}
+    Curves:
+      description: The past and coming values of a cluster.
+      type: object
+      required: [curves]
+      properties:
+        curves: {type: array, items: {$ref: "#/components/schemas/MetricCurve"}}
+    Deletion:
+      description: "An object that a new version, or the deletion of its application, removes from the application. An object that only changes its component is none: it is handed over."
+      type: object
+      required: [object, component]
+      properties:
+        object: {type: string, description: "the object, as `ObjectIds` names it"}
+        component: {type: string, description: the component that lists it now}
+        kept: {type: boolean, description: whether its resource policy leaves it in the cluster}
+    Event:
+      description: "Value of `events`: a message for operators."
+      type: object
+      required: [at, severity, reason, source, message]
+      properties:
+        at: {type: string, format: date-time, description: wall clock of the writer}
+        severity: {$ref: "#/components/schemas/Severity", description: "Normal, or Warning when somebody may have to act"}
+        reason: {type: string, description: "stable CamelCase code such as `SpecRefused`, `PlacementDecided`, `ClusterLost`"}
+        source: {type: string, description: "process that says it, such as `lead-1`"}
+        application: {type: string, description: "`ns/name`; absent when it is about none"}
+        component: {type: string, description: name of the component; absent when it is about none}
+        cluster: {type: string, description: name of the cluster; absent when it is about none}
+        message: {type: string, description: one sentence with names and values}
+        author: {type: string, description: "who made the change that the event is about; absent = it is about none, or the change named nobody"}
+    EventPage:
+      type: object
+      required: [items, total]
+      properties:
+        items: {type: array, items: {$ref: "#/components/schemas/Event"}}
+        total: {type: integer, description: the number of items on all pages}
+        next: {type: string, description: "the value of `after` for the next page; absent on the last one"}
+    Fact:
+      description: One value known of a cluster.
+      type: object
+      required: [unit, state, source]
+      properties:
+        value: {type: number, description: "in `unit`; absent when Unknown; the last known value when Stale; finite"}
+        unit: {type: string, description: the base unit of its metric}
+        state: {$ref: "#/components/schemas/FactState", description: whether it can be counted on}
+        source: {type: string, description: "`declared`, `measured`, `label`, or the name of the source of a reading"}
+        observedAt: {type: string, format: date-time, description: when it was observed; absent when declared or unknown}
+        problem: {type: string, description: what is wrong with what was said; absent when nothing is}
+        course: {$ref: "#/components/schemas/Course", description: "absent = the value does not come from readings"}
+        hidden: {$ref: "#/components/schemas/Fact", description: "the reading that this value wins over; absent = there is none"}
+    FactState:
+      description: Whether a fact can be counted on. Only a Fresh one may win.
+      enum: [Fresh, Stale, Unknown]
+    FindingArea:
+      description: The parts of a federation in the order in which they are shown. A part comes after those that it needs.
+      enum: [kafka, log, etcd, lead, scoring, signals, clusters, connections, applications, versions]
+    FindingGroup:
+      description: Findings of one cause.
+      type: object
+      required: [area, level, cause, count, found, applications]
+      properties:
+        area: {$ref: "#/components/schemas/FindingArea"}
+        level: {$ref: "#/components/schemas/FindingLevel"}
+        cause: {type: string, description: "the heading of the runbook's entry, else the area"}
+        action: {type: string, description: "what to do about the first finding; absent = nothing"}
+        runbook: {type: string, description: "the entry in the runbook; absent = none"}
+        count: {type: integer}
+        found: {type: array, items: {type: string}, description: the first few findings}
+        applications: {type: array, items: {type: string}, description: the first few applications that are concerned}
+    FindingGroupPage:
+      type: object
+      required: [items, total]
+      properties:
+        items: {type: array, items: {$ref: "#/components/schemas/FindingGroup"}}
+        total: {type: integer, description: the number of items on all pages}
+        next: {type: string, description: "the value of `after` for the next page; absent on the last one"}
+    FindingLevel:
+      description: The severity of a finding.
+      enum: [ok, warning, problem]
+    Growth:
+      description: "Capacity of the nodes that a cluster may still add. Only CPU and memory are limited, as each node brings its own storage and pod slots."
+      type: object
+      required: [cpuMillis, memoryBytes, nodeCpuMillis, nodeMemoryBytes]
+      properties:
+        cpuMillis: {type: integer, description: "CPU of all of them together, millicores"}
+        memoryBytes: {type: integer, description: memory of all of them together}
+        nodeCpuMillis: {type: integer, description: "CPU of the largest one, millicores"}
+        nodeMemoryBytes: {type: integer, description: memory of the largest one}
+    InputFinding:
+      description: A reason for which the input is refused.
+      type: object
+      required: [message]
+      properties:
+        code: {type: string, description: "as the manual lists it under \"Rejected input\"; absent = the reason has none"}
+        path: {type: string, description: "the field; absent = the whole input"}
+        line: {type: integer, description: "from 1; absent = not known"}
+        column: {type: integer, description: "from 1; absent = not known"}
+        message: {type: string}
+    Lane:
+      description: "The clusters of a component over time, oldest first."
+      type: object
+      required: [component, stays]
+      properties:
+        component: {type: string}
+        stays: {type: array, items: {$ref: "#/components/schemas/Stay"}}
+    LoginMethod:
+      description: "The kinds of login, as the console learns them."
+      enum: [none, token, oidc, kubernetes]
+    MetricCurve:
+      description: "The values of a metric. A point is a pair of seconds since 1970 and a value, which holds until the next point."
+      type: object
+      required: [metric, unit, past, forecast, outlook]
+      properties:
+        metric: {type: string}
+        unit: {type: string}
+        past: {type: array, items: {type: array, items: {type: number}}, description: ends with the present value}
+        forecast: {type: array, items: {type: array, items: {type: number}}}
+        outlook: {$ref: "#/components/schemas/Outlook", description: where the forecast comes from}
+    Move:
+      description: A component was placed in a cluster.
+      type: object
+      required: [application, component, at, to, cause, why]
+      properties:
+        application: {type: string}
+        component: {type: string}
+        at: {type: string, format: date-time, description: when the lead decided it}
+        from: {type: string, description: "absent = this is the first placement"}
+        to: {type: string}
+        cause: {type: string, description: "such as `ClusterLost`, `BetterOffer` or `WishChanged`; `Unknown` for old moves"}
+        why: {type: string}
+        arrived: {type: string, format: date-time, description: "when the new copy served; absent = not yet, or never"}
+    MoveGroup:
+      description: "Moves that followed each other closely, for one cause."
+      type: object
+      required: [at, cause, count, served, moves]
+      properties:
+        at: {type: string, format: date-time, description: the time of the first move}
+        cause: {type: string}
+        cluster: {type: string, description: "the cluster that was lost or drained; absent = the cause is another"}
+        count: {type: integer}
+        served: {type: integer, description: the number of moves whose new copy has served}
+        longestSeconds: {type: number, description: "the longest time until a new copy served; absent = none has served"}
+        moves: {type: array, items: {$ref: "#/components/schemas/Move"}, description: the first few moves}
+    MovePage:
+      type: object
+      required: [items, total]
+      properties:
+        items: {type: array, items: {$ref: "#/components/schemas/Move"}}
+        total: {type: integer, description: the number of items on all pages}
+        next: {type: string, description: "the value of `after` for the next page; absent on the last one"}
+    Namespaces:
+      description: A set of namespaces.
+      type: object
+      required: [all, names]
+      properties:
+        all: {type: boolean, description: "whether every namespace belongs to the set, also those that do not exist yet"}
+        names: {type: array, items: {type: string}, description: the members if not all}
+    Offer:
+      description: "A move to a cluster, with its gain in per cent."
+      type: object
+      required: [cluster, percent]
+      properties:
+        cluster: {type: string}
+        percent: {type: number}
+    Offers:
+      description: "The moves of a component that are worth making. Score judges them where the lead cannot: it knows how readings have run and how they go on, and whether a tie is news."
+      type: object
+      required: [from, worthwhile]
+      properties:
+        from: {type: string, description: "the cluster that has the component; empty = it has none or several"}
+        worthwhile: {type: array, items: {$ref: "#/components/schemas/Offer"}, description: the best first}
+        heldBack: {type: string, description: "why the best cluster is not among them although its values are better; absent = there is no such reason"}
+    Outlook:
+      description: The origins of coming values.
+      enum: [None, Calendar, PastWeek]
+    Overview:
+      description: The first page.
+      type: object
+      required: [applications, components, serving, needAttention, findings, clusters, moves, moving, savings]
+      properties:
+        applications: {type: integer}
+        components: {type: integer}
+        serving: {type: integer, description: the number of components that serve or have finished their work}
+        needAttention: {type: integer, description: "the number of components that are Pending, NotAvailable or Stalled, and of applications that are Disconnected"}
+        findings: {type: array, items: {$ref: "#/components/schemas/FindingGroup"}}
+        clusters: {type: array, items: {$ref: "#/components/schemas/ClusterCard"}}
+        moves: {type: array, items: {$ref: "#/components/schemas/MoveGroup"}, description: the newest groups of moves}
+        moving: {type: array, items: {$ref: "#/components/schemas/RunningMove"}, description: the first few components whose new copy starts now}
+        savings: {$ref: "#/components/schemas/SavingsLine", description: of the last 24 hours}
+    Period:
+      description: The sums of an hour or a day that begins at a time.
+      type: object
+      required: [at, used, baseline]
+      properties:
+        at: {type: string, format: date-time}
+        used: {$ref: "#/components/schemas/Consumption"}
+        baseline: {$ref: "#/components/schemas/Consumption"}
+    Place:
+      description: The present and the future cluster of a component.
+      type: object
+      required: [component]
+      properties:
+        component: {type: string, description: name of the component}
+        now: {type: string, description: "the present cluster; absent = none"}
+        then: {type: string, description: "the future cluster; absent = none"}
+    Points:
+      description: What one objective adds to a total.
+      type: object
+      required: [objective, weight, points, value]
+      properties:
+        objective: {type: string}
+        weight: {type: number}
+        points: {type: number, description: from 0 to the weight}
+        value: {type: string, description: the compared value with its unit}
+    PredictedMove:
+      description: A component that would run elsewhere.
+      type: object
+      required: [application, component, to, why]
+      properties:
+        application: {type: string}
+        component: {type: string}
+        from: {type: string, description: "its cluster without the change; absent = it has none"}
+        to: {type: string}
+        why: {type: string}
+    Preview:
+      description: What a change of an application would do if it were made now.
+      type: object
+      required: [application, places, deletions, endedCalls, replacements, unlinked, warnings, diff]
+      properties:
+        application: {type: string}
+        generation: {type: integer, description: "the one in force, for `If-Match`; absent = the application was never published"}
+        places: {type: array, items: {$ref: "#/components/schemas/Place"}, description: the present and the future cluster of each component}
+        explanation: {$ref: "#/components/schemas/AppExplanation", description: the reasons; absent for a deletion}
+        deletions: {type: array, items: {$ref: "#/components/schemas/Deletion"}, description: "the objects that would be deleted, claims first"}
+        endedCalls: {type: array, items: {type: string}, description: the calls that would no longer be linked}
+        replacements: {type: array, items: {type: string}, description: the objects that would be deleted and created again}
+        unlinked: {type: array, items: {type: string}, description: the calls that cannot be linked}
+        warnings: {type: array, items: {type: string}}
+        diff: {type: string, description: "a unified diff in which the values of Secrets are masked; empty = nothing would change"}
+    ProblemDetails:
+      description: "A refusal or failure, as RFC 9457 describes it."
+      type: object
+      required: [type, title, status, detail, findings]
+      properties:
+        type: {type: string}
+        title: {type: string}
+        status: {type: integer}
+        detail: {type: string}
+        findings: {type: array, items: {$ref: "#/components/schemas/InputFinding"}}
+    Range:
+      description: The lowest and the highest of some values.
+      type: object
+      required: [low, high]
+      properties:
+        low: {type: number}
+        high: {type: number}
+    RankedCluster:
+      description: A cluster that could take the component.
+      type: object
+      required: [cluster, total, terms, why]
+      properties:
+        cluster: {type: string}
+        total: {type: number, description: "0 (worst) to 1 (best); a preferred tier and preferred limits come before it"}
+        terms: {type: array, items: {$ref: "#/components/schemas/Points"}}
+        why: {type: string, description: "why the component runs there, or why not"}
+    Ranking:
+      description: "Every cluster as a place for one component, scored now. Unlike a score sheet, it leaves out no cluster and no term."
+      type: object
+      required: [algorithm, gainNeeded, candidates, rejected]
+      properties:
+        cluster: {type: string, description: "where the component runs; absent = nowhere"}
+        algorithm: {$ref: "#/components/schemas/Algorithm"}
+        gainNeeded: {type: number, description: the gain in per cent from which it moves for a better offer}
+        candidates: {type: array, items: {$ref: "#/components/schemas/RankedCluster"}, description: "the clusters that could take it, the best first"}
+        rejected: {type: array, items: {$ref: "#/components/schemas/RejectedCluster"}, description: "the other clusters, by name"}
+    Receipt:
+      description: Says where Kafka keeps a change.
+      type: object
+      required: [topic, offset]
+      properties:
+        topic: {type: string}
+        offset: {type: integer}
+        application: {type: string, description: "absent = the change is not about one"}
+        generation: {type: integer, description: "that of the application once Intake has accepted the change; absent = Intake has not answered yet"}
+    RejectedCluster:
+      type: object
+      required: [cluster, code, why]
+      properties:
+        cluster: {type: string}
+        code: {type: string}
+        why: {type: string}
+    Rejection:
+      description: The reason why a cluster cannot take a component.
+      type: object
+      required: [cluster, code, text]
+      properties:
+        cluster: {type: string, description: name of the cluster}
+        code: {type: string, description: "stable CamelCase code: `TierMismatch`, `NotInAffinity`, `Cordoned`, `NotReady`, `InsufficientCapacity`, `ConstraintViolated`, `ValueUnknown`, `NotRegistered`, `PassedOver`"}
+        text: {type: string, description: one sentence with names and values}
+    ReservedShare:
+      description: "The shares of a cluster's CPU and memory that pods request, from 0 to 1."
+      type: object
+      required: [cpu, memory]
+      properties:
+        cpu: {type: number}
+        memory: {type: number}
+    Resources:
+      description: "An amount of node resources. May be negative as a difference (free = allocatable - requested)."
+      type: object
+      required: [cpuMillis, memoryBytes, storageBytes, pods]
+      properties:
+        cpuMillis: {type: integer, description: CPU in millicores}
+        memoryBytes: {type: integer, description: memory in bytes}
+        storageBytes: {type: integer, description: ephemeral storage in bytes}
+        pods: {type: integer, description: number of pods}
+    Rights:
+      description: What a user may do.
+      type: object
+      required: [view, change, operate]
+      properties:
+        view: {$ref: "#/components/schemas/Namespaces", description: the namespaces whose applications the user sees}
+        change: {$ref: "#/components/schemas/Namespaces", description: the namespaces in which the user may publish and delete applications that the user sees}
+        operate: {type: boolean, description: "whether the user may cordon, drain and change clusters"}
+    RollbackRequest:
+      description: "The version to go back to; absent = the one before the version in force."
+      type: object
+      properties:
+        generation: {type: integer}
+    RunningMove:
+      description: A component that has a copy in one cluster while its copy in another one starts.
+      type: object
+      required: [application, component, from, to]
+      properties:
+        application: {type: string}
+        component: {type: string}
+        from: {type: string}
+        to: {type: string}
+    SavingsLine:
+      description: "The sums of an application, of a namespace or of all."
+      type: object
+      required: [name, used, baseline, saved, moves, uncountedSeconds]
+      properties:
+        name: {type: string}
+        used: {$ref: "#/components/schemas/Consumption"}
+        baseline: {$ref: "#/components/schemas/Consumption"}
+        saved: {$ref: "#/components/schemas/Consumption", description: the baseline less the use; a loss is negative}
+        moves: {type: integer}
+        uncountedSeconds: {type: integer, description: "time between totals for which none was written; of several applications, the longest"}
+    SavingsLinePage:
+      type: object
+      required: [items, total]
+      properties:
+        items: {type: array, items: {$ref: "#/components/schemas/SavingsLine"}}
+        total: {type: integer, description: the number of items on all pages}
+        next: {type: string, description: "the value of `after` for the next page; absent on the last one"}
+    SavingsReport:
+      description: What applications used and saved. All amounts are estimates.
+      type: object
+      required: [estimates, baseline, since, total, namespaces, applications, period, periods, unknown]
+      properties:
+        estimates: {type: boolean}
+        baseline: {type: string, description: what the use is compared with}
+        since: {type: string, format: date-time}
+        countedFrom: {type: string, format: date-time, description: "start of the first total; absent = there is none"}
+        countedUntil: {type: string, format: date-time, description: "end of the last total; absent = there is none"}
+        total: {$ref: "#/components/schemas/SavingsLine"}
+        namespaces: {type: array, items: {$ref: "#/components/schemas/SavingsLine"}}
+        applications: {$ref: "#/components/schemas/SavingsLinePage"}
+        period: {type: string, description: "`hour` or `day`, the length of each of the periods"}
+        periods: {type: array, items: {$ref: "#/components/schemas/Period"}}
+        unknown: {type: object, additionalProperties: {type: array, items: {type: string}}, description: "for `money`, `energy` and `carbon`, the clusters that had no value at some time"}
+    SearchHit:
+      description: Something whose name contains the text of a search.
+      type: object
+      required: [kind, name]
+      properties:
+        kind: {type: string, description: "`application`, `component` or `cluster`"}
+        name: {type: string}
+        application: {type: string, description: absent for a cluster}
+    SearchHitPage:
+      type: object
+      required: [items, total]
+      properties:
+        items: {type: array, items: {$ref: "#/components/schemas/SearchHit"}}
+        total: {type: integer, description: the number of items on all pages}
+        next: {type: string, description: "the value of `after` for the next page; absent on the last one"}
+    Session:
+      description: Who the sender of a request is.
+      type: object
+      required: [login, rights, version]
+      properties:
+        login: {$ref: "#/components/schemas/LoginMethod", description: how users log in}
+        user: {type: string, description: "absent = nobody is logged in"}
+        expires: {type: string, format: date-time, description: "when the user's credential ends; absent = not known"}
+        rights: {$ref: "#/components/schemas/Rights"}
+        version: {type: string, description: that of the gateway}
+    Severity:
+      description: Whether somebody may have to act.
+      enum: [Normal, Warning, UNKNOWN]
+    ShownValue:
+      description: A value with its text for people.
+      type: object
+      required: [value, unit, text, state]
+      properties:
+        value: {type: number}
+        unit: {type: string}
+        text: {type: string}
+        state: {$ref: "#/components/schemas/FactState"}
+    Stay:
+      description: The time of a component in one cluster. Stays overlap while the new copy starts.
+      type: object
+      required: [cluster, why]
+      properties:
+        cluster: {type: string}
+        from: {type: string, format: date-time, description: "absent = since before the oldest record"}
+        until: {type: string, format: date-time, description: "absent = the stay goes on"}
+        cause: {type: string, description: "absent = not known"}
+        why: {type: string, description: "empty = not known"}
+    Step:
+      description: A value from a time on.
+      type: object
+      required: [from, value]
+      properties:
+        from: {type: string, format: date-time}
+        value: {type: number}
+    Term:
+      description: "One objective's part in a cluster's score."
+      type: object
+      required: [objective, unit, normalized, weight, contribution, state, source, parts]
+      properties:
+        objective: {type: string, description: the objective}
+        raw: {type: number, description: the value compared; absent when unknown}
+        unit: {type: string, description: its unit}
+        normalized: {type: number, description: "0 (worst) to 1 (best) among the feasible clusters of the same tier set"}
+        weight: {type: number, description: "0 to 1; all weights of a component sum to 1"}
+        contribution: {type: number, description: weight x normalized}
+        state: {$ref: "#/components/schemas/FactState", description: whether the value could be counted on}
+        source: {type: string, description: where the value came from}
+        observedAt: {type: string, format: date-time, description: absent when declared or unknown}
+        parts: {type: object, additionalProperties: {type: number}, description: "the values that a composite raw value was made of, by `io.qonnect.kb.cluster.Metric#id()`; empty for an objective of one metric"}
+        negligible: {type: number, description: "size below which values count as next to nothing; 0 = the value is above it"}
+    Tier:
+      description: Where in the continuum a cluster stands.
+      enum: [cloud, fog, edge, UNKNOWN]
+    UnplacedComponent:
+      description: A component that finds no cluster.
+      type: object
+      required: [application, component, why]
+      properties:
+        application: {type: string}
+        component: {type: string}
+        from: {type: string, description: "its cluster without the change; absent = it has none"}
+        why: {type: string}
+    ValueChange:
+      description: Another value of a cluster. Exactly one of factor and value is given.
+      type: object
+      required: [cluster, metric]
+      properties:
+        cluster: {type: string}
+        metric: {type: string, description: "an id such as `cost.node`, or a short name such as `price`"}
+        factor: {type: number, description: by how much the present value and its forecast are multiplied}
+        value: {type: string, description: "the new value with its unit, such as `0.20 EUR/h`"}
+    Version:
+      description: "An accepted wish of an application, without its content."
+      type: object
+      required: [generation, deleted]
+      properties:
+        generation: {type: integer, description: "its offset in `specs`"}
+        at: {type: string, format: date-time, description: "when it was published; absent = not known"}
+        author: {type: string, description: "who published it; absent = not said"}
+        deleted: {type: boolean, description: whether it is a deletion}
+    VersionDiff:
+      description: "A unified diff of two versions, in which the values of Secrets are masked; empty = they are the same."
+      type: object
+      required: [from, to, diff]
+      properties:
+        from: {type: integer}
+        to: {type: integer}
+        diff: {type: string}
+    VersionPage:
+      type: object
+      required: [items, total]
+      properties:
+        items: {type: array, items: {$ref: "#/components/schemas/Version"}}
+        total: {type: integer, description: the number of items on all pages}
+        next: {type: string, description: "the value of `after` for the next page; absent on the last one"}
+    WeightChange:
+      description: Other weights of an application. Objectives that are not named weigh 0.
+      type: object
+      required: [application, weights]
+      properties:
+        application: {type: string, description: "`namespace/name`"}
+        weights: {type: object, additionalProperties: {type: number}}
+    WhatIfAnswer:
+      description: "What a change would bring about once all has settled, compared with what happens without the change."
+      type: object
+      required: [moves, unplaced, blocked, before, after, change, remarks, commands]
+      properties:
+        moves: {type: array, items: {$ref: "#/components/schemas/PredictedMove"}}
+        unplaced: {type: array, items: {$ref: "#/components/schemas/UnplacedComponent"}, description: "components that would have no cluster, or would have to leave theirs and find no other"}
+        blocked: {type: array, items: {$ref: "#/components/schemas/BlockedComponent"}, description: what would be left in a drained cluster}
+        contested: {type: array, items: {type: string}, description: clusters that more components want than fit; which of them get the room can be a race}
+        before: {$ref: "#/components/schemas/Consumption", description: what all components use per hour without the change}
+        after: {$ref: "#/components/schemas/Consumption", description: what they would use per hour with the change}
+        change: {$ref: "#/components/schemas/Consumption", description: "the difference, over the components for which both amounts are known"}
+        remarks: {type: array, items: {type: string}}
+        commands: {type: array, items: {type: string}, description: the commands that make the change real}
+    WhatIfQuestion:
+      description: "Changes that are imagined to happen now, all at once. A list that is left out is empty."
+      type: object
+      properties:
+        lost: {type: array, items: {type: string}, description: clusters that fall silent and do not return}
+        drained: {type: array, items: {type: string}, description: clusters that an operator drains}
+        cordoned: {type: array, items: {type: string}, description: clusters that take nothing new}
+        values: {type: array, items: {$ref: "#/components/schemas/ValueChange"}}
+        added: {type: array, items: {$ref: "#/components/schemas/AddedCluster"}}
+        weights: {type: array, items: {$ref: "#/components/schemas/WeightChange"}}
