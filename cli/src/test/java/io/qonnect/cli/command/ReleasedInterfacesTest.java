@@ -25,19 +25,29 @@ class ReleasedInterfacesTest {
     private static final Set<String> PROSE = Set.of("description", "summary", "example", "examples");
 
     static List<Path> releases() throws IOException {
-        return ReleasedOutputTest.releases().stream().filter(release -> Files.exists(release.resolve("openapi.yaml"))).toList();
+        return ReleasedOutputTest.releases().stream()
+                .filter(release -> Files.exists(release.resolve("openapi.yaml")))
+                .toList();
     }
 
     @ParameterizedTest
     @MethodSource("releases")
     void keepsEveryOperationParameterAndFieldOfTheApi(Path release) throws IOException {
-        assertThat(missing("", read(release.resolve("openapi.yaml")), read(Path.of("../gateway/src/main/resources/openapi.yaml")))).isEmpty();
+        assertThat(missing(
+                        "",
+                        read(release.resolve("openapi.yaml")),
+                        read(Path.of("../gateway/src/main/resources/openapi.yaml"))))
+                .isEmpty();
     }
 
     @ParameterizedTest
     @MethodSource("releases")
     void keepsEveryFieldOfTheDefinition(Path release) throws IOException {
-        assertThat(missing("", read(release.resolve("application-crd.yaml")), read(Path.of("../charts/qonnect-control/files/application-crd.yaml")))).isEmpty();
+        assertThat(missing(
+                        "",
+                        read(release.resolve("application-crd.yaml")),
+                        read(Path.of("../charts/qonnect-control/files/application-crd.yaml"))))
+                .isEmpty();
     }
 
     /** A hub would publish a resource again if its hash differed from that of the stored wish. */
@@ -47,16 +57,26 @@ class ReleasedInterfacesTest {
         FederationView view = new FederationView();
         ReleasedOutputTest.records(release).forEach(view::accept);
 
-        assertThat(Json.mapper().readTree(release.resolve("hub-resources.json").toFile()).path("items")).isNotEmpty().allSatisfy(resource -> {
-            ObjectNode document = ((ObjectNode) resource).without("status");
-            document.withObject("/metadata").retain("name", "namespace");
-            Application application = ApplicationReader.read(Json.bytes(document)).orElseThrow();
-            assertThat(view.wishes().get(application.key())).extracting(Wish::hash).isEqualTo(ApplicationSpecHasher.of(application.spec()));
-        });
+        assertThat(Json.mapper()
+                        .readTree(release.resolve("hub-resources.json").toFile())
+                        .path("items"))
+                .isNotEmpty()
+                .allSatisfy(resource -> {
+                    ObjectNode document = ((ObjectNode) resource).without("status");
+                    document.withObject("/metadata").retain("name", "namespace");
+                    Application application =
+                            ApplicationReader.read(Json.bytes(document)).orElseThrow();
+                    assertThat(view.wishes().get(application.key()))
+                            .extracting(Wish::hash)
+                            .isEqualTo(ApplicationSpecHasher.of(application.spec()));
+                });
     }
 
     private static JsonNode read(Path file) throws IOException {
-        return StrictDocumentParser.readAll(Files.readAllBytes(file)).orElseThrow().get(0).value();
+        return StrictDocumentParser.readAll(Files.readAllBytes(file))
+                .orElseThrow()
+                .get(0)
+                .value();
     }
 
     /** Returns the paths of what the released document has and the present one lacks. Additions and prose are free. */
@@ -64,11 +84,14 @@ class ReleasedInterfacesTest {
         if (released.isObject() && present.isObject()) {
             return released.properties().stream()
                     .filter(field -> !(PROSE.contains(field.getKey()) && !path.endsWith("/properties")))
-                    .flatMap(field -> missing(path + "/" + field.getKey(), field.getValue(), present.path(field.getKey())));
+                    .flatMap(field ->
+                            missing(path + "/" + field.getKey(), field.getValue(), present.path(field.getKey())));
         }
         if (released.isArray()) {
             return released.valueStream()
-                    .filter(item -> present.valueStream().allMatch(other -> missing(path, item, other).findAny().isPresent()))
+                    .filter(item -> present.valueStream()
+                            .allMatch(other ->
+                                    missing(path, item, other).findAny().isPresent()))
                     .map(item -> path + " lacks " + item);
         }
         return released.equals(present) ? Stream.empty() : Stream.of(path);

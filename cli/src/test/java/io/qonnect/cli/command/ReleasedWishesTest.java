@@ -93,7 +93,7 @@ class ReleasedWishesTest {
     /**
      * Returns a spec without its field {@code converted}, which a backup omits. That field holds notes on the
      * conversion from the format of the QONNECT paper. A restored wish is a new version, so it follows what pods use.
-*/
+     */
     private static JsonNode effect(ApplicationSpec spec) {
         return Json.mapper().<ObjectNode>valueToTree(spec).without(List.of("converted", "followsUse"));
     }

@@ -413,7 +413,8 @@ public final class OutputReconciler {
      */
     private static @Nullable Command render(AppKey key, Copy copy, CopyObjects objects, @Nullable Wish wish) {
         if (copy.state() == CopyState.Retired) {
-            return CopyCommandRenderer.retire(key, copy, objects);
+            Command stop = CopyCommandRenderer.retire(key, copy, objects);
+            return wish == null ? stop : CopyCommandRenderer.withSkippedObjects(stop, wish);
         }
         if (wish == null || wish.spec() == null || wish.generation() != copy.generation()) {
             return null;

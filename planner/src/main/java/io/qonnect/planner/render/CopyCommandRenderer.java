@@ -97,10 +97,12 @@ public final class CopyCommandRenderer {
     public static Command withOutsideObjects(Command command, Wish wish, CopyObjects objects) {
         Map<String, String> takeOver = new TreeMap<>(wish.transfersOrNone().from());
         takeOver.keySet().retainAll(objects.listed());
-        return withSkippedObjects(command.withTakeOver(takeOver), wish); }
+        return withSkippedObjects(command.withTakeOver(takeOver), wish);
+    }
 
-/** Tells a command to leave alone the objects that a mark of Argo CD or Flux skips. */
-public static Command withSkippedObjects(Command command, Wish wish) {
-return command.withSkipped(wish.wanted().map(ApplicationSpec::skippedObjects).orElse(List.of()));
+    /** Tells a command to leave alone the objects that a mark of Argo CD or Flux skips. */
+    public static Command withSkippedObjects(Command command, Wish wish) {
+        return command.withSkipped(
+                wish.wanted().map(ApplicationSpec::skippedObjects).orElse(List.of()));
     }
 }

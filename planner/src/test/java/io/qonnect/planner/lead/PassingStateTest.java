@@ -168,6 +168,20 @@ class PassingStateTest {
         assertThat(shop.states()).containsExactly("web@a:Serving", "web@b:Retired");
     }
 
+    @Test
+    void addressSurvivesItsHandOverToAComponentInAnotherCluster() {
+        shop.publish(WEB, "web a=0.9 b=0.5");
+        address("a", CopyCondition.Available, "192.0.2.1");
+
+        shop.publish(spec("", component("site", "", deployment("web"))), "site b=0.9 a=TierMismatch");
+        shop.reports("site", "b", report -> report.withEntries(Map.of("Service/web", List.of())));
+        shop.lead.pass(shop.lead.progressDeadline());
+        assertThat(shop.states()).containsExactly("site@b:Serving", "web@a:Serving");
+
+        shop.reports("site", "b", report -> report.withEntries(Map.of("Service/web", List.of("192.0.2.2"))));
+        assertThat(shop.states()).containsExactly("site@b:Serving", "web@a:Retired");
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {

@@ -8,6 +8,7 @@ import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionDraft;
 import io.qonnect.planner.copies.draft.ObservedCopy;
 import io.qonnect.planner.copies.facts.ObjectTakers;
+import io.qonnect.planner.copies.facts.RecentState;
 import io.qonnect.planner.copies.jobs.CronJobRule;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -104,7 +105,20 @@ public final class ObjectHandoverCheck {
         if (new CronJobRule(draft).isFinishing(draft.copy(donor.component(), donor.cluster()), id)) {
             return true;
         }
-        return !draft.isDone(recipient) && (!servesElsewhere(draft, recipient) || isCalled(draft, donor, id));
+        return !draft.isDone(recipient)
+                && (!servesElsewhere(draft, recipient)
+                        || isCalled(draft, donor, id)
+                        || lacksAddress(draft, donor, recipient));
+    }
+
+    /** Whether users still reach an object at the donor, while the recipient's object in another cluster has no address. */
+    private static boolean lacksAddress(DecisionDraft draft, CopyObjects donor, String recipient) {
+        CopyDraft old = draft.copy(donor.component(), donor.cluster());
+        CopyDraft successor = draft.targetCopy(recipient);
+        return old != null
+                && successor != null
+                && RecentState.mayStillServe(draft, old)
+                && RecentState.missingAddress(draft, old, successor).isPresent();
     }
 
     private static boolean servesElsewhere(DecisionDraft draft, String recipient) {

@@ -7,6 +7,7 @@ import io.qonnect.kb.decision.CopyObjects;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.report.CopyCondition;
+import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.CopyLimits;
 import io.qonnect.planner.copies.draft.DecisionDraft;
 import io.qonnect.planner.copies.draft.ObservedCopy;
@@ -72,7 +73,9 @@ public final class ObjectTakers {
                 .filter(copy -> copy.cluster().equals(donor.cluster()))
                 .toList();
         return beside.isEmpty()
-                ? copies.stream().noneMatch(copy -> hasServed(draft, copy, report(draft, wish, copy)))
+                ? copies.stream()
+                        .noneMatch(copy -> hasServed(draft, copy, report(draft, wish, copy))
+                                && !lacksAddress(draft, donor, report(draft, wish, copy)))
                 : beside.stream().noneMatch(copy -> hasTaken(donor, report(draft, wish, copy)));
     }
 
@@ -99,6 +102,13 @@ public final class ObjectTakers {
                         || (donor.all().stream().anyMatch(ObjectIds::isClaim)
                                 && taker.hasBegun()
                                 && taker.wanted() > 0));
+    }
+
+    private static boolean lacksAddress(DecisionDraft draft, CopyObjects donor, @Nullable ObservedCopy taker) {
+        CopyDraft old = draft.copy(donor.component(), donor.cluster());
+        return old != null
+                && RecentState.mayStillServe(draft, old)
+                && RecentState.addressMissingIn(draft, old, taker).isPresent();
     }
 
     private static boolean hasServed(DecisionDraft draft, Copy copy, @Nullable ObservedCopy taker) {

@@ -65,13 +65,17 @@ public final class RecentState {
 
     /** Describes the first object that has an address in the old copy, and none in its successor; empty = none. */
     public static Optional<String> missingAddress(DecisionDraft draft, CopyDraft old, CopyDraft successor) {
-        ObservedCopy observed = lastReport(draft, successor.before);
+        return addressMissingIn(draft, old, lastReport(draft, successor.before))
+                .map(object -> object.replace('/', ' ') + " has no address in " + successor.cluster);
+    }
+
+    /** Returns the first object that has an address in the old copy, and none in another copy's report. */
+    static Optional<String> addressMissingIn(DecisionDraft draft, CopyDraft old, @Nullable ObservedCopy observed) {
         return shown(draft, old, RecentReports.Address.class).stream()
                 .map(RecentReports.Address::object)
                 .filter(object ->
                         observed != null && List.of().equals(observed.entries().get(object)))
                 .sorted()
-                .map(object -> object.replace('/', ' ') + " has no address in " + successor.cluster)
                 .findFirst();
     }
 

@@ -9,6 +9,7 @@ import io.qonnect.planner.copies.draft.DecisionCause;
 import io.qonnect.planner.copies.draft.DecisionDraft;
 import io.qonnect.planner.copies.draft.ObservedCopy;
 import io.qonnect.planner.copies.facts.ComponentData;
+import io.qonnect.planner.copies.facts.CopyJobs;
 import io.qonnect.planner.copies.facts.RecentState;
 import io.qonnect.planner.copies.lifecycle.CallReadinessRule;
 import java.util.Optional;
@@ -64,7 +65,7 @@ public final class CopyDeadlineRule {
     /**
      * Lets another running copy take over from a serving copy that breaks while a newer application version is moving
      * the component to another cluster. The broken copy's cluster is not recorded as failed, because the newest version
-     * was not tried there.
+     * was not tried there. A copy that may recover stays if it has the only address or a running Job.
      */
     private static void fallBackIfBroken(DecisionDraft draft, CopyDraft copy) {
         CopyDraft target = draft.targetCopy(copy.component);
@@ -77,6 +78,9 @@ public final class CopyDeadlineRule {
         draft.copiesOf(copy.component).stream()
                 .filter(c -> c != copy && (c.is(CopyState.Serving) || c.is(CopyState.Draining)))
                 .filter(c -> draft.hasReadyPods(c) && ComponentData.hasData(draft, c))
+                .filter(c -> !RecentState.mayStillServe(draft, copy)
+                        || (RecentState.missingAddress(draft, copy, c).isEmpty()
+                                && CopyJobs.running(draft, copy).isEmpty()))
                 .findFirst()
                 .ifPresent(other -> {
                     if (other.is(CopyState.Draining)) {
