@@ -38,6 +38,27 @@ class AgentSettingsTest {
         }
     }
 
+    @Test
+    void retainsClaimsOnlyIfAPeriodIsSet() {
+        assertThat(Objects.requireNonNull(withRetention("").settings()).claimRetention())
+                .isZero();
+        assertThat(Objects.requireNonNull(withRetention("24h").settings()).claimRetention())
+                .isEqualTo(Duration.ofDays(1));
+        assertThat(withRetention("a day").problems())
+                .containsExactly(
+                        "QONNECT_CLAIM_RETENTION is \"a day\"; it must be a span of time with its unit, such as 24h.");
+    }
+
+    private static AgentSettings.ParseResult withRetention(String period) {
+        return AgentSettings.of(Map.of(
+                "QONNECT_BOOTSTRAP_SERVERS",
+                "localhost:9092",
+                "QONNECT_CLUSTER",
+                "edge-7",
+                "QONNECT_CLAIM_RETENTION",
+                period));
+    }
+
     private static AgentSettings.ParseResult withLatency(String to) {
         return AgentSettings.of(Map.of(
                 "QONNECT_BOOTSTRAP_SERVERS", "localhost:9092", "QONNECT_CLUSTER", "edge-7", "QONNECT_LATENCY_TO", to));

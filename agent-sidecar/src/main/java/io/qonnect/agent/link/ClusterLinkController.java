@@ -197,6 +197,7 @@ public final class ClusterLinkController {
             // apply the newest cross-cluster links, as the original ones may have been replaced while this task was
             // queued
             Links links = taskExecutor.read(() -> Objects.requireNonNullElse(state.tried, wanted));
+            state.applier.setPartners(taskExecutor.read(() -> loop.handoverPartners(application)));
             ApiFailure failure = apply(state.applier, links);
             taskExecutor.runInLoop(() -> applied(links, state, failure));
         });

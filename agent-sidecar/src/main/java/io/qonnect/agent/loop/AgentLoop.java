@@ -15,6 +15,7 @@ import io.qonnect.agent.reconcile.ComponentReconciler;
 import io.qonnect.agent.reconcile.ReconcileContext;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
+import io.qonnect.agent.reconcile.handover.HandoverPartners;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
@@ -157,6 +158,10 @@ public final class AgentLoop {
                 startWork(key, state);
             }
         });
+    }
+
+    public HandoverPartners handoverPartners(AppKey application) {
+        return handovers.partnersOf(application);
     }
 
     public ObservedCluster watched() {

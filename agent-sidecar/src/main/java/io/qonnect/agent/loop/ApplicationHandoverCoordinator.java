@@ -5,10 +5,13 @@ import io.qonnect.agent.inventory.InventoryEntry;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.reconcile.ComponentReconciler;
 import io.qonnect.agent.reconcile.handover.ApplicationHandover;
+import io.qonnect.agent.reconcile.handover.HandoverPartners;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.KeyRanges;
+import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
@@ -57,6 +60,21 @@ final class ApplicationHandoverCoordinator {
             }
         });
         return promised;
+    }
+
+    HandoverPartners partnersOf(AppKey application) {
+        Set<String> givers = new TreeSet<>();
+        Set<String> takers = new TreeSet<>();
+        KeyRanges.componentsIn(application.namespace(), components).forEach((key, state) -> {
+            Collection<String> from =
+                    state.command == null ? List.of() : state.command.takeOver().values();
+            if (key.application().equals(application)) {
+                givers.addAll(from);
+            } else if (from.contains(application.name())) {
+                takers.add(key.application().name());
+            }
+        });
+        return new HandoverPartners(givers, takers);
     }
 
     /** Reads again the inventories that a command may have changed as their taker, and lets the givers act on them. */

@@ -176,7 +176,7 @@ final class ObjectSurveyor {
         List<ObjectNote> changed = ChangedFieldFinder.find(command, reconciler.api());
         editor.updateDetails(details -> details.withNotes(ObjectNote.Kind.FieldChanged, changed));
         return hasClaims(command, editor.entry())
-                && new ClaimTracker(reconciler.api(), reconciler.actions(), command, editor).track();
+                && new ClaimTracker(reconciler.api(), reconciler.deleter(editor), command, editor).track();
     }
 
     private void ended(ComponentKey key, AppInventory inventory, boolean rerun, long pauseMillis) {

@@ -98,8 +98,11 @@ final class ObsoleteObjectPruner {
     void seen(ComponentState state, @Nullable InventoryEntry entry, ComponentReport seen) {
         PruneState prune = state.pruneState;
         Command command = state.command;
-        prune.available =
-                command != null && seen.stamp().equals(command.stamp()) && seen.condition() == CopyCondition.Available;
+        prune.available = command != null
+                && seen.stamp().equals(command.stamp())
+                && seen.condition() == CopyCondition.Available
+                // during a repair, a person may have scaled the successor to zero so that the old pods serve
+                && !(command.paused() && seen.readyReplicas() == 0);
         if (entry == null
                 || entry.details().stillInUse().isEmpty()
                 || state.working

@@ -104,6 +104,11 @@ public final class ComponentReconciler {
         return actions;
     }
 
+    /** Returns a deleter for one step of work on the editor's component. */
+    public ObjectDeleter deleter(InventoryEditor editor) {
+        return new ObjectDeleter(api, retention, actions, editor);
+    }
+
     public ClaimRetention retention() {
         return retention;
     }
@@ -166,7 +171,7 @@ public final class ComponentReconciler {
                     inventoryWriter.writeAhead(effective, known, before, namespaceMissing, read.keySet(), details);
             editor = new InventoryEditor(api, command.component(), written.inventory());
             read.putAll(written.read());
-            ObjectDeleter deleter = new ObjectDeleter(api, retention, actions, editor);
+            ObjectDeleter deleter = deleter(editor);
             ComponentObjectRemover remover =
                     new ComponentObjectRemover(api, objectLabels, effective, editor, deleter, context);
             if (command.action() != Command.Action.Run) {

@@ -1,6 +1,7 @@
 package io.qonnect.agent.reconcile;
 
 import io.qonnect.agent.inventory.AppInventory;
+import io.qonnect.agent.inventory.CreatedJob;
 import io.qonnect.agent.inventory.EntryDetails;
 import io.qonnect.agent.inventory.InventoryEntry;
 import io.qonnect.agent.inventory.ObjectRef;
@@ -14,6 +15,7 @@ import io.qonnect.kb.command.Command;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -60,7 +62,7 @@ final class InventoryWriter {
                 runs ? Command.Action.Run : Command.Action.Stop,
                 List.copyOf(mayExist),
                 stays && before != null ? before.goneSince() : null,
-                keepsRunning && before != null ? before.jobs() : Map.of(),
+                jobsAhead(before, runs),
                 claimed,
                 before == null
                         ? List.of()
@@ -79,6 +81,19 @@ final class InventoryWriter {
         List<ObjectRef> unread =
                 refs.stream().filter(ref -> !alreadyRead.contains(ref)).toList();
         return next.equals(known) ? new WriteResult(known, Map.of()) : api.write(next, unread);
+    }
+
+    /**
+     * Returns the records of Jobs that stay valid. A component that starts again runs its Jobs again. One that stops keeps the
+     * records of its complete Jobs until it is gone, because another owner may still take these Jobs over.
+     */
+    private static Map<String, CreatedJob> jobsAhead(@Nullable InventoryEntry before, boolean runs) {
+        if (before == null || (runs && before.action() != Command.Action.Run)) {
+            return Map.of();
+        }
+        Map<String, CreatedJob> jobs = new TreeMap<>(before.jobs());
+        jobs.values().removeIf(job -> !runs && (job.end() == null || !job.end().complete()));
+        return jobs;
     }
 
     /**

@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Deletes the objects of one component. Every deletion goes through this class, which records it as an action and keeps
+ * Deletes the objects of one component. Each deletion is recorded as an action, and this class keeps
  * Kubernetes' garbage collector from taking volume claims that must stay.
  */
 public final class ObjectDeleter {
@@ -95,9 +95,14 @@ public final class ObjectDeleter {
 
     /** Deletes an object that is created again under its name. The claims that the object owns stay if they hold data. */
     public void deleteToReplace(JsonNode live, Deletion deletion) throws ApiFailure {
+        deleteToReplace(live, deletion, "the new version cannot be applied to it; it is created again");
+    }
+
+    /** Deletes an object like {@link #deleteToReplace(JsonNode, Deletion)}, for another cause than a new version. */
+    public void deleteToReplace(JsonNode live, Deletion deletion, String cause) throws ApiFailure {
         ObjectRef ref = ObjectRef.of(live);
         List<ObjectRef> spared = recordOwnedClaims(live);
-        delete(ref, spared, deletion, "the new version cannot be applied to it; it is created again");
+        delete(ref, spared, deletion, cause);
         spared.forEach(claim -> actions.record(
                 editor.component(),
                 ObjectAction.Kind.Retained,

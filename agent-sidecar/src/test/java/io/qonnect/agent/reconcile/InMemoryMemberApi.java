@@ -39,6 +39,8 @@ public final class InMemoryMemberApi implements MemberClusterApi {
             .thenComparing(ObjectRef::namespace)
             .thenComparing(ObjectRef::name);
 
+    private static final String EDITOR = "kubectl-patch";
+
     public final Map<ObjectRef, ObjectNode> objects = new TreeMap<>(IN_ANY_VERSION);
     public final Map<AppKey, AppInventory> inventories = new TreeMap<>();
     public final TreeSet<String> namespaces = new TreeSet<>();
@@ -67,6 +69,9 @@ public final class InMemoryMemberApi implements MemberClusterApi {
 
     /** Kinds that the agent may not delete. */
     final TreeSet<String> kept = new TreeSet<>();
+
+    /** Kinds that the agent may not list. */
+    public final TreeSet<String> unreadable = new TreeSet<>();
 
     /** Kinds that the cluster no longer serves. */
     public final TreeSet<String> removed = new TreeSet<>();
@@ -227,6 +232,7 @@ public final class InMemoryMemberApi implements MemberClusterApi {
         next.withObject("/metadata").remove(List.of("resourceVersion", "uid"));
         next.withObject("/metadata").set("managedFields", managed(next));
         keepOthers(next, live);
+        keepEdits(next, live);
         additions.addTo(next, live);
         ObjectNode before = live == null ? null : live.deepCopy();
         if (live != null && before != null) {
@@ -313,10 +319,67 @@ public final class InMemoryMemberApi implements MemberClusterApi {
         for (JsonNode entry : live == null ? MissingNode.getInstance() : live.at("/metadata/managedFields")) {
             if (!AgentOwnedFields.isManagedByAgent(entry)) {
                 next.withObject("/metadata").withArray("managedFields").add(entry);
-                if (live != null && entry.at("/fieldsV1/f:spec").has("f:replicas")) {
+                if (live != null
+                        && !entry.path("manager").asText().equals(EDITOR)
+                        && entry.at("/fieldsV1/f:spec").has("f:replicas")) {
                     next.withObject("/spec").set("replicas", live.at("/spec/replicas"));
                 }
             }
+        }
+    }
+
+    /** Keeps the status, and the fields that {@link #edit} has set and the apply does not have. */
+    private static void keepEdits(ObjectNode next, @Nullable ObjectNode live) {
+        if (live == null) {
+            return;
+        }
+        if (live.has("status")) {
+            next.set("status", live.get("status"));
+        }
+        for (JsonNode entry : live.at("/metadata/managedFields")) {
+            if (entry.path("manager").asText().equals(EDITOR)) {
+                keepFields(next, live, entry.path("fieldsV1"));
+            }
+        }
+    }
+
+    private static void keepFields(ObjectNode next, JsonNode live, JsonNode fields) {
+        fields.properties().forEach(field -> {
+            String name = field.getKey().substring("f:".length());
+            if (!field.getValue().isEmpty()) {
+                keepFields(next.withObjectProperty(name), live.path(name), field.getValue());
+            } else if (live.has(name)) {
+                next.putIfAbsent(name, live.get(name));
+            }
+        });
+    }
+
+    /** Changes an object as {@code kubectl patch} does: the patch's fields pass from the agent to another manager. */
+    public void edit(ObjectRef ref, ObjectNode mergePatch) {
+        ObjectNode live = Objects.requireNonNull(objects.get(ref));
+        merge(live, mergePatch);
+        live.withObject("/metadata").put("resourceVersion", Long.toString(++version));
+        ObjectNode fields = fields(mergePatch.deepCopy().without("status"));
+        if (!fields.isEmpty()) {
+            disown(AgentOwnedFields.tree(live), fields);
+            live.withObject("/metadata")
+                    .withArray("managedFields")
+                    .addObject()
+                    .put("manager", EDITOR)
+                    .put("operation", "Update")
+                    .set("fieldsV1", fields);
+        }
+    }
+
+    private static void disown(JsonNode owned, JsonNode fields) {
+        if (owned instanceof ObjectNode own) {
+            fields.properties().forEach(field -> {
+                if (field.getValue().isEmpty()) {
+                    own.remove(field.getKey());
+                } else {
+                    disown(own.path(field.getKey()), field.getValue());
+                }
+            });
         }
     }
 
@@ -459,7 +522,11 @@ public final class InMemoryMemberApi implements MemberClusterApi {
     }
 
     @Override
-    public List<JsonNode> list(String apiVersion, String kind, String namespace, String labelSelector) {
+    public List<JsonNode> list(String apiVersion, String kind, String namespace, String labelSelector)
+            throws ApiFailure {
+        if (unreadable.contains(kind)) {
+            throw new ApiFailure(403, "Forbidden", "the agent cannot list resource " + kind);
+        }
         return objects.entrySet().stream()
                 .filter(e -> e.getKey().kind().equals(kind)
                         && (namespace.isEmpty() || e.getKey().namespace().equals(namespace)))
@@ -523,7 +590,7 @@ public final class InMemoryMemberApi implements MemberClusterApi {
     public Optional<JsonNode> namespace(String name) {
         namespaceReads++;
         ObjectNode namespace = Json.mapper().createObjectNode();
-        ObjectNode metadata = namespace.putObject("metadata").put("name", name);
+        ObjectNode metadata = namespace.putObject("metadata").put("name", name).put("uid", "uid-of-" + name);
         if (ending.contains(name)) {
             metadata.put("deletionTimestamp", "2026-01-01T00:00:00Z");
         }

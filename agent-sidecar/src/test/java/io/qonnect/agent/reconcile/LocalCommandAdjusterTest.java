@@ -203,7 +203,8 @@ class LocalCommandAdjusterTest {
     }
 
     private List<String> configMaps() {
-        return api.list("v1", "ConfigMap", "shop", "").stream()
+        return api.objects.values().stream()
+                .filter(object -> ObjectRef.of(object).kind().equals("ConfigMap"))
                 .map(each -> each.at("/metadata/name").asText() + "="
                         + each.at("/data/format").asText())
                 .toList();

@@ -5,9 +5,9 @@ import io.qonnect.agent.inventory.BoundClaim;
 import io.qonnect.agent.inventory.CreatedJob;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.inventory.OperatorClaim;
-import io.qonnect.agent.reconcile.ActionLog;
 import io.qonnect.agent.reconcile.ComponentReconciler;
 import io.qonnect.agent.reconcile.InventoryEditor;
+import io.qonnect.agent.reconcile.ObjectDeleter;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.agent.reconcile.api.MemberClusterApi;
 import io.qonnect.agent.reconcile.jobs.JobRunPolicy;
@@ -27,14 +27,14 @@ import java.util.stream.Collectors;
  */
 public final class ClaimTracker {
     private final MemberClusterApi api;
-    private final ActionLog actions;
+    private final ObjectDeleter deleter;
     private final Command command;
     private final InventoryEditor editor;
     private final OwnedClaimFinder finder;
 
-    public ClaimTracker(MemberClusterApi api, ActionLog actions, Command command, InventoryEditor editor) {
+    public ClaimTracker(MemberClusterApi api, ObjectDeleter deleter, Command command, InventoryEditor editor) {
         this.api = api;
-        this.actions = actions;
+        this.deleter = deleter;
         this.command = command;
         this.editor = editor;
         this.finder =
@@ -159,9 +159,10 @@ public final class ClaimTracker {
                 if (live != null
                         && !ComponentReconciler.isDeleted(live)
                         && created(live).compareTo(created(claim)) < 0) {
-                    api.deleteAfterPods(ref, live);
-                    actions.recordDeletion(
-                            command.component(), ref, "it must run again to fill the new " + lost.text());
+                    deleter.deleteToReplace(
+                            live,
+                            () -> api.deleteAfterPods(ref, live),
+                            "it must run again to fill the new " + lost.text());
                 }
                 names.add(ref.name());
             }

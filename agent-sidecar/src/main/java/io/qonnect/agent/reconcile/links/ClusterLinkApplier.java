@@ -10,6 +10,7 @@ import io.qonnect.agent.reconcile.CommandOutcome;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.agent.reconcile.api.MemberClusterApi;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
+import io.qonnect.agent.reconcile.handover.HandoverPartners;
 import io.qonnect.kb.link.EndpointSliceFinder;
 import io.qonnect.kb.link.LinkObjectKind;
 import io.qonnect.kb.link.Links;
@@ -45,6 +46,8 @@ public final class ClusterLinkApplier {
      */
     private final Map<ObjectRef, Object> writtenFor = new TreeMap<>();
 
+    private HandoverPartners partners = HandoverPartners.NONE;
+
     public ClusterLinkApplier(MemberClusterApi api, OwnershipLabeler objectLabels, AppKey application) {
         this.api = api;
         this.objectLabels = objectLabels;
@@ -54,6 +57,14 @@ public final class ClusterLinkApplier {
     /** Registers objects that a previous agent process wrote, so that {@link #apply} deletes those no longer needed. */
     public void remember(Collection<ObjectRef> found) {
         found.forEach(ref -> written.putIfAbsent(ref, null));
+    }
+
+    /**
+     * Sets the applications with which this one exchanges objects. A link object that both sides need passes to the taker in
+     * place, so that a Service keeps its address and its endpoints when an application is renamed.
+     */
+    public void setPartners(HandoverPartners others) {
+        partners = others;
     }
 
     /** Makes the next {@link #apply} write every object, which puts back what others have changed. */
@@ -153,7 +164,12 @@ public final class ClusterLinkApplier {
                     422, "Invalid", ref.text() + " is no object that links of " + application + " may have");
         }
         Optional<JsonNode> live = api.get(ref);
+        boolean given = live.isPresent() && isLinkOfAny(live.get(), partners.givers());
+        if (!given && live.isPresent() && isLinkOfAny(live.get(), partners.takers())) {
+            return;
+        }
         if (live.isPresent()
+                && !given
                 && !objectLabels.isOf(live.get(), application)
                 && !objectLabels.isReleasedBy(live.get(), application)) {
             throw new ApiFailure(
@@ -178,6 +194,10 @@ public final class ClusterLinkApplier {
         }
         written.put(ref, object);
         writtenFor.put(ref, dependsOn);
+    }
+
+    private boolean isLinkOfAny(JsonNode live, Set<String> names) {
+        return names.stream().anyMatch(name -> objectLabels.isLinkOf(live, new AppKey(application.namespace(), name)));
     }
 
     private void write(ObjectNode object, JsonNode live, List<JsonNode> slices) throws ApiFailure {

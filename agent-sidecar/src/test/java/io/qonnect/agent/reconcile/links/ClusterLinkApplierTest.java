@@ -12,6 +12,7 @@ import io.qonnect.agent.reconcile.InMemoryMemberApi;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.agent.reconcile.api.MemberClusterApi;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
+import io.qonnect.agent.reconcile.handover.HandoverPartners;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.link.Endpoint;
 import io.qonnect.kb.link.ExportedPort;
@@ -312,6 +313,26 @@ class ClusterLinkApplierTest {
         assertThat(live(SLICE).at("/metadata/labels").has(Links.LINK)).isFalse();
 
         apply(slice("10.2.0.6", "{'port': 80}"));
+        assertThat(live(SLICE).at("/endpoints/0/addresses/0").asText()).isEqualTo("10.2.0.6");
+    }
+
+    @Test
+    void passesALinkToTheApplicationThatTakesOverWithoutDeletingIt() throws ApiFailure {
+        apply(slice("10.2.0.5", "{'port': 80}"));
+        JsonNode uid = live(SLICE).at("/metadata/uid");
+        AppKey store = AppKey.parse("shop/store");
+        ClusterLinkApplier taker = new ClusterLinkApplier(api, new OwnershipLabeler("qonnect"), store);
+        Links links =
+                new Links(store, new Stamp(1, 1), List.of(), List.of(slice("10.2.0.6", "{'port': 80}")), List.of());
+        assertThatThrownBy(() -> taker.apply(links)).isInstanceOf(ApiFailure.class);
+
+        taker.setPartners(new HandoverPartners(Set.of("shop"), Set.of()));
+        taker.apply(links);
+        appliers.values().forEach(giver -> giver.setPartners(new HandoverPartners(Set.of(), Set.of("store"))));
+        apply(slice("10.2.0.7", "{'port': 80}"));
+        apply();
+
+        assertThat(live(SLICE).at("/metadata/uid")).isEqualTo(uid);
         assertThat(live(SLICE).at("/endpoints/0/addresses/0").asText()).isEqualTo("10.2.0.6");
     }
 }
