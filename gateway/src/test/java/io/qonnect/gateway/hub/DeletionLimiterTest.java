@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class DeletionLimiterTest {
@@ -75,6 +76,29 @@ class DeletionLimiterTest {
         assertThat(limiter.verdict(held, List.of(held), any -> Optional.of(START), later))
                 .isEqualTo(Verdict.Hold);
         assertThat(limiter.verdict(held, List.of(held), any -> Optional.of(later), later))
+                .isEqualTo(Verdict.Pass);
+    }
+
+    @Test
+    void heldDeletionsOfAnotherNamespaceHoldNoLaterOne() {
+        HubResource own = new HubResource(
+                "bank",
+                "web",
+                "uid",
+                "1",
+                1,
+                START.plusSeconds(600),
+                List.of(HubResource.FINALIZER),
+                Map.of(),
+                false,
+                null,
+                "{}",
+                ResourceStatus.NONE);
+        List<HubResource> all = Stream.concat(
+                        IntStream.range(0, 6).mapToObj(number -> deleted(number, 0, ResourceStatus.NONE)),
+                        Stream.of(own))
+                .toList();
+        assertThat(limiter.verdict(own, all, any -> Optional.empty(), START.plusSeconds(603)))
                 .isEqualTo(Verdict.Pass);
     }
 }

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.change.OwnerRelease;
 import io.qonnect.testbed.federation.LocalHubCluster;
 import io.qonnect.testbed.kubernetes.ApiResource;
 import io.qonnect.testbed.process.Folders;
@@ -16,6 +17,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -61,13 +63,21 @@ class HubAccidentsIT {
         await().atMost(Fleet.PATIENCE)
                 .until(() ->
                         hub.api.get(ApiResource.NAMESPACES, null, namespace).isEmpty());
-        assertThat(running(2)).isEqualTo(before);
+        assertThat(hub.applications(namespace).values()).hasSize(2).allMatch(OwnerRelease::isReleased);
+        assertThat(hashes(running(2))).isEqualTo(hashes(before));
 
         hub.api.delete(LocalHubCluster.DEFINITIONS, null, "applications.qonnect.io");
         await().atMost(Fleet.PATIENCE)
                 .until(() ->
                         hub.api.list(LocalHubCluster.DEFINITIONS, null, null).isEmpty());
-        assertThat(hub.applications(namespace)).isEqualTo(before);
+        assertThat(hashes(hub.applications(namespace))).isEqualTo(hashes(before));
+    }
+
+    /** Returns the content of each application. An application gets a new generation when it loses or regains its owner. */
+    private static Map<String, String> hashes(Map<String, Wish> applications) {
+        return applications.entrySet().stream()
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey, entry -> entry.getValue().hash()));
     }
 
     @Test
@@ -85,7 +95,13 @@ class HubAccidentsIT {
         hub.awaitGone(namespace, "app-0");
         assertThat(hub.applications(namespace)).hasSize(7);
 
-        hub.operator.run("resume", "--deletions");
+        await().atMost(Fleet.PATIENCE)
+                .untilAsserted(() -> assertThat(hub.operator
+                                .run("resume", "--deletions", "--dry-run", "-n", namespace)
+                                .lines())
+                        .hasSize(6)
+                        .doesNotContain(namespace + "/app-0"));
+        hub.operator.run("resume", "--deletions", "-n", namespace);
         names.forEach(name -> hub.awaitGone(namespace, name));
         assertThat(hub.applications(namespace)).containsOnlyKeys("app-0");
     }
@@ -105,14 +121,14 @@ class HubAccidentsIT {
             copy(folder.resolve("backup"), data);
         });
         hub.awaitReason(namespace, "app-0", "Superseded");
-        assertThat(hub.applications(namespace)).isEqualTo(newest);
+        assertThat(hashes(hub.applications(namespace))).isEqualTo(hashes(newest));
 
         whileAway(() -> hub.local.etcd().replaceEmpty());
         hub.local.define();
         hub.createNamespace(namespace);
         hub.create(TestHub.resource(namespace, "later", "1"));
         hub.awaitReason(namespace, "later", "Serving");
-        assertThat(hub.applications(namespace)).isEqualTo(newest);
+        assertThat(hashes(hub.applications(namespace))).isEqualTo(hashes(newest));
     }
 
     private void whileAway(Runnable accident) {

@@ -20,6 +20,7 @@ import io.qonnect.testbed.kubernetes.ClusterApiClient;
 import io.qonnect.testbed.kubernetes.KubeOptions;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -50,7 +51,16 @@ final class TestHub implements AutoCloseable {
     }
 
     void startGateway() throws InterruptedException {
-        gateway = new FleetGateway(local.environment());
+        startGateway(Map.of());
+    }
+
+    /** Starts the gateway with further settings, such as a login, and returns it. */
+    FleetGateway startGateway(Map<String, String> settings) throws InterruptedException {
+        Map<String, String> environment = new HashMap<>(local.environment());
+        environment.putAll(settings);
+        FleetGateway started = new FleetGateway(environment);
+        gateway = started;
+        return started;
     }
 
     void stopGateway() {

@@ -83,11 +83,8 @@ final class CommandLineChanges implements ApplicationChangeService.Federation {
 
     /** Adds the error code, which is the one that a dead letter and the API would give. */
     static List<String> withCode(List<String> sentences, String code) {
-        return Stream.concat(sentences.stream(), Stream.of(codeLine(code))).toList();
-    }
-
-    static String codeLine(String code) {
-        return "Error code: " + code;
+        return Stream.concat(sentences.stream(), Stream.of("Error code: " + code))
+                .toList();
     }
 
     @Override

@@ -155,8 +155,9 @@ final class PublishInputOptions {
         if (read.isOk()) {
             return adopt ? read.orElseThrow().adopting() : read.orElseThrow();
         }
-        console.message(CommandLineChanges.codeLine(read.problems().get(0).code()));
-        console.message("Refused; nothing was published. " + read.problems().size() + " to correct:");
+
+        console.message("Error code: " + read.problems().get(0).code() + ". Refused; nothing was published. "
+                + read.problems().size() + " to correct:");
         List<String> sentences = new ArrayList<>(InputProblemFormatter.sentences(read.problems()));
         if (InputProblemFormatter.isPlainManifests(read.problems())) {
             sentences.add(missingNameHint(sources, console));

@@ -84,7 +84,7 @@ final class SpecPublisher {
         }
         end.sentences().forEach(this::printResult);
         if (end.outcome() == OperationProgress.Outcome.Pending) {
-            console.message("Accepted, and placed as soon as a cluster fits.");
+            console.message("Accepted. It goes on as soon as the cause above has ended.");
         }
         if (end.outcome() == OperationProgress.Outcome.LeftAlone) {
             console.message(
