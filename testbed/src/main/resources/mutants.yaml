@@ -100,7 +100,7 @@
 - name: goes-without-its-data
   breaks: 'a component with claims moves without its data'
   patches:
-    - source: io/qonnect/planner/copies/data/VolumePinningRule.java
+    - source: io/qonnect/planner/copies/facts/ComponentData.java
       find: 'return desired || stillBound ? home : null;'
       put: 'return desired || stillBound ? null : home;'
 
@@ -165,8 +165,8 @@
   breaks: 'an agent deletes a component when it reads a tombstone'
   patches:
     - source: io/qonnect/testbed/simulation/model/SimMemberCluster.java
-      find: '            if (entry != null && entry.value() instanceof byte[] bytes) {'
-      put: "            if (entry != null && entry.value() == null) {\n                ComponentKey gone = ComponentKey.parse(entry.key());\n                if (objects.running.containsKey(gone)) {\n                    objects.delete(new Command(gone, Stamp.NONE, 0, Command.Action.Stop, 0, List.of()));\n                }\n            }\n            if (entry != null && entry.value() instanceof byte[] bytes) {"
+      find: '} else if (entry != null && entry.value() instanceof byte[] bytes) {'
+      put: "} else if (entry != null && entry.value() == null) {\n                ComponentKey gone = ComponentKey.parse(entry.key());\n                if (objects.running.containsKey(gone)) {\n                    objects.delete(new Command(gone, Stamp.NONE, 0, Command.Action.Stop, 0, List.of()));\n                }\n            } else if (entry != null && entry.value() instanceof byte[] bytes) {"
 
 # Objects that change their component
 
@@ -174,8 +174,8 @@
   breaks: 'a copy is retired while another component still waits for its objects'
   patches:
     - source: io/qonnect/planner/copies/data/ObjectHandoverCheck.java
-      find: 'return !draft.input.facts().forgotten(donor.cluster)'
-      put: 'return donor.cluster.isEmpty()'
+      find: '|| (!draft.input.facts().forgotten(donor.cluster)'
+      put: '|| (donor.cluster.isEmpty()'
 
 - name: agent-prunes-what-is-held
   breaks: 'an agent deletes objects that it must keep for another component'
@@ -259,3 +259,72 @@
     - source: io/qonnect/qos/sheet/MoveTargetEvaluator.java
       find: 'gains.values().removeIf(gain -> gain < minImprovement || gain <= 0);'
       put: 'gains.values().removeIf(gain -> live || gain < minImprovement || gain <= 0);'
+
+# Claims in use
+
+- name: unlisted-claim-does-not-pin
+  breaks: 'a component fails over without a claim that it uses but does not list'
+  patches:
+    - source: io/qonnect/planner/copies/facts/ComponentData.java
+      find: 'return draft.input.spec().followsUse()'
+      put: 'return component.isEmpty()'
+
+- name: reported-claim-ignored
+  breaks: 'a component moves away from the claim that an operator has made for it'
+  patches:
+    - source: io/qonnect/planner/copies/data/ClaimUseRule.java
+      find: 'new TreeSet<>(RecentState.claims(draft, copy));'
+      put: 'new TreeSet<>();'
+
+- name: shared-claim-ignored
+  breaks: 'a component starts away from the component that lists its claim'
+  patches:
+    - source: io/qonnect/planner/copies/facts/SharedClaims.java
+      find: 'draft.input.claims().groupOf(component)'
+      put: 'List.<String>of()'
+
+# Objects that a version drops
+
+- name: prunes-what-pods-use
+  breaks: 'an agent deletes a dropped ConfigMap that a pod still mounts'
+  patches:
+    - source: io/qonnect/agent/reconcile/prune/DroppedObjectPolicy.java
+      find: 'if (user != null) {'
+      put: 'if (user != null && !facts.available()) {'
+
+- name: prunes-before-the-successor
+  breaks: 'an agent deletes a renamed workload while its successor is not ready'
+  patches:
+    - source: io/qonnect/agent/reconcile/prune/DroppedObjectPolicy.java
+      find: 'waits && !facts.available()'
+      put: 'waits && facts.hasClaims()'
+
+# Jobs, pauses, gaps and blips
+
+- name: job-not-awaited
+  breaks: 'a component moves while its Job runs'
+  patches:
+    - source: io/qonnect/planner/copies/facts/MoveHold.java
+      find: 'works && !forced ? forJob(draft, copy)'
+      put: 'works && forced ? forJob(draft, copy)'
+
+- name: pause-holds-nothing
+  breaks: 'a paused application moves for a better offer'
+  patches:
+    - source: io/qonnect/planner/copies/facts/MoveHold.java
+      find: 'serves && !forced ? forPause(draft)'
+      put: 'serves && forced ? forPause(draft)'
+
+- name: gap-ends-a-job
+  breaks: 'one report without a run ends the wait for a Job'
+  patches:
+    - source: io/qonnect/planner/copies/facts/CopyJobs.java
+      find: 'draft.input.limits().gap()'
+      put: '0'
+
+- name: blip-ends-a-wait
+  breaks: 'a new copy takes over without an address or a way, because the old one is not ready for a moment'
+  patches:
+    - source: io/qonnect/planner/copies/facts/RecentState.java
+      find: 'return downSince == null || downSince > blipStart(draft);'
+      put: 'return downSince == null;'

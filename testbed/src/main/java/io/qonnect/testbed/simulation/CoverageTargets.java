@@ -37,6 +37,12 @@ public final class CoverageTargets {
             "calls kept with a silent cluster",
             "objects handed over",
             "CronJob handed over",
+            "waited for a Job",
+            "placed with a shared claim",
+            "moved with a freed claim",
+            "dropped object kept in a stuck roll-out",
+            "fault ReportGap",
+            "fault ReadinessBlip",
             "event LogTrimmed",
             "event LogTrimFailed");
 

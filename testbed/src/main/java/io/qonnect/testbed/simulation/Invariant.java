@@ -61,8 +61,16 @@ public enum Invariant {
      * component.
      */
     Handover,
-    /** In a planned move, no run of a CronJob is duplicated, skipped or aborted. */
+    /** In a planned move, no Job and no run of a CronJob is duplicated, skipped or aborted. */
     Once,
+    /** A component stays with every claim that it uses, whoever lists or creates the claim. */
+    Pinned,
+    /** An object that a new version drops stays while a serving pod uses it, or while its successor does not serve. */
+    Pruning,
+    /** No planned move starts while an application is paused, or while the move would drop something that is in force. */
+    Held,
+    /** A short gap in a report, or a short failure of readiness, ends no wait. */
+    Blip,
     /**
      * Calls between components keep working. A move ends only when calls work over the new routes. A Service does not
      * lose its only endpoints just because the agent of their cluster stops reporting.

@@ -23,6 +23,7 @@ import io.qonnect.testbed.simulation.model.SimEtcd;
 import io.qonnect.testbed.simulation.model.SimKafkaTopics;
 import io.qonnect.testbed.simulation.model.SimLead;
 import io.qonnect.testbed.simulation.model.SimMemberCluster;
+import io.qonnect.testbed.simulation.model.SimPauseOperators;
 import io.qonnect.testbed.simulation.model.SimReadingSources;
 import io.qonnect.testbed.simulation.model.SimScoringTask;
 import io.qonnect.testbed.simulation.model.SimUsers;
@@ -150,6 +151,9 @@ public final class SimulatedFederation {
         clusters.keySet().forEach(c -> inputs.add(SimKafkaTopics.commands(c)));
         brokenCluster = BrokenCluster.draw(this);
         inputs.add(SimKafkaTopics.PLACEMENTS);
+        if (options.has(Feature.Holds)) {
+            inputs.add(SimKafkaTopics.ORDERS);
+        }
         assess = new SimClusterProfileTask(this);
         score = new SimScoringTask(this);
         for (int i = 1; i <= options.leads(); i++) {
@@ -261,6 +265,9 @@ public final class SimulatedFederation {
         score.start();
         if (hasReadings) {
             sources.start();
+        }
+        if (options.has(Feature.Holds)) {
+            new SimPauseOperators(this).run();
         }
         compact();
         users.runNextOperation();

@@ -1,8 +1,10 @@
 package io.qonnect.testbed.simulation;
 
 import io.qonnect.testbed.simulation.faults.Fault;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -19,6 +21,7 @@ import java.util.stream.Collectors;
  * @param calmSeconds time limit for converging in the second phase, which has no faults
  * @param strikeMillis longest pause between two timed faults
  * @param faults rate of each {@link Fault}; a fault without an entry does not occur
+ * @param features what the applications of the run do; absent in a stored run = none
  */
 public record SimulationOptions(
         long seed,
@@ -28,8 +31,13 @@ public record SimulationOptions(
         int faultySeconds,
         int calmSeconds,
         int strikeMillis,
-        Map<Fault, Double> faults) {
+        Map<Fault, Double> faults,
+        List<Feature> features) {
+
+    private static final double FEATURE_SHARE = 0.3;
+
     public SimulationOptions {
+        features = features == null ? List.of() : List.copyOf(features);
         faults = Collections.unmodifiableMap(new EnumMap<>(faults));
     }
 
@@ -54,7 +62,10 @@ public record SimulationOptions(
                 between(seed, "seconds", profile.leastSeconds(), profile.mostSeconds()),
                 profile.calmSeconds(),
                 between(seed, "strikes", 500, 4_000),
-                faults);
+                faults,
+                Arrays.stream(Feature.values())
+                        .filter(feature -> random(seed, feature.name()).nextDouble() < FEATURE_SHARE)
+                        .toList());
     }
 
     private static int between(long seed, String what, int min, int max) {
@@ -74,6 +85,10 @@ public record SimulationOptions(
         return faults.getOrDefault(fault, 0.0);
     }
 
+    public boolean has(Feature feature) {
+        return features.contains(feature);
+    }
+
     /** Returns all options in one line. */
     public String text() {
         String rates = faults.isEmpty()
@@ -83,13 +98,14 @@ public record SimulationOptions(
                         .collect(Collectors.joining(", "));
         return String.format(
                 Locale.ROOT,
-                "leads %d, clusters %d, applications %d, faults for %d s, calm for %d s, strikes at most %d ms apart; %s",
+                "leads %d, clusters %d, applications %d, faults for %d s, calm for %d s, strikes at most %d ms apart; %s%s",
                 leads,
                 clusters,
                 applications,
                 faultySeconds,
                 calmSeconds,
                 strikeMillis,
-                rates);
+                rates,
+                features.isEmpty() ? "" : "; with " + features);
     }
 }

@@ -71,7 +71,8 @@ class SimulationTest {
                 options.faultySeconds(),
                 (int) Objects.requireNonNull(relaxed.converged()).toSeconds(),
                 options.strikeMillis(),
-                options.faults()));
+                options.faults(),
+                options.features()));
         rethrowFailure(tight);
         assertThat(tight.simulated()).isEqualTo(relaxed.simulated());
     }

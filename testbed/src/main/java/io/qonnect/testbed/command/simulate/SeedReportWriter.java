@@ -74,6 +74,7 @@ final class SeedReportWriter implements AutoCloseable {
         drawn.put("calmSeconds", options.calmSeconds());
         drawn.put("strikeMillis", options.strikeMillis());
         drawn.put("faults", options.faults());
+        drawn.put("features", options.features());
         line.put("options", drawn);
         line.put("counts", new TreeMap<>(outcome.counts()));
         return line;

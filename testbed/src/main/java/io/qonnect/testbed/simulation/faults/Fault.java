@@ -85,7 +85,11 @@ public enum Fault {
     /** One measurement is ten times higher or lower than any correct measurement. */
     Outlier(2, true),
     /** A cluster's water usage metric alternates between its lowest and its highest value for 1 to 10 s. */
-    ValueSwings(2, true);
+    ValueSwings(2, true),
+    /** For 10 to 100 ms, the report of a copy lacks its Jobs' runs and completion, its claims and its notes. */
+    ReportGap(0.9, false),
+    /** The pods of an available copy are not ready for 50 to 300 ms, mostly while its successor starts. */
+    ReadinessBlip(0.6, false);
 
     private final double maxRate;
     private final boolean randomlyTimed;

@@ -19,6 +19,7 @@ import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.kb.score.ScoreSheet;
 import io.qonnect.testbed.simulation.SimulatedFederation;
+import io.qonnect.testbed.simulation.model.ClaimUse;
 import io.qonnect.testbed.simulation.model.SimCronJobs;
 import io.qonnect.testbed.simulation.model.SimCrossClusterLinks;
 import io.qonnect.testbed.simulation.model.SimKafkaTopics;
@@ -160,10 +161,12 @@ public final class ConvergenceChecker {
                 app,
                 decision.generation(),
                 wish.generation());
+        expect(decision.pause() == null, "%s is still paused", app);
         // Do not check pending components that have data: they may rightly wait for the cluster with that data, even if
         // other clusters have room.
         List<PendingComponent> pending = decision.pending().stream()
                 .filter(p -> !decision.homes().containsKey(p.component()))
+                .filter(p -> !world.users.claimUse(wish.generation()).holds(p.component()))
                 .toList();
         if (world.crowded && !decision.pending().isEmpty()) {
             pending.forEach(p -> pending(app.component(p.component()), wish));
@@ -174,13 +177,33 @@ public final class ConvergenceChecker {
         List<String> wanted = wish.wanted().orElseThrow().components().stream()
                 .map(ComponentSpec::name)
                 .filter(c -> !waitsForItsData(app, c, decision))
+                .filter(c ->
+                        !isDone(app.component(c), wish) || !decision.copiesOf(c).isEmpty())
                 .sorted()
                 .toList();
         List<String> placed = decision.copies().stream().map(Copy::component).toList();
         expect(placed.equals(wanted), "copies of %s are of %s, not of %s", app, placed, wanted);
+        wish.wanted()
+                .orElseThrow()
+                .components()
+                .forEach(c -> expect(
+                        world.checker.jobRules.hasRun(app.component(c.name()), wish.generation()),
+                        "the Job of %s of %s has not completed",
+                        c.name(),
+                        app));
         decision.copies().forEach(copy -> copy(app, wish, decision, copy));
         decision.copies()
                 .forEach(copy -> objects(app.component(copy.component()), wish, world.cluster(copy.cluster())));
+    }
+
+    private boolean isDone(ComponentKey key, Wish wish) {
+        return world.checker.jobRules.isDone(key, wish.generation());
+    }
+
+    /** Whether a claim keeps a component where it is, however good or drained that cluster is. */
+    private boolean isKeptByClaim(ComponentKey key, Wish wish) {
+        ClaimUse use = world.users.claimUse(wish.generation());
+        return (world.users.hasData(key) && !use.freed()) || use.holds(key.component());
     }
 
     /**
@@ -269,11 +292,20 @@ public final class ConvergenceChecker {
                 copy.generation(),
                 wish.generation());
         expect(
-                world.crowded || world.users.hasData(key) || !copy.cluster().equals(world.operators.drainedCluster()),
+                world.crowded || isKeptByClaim(key, wish) || !copy.cluster().equals(world.operators.drainedCluster()),
                 "%s is still in %s, which drains",
                 key,
                 copy.cluster());
-        place(app, wish, decision, copy);
+        ClaimUse use = world.users.claimUse(wish.generation());
+        if (use.followsLister(copy.component())) {
+            expect(
+                    decision.copy(Objects.requireNonNull(use.lister()), copy.cluster()) != null,
+                    "%s is in %s, away from the claim that it mounts",
+                    key,
+                    copy.cluster());
+        } else {
+            place(app, wish, decision, copy);
+        }
         checkLastCommand(key, copy);
         copy.bindings().stream()
                 .filter(b -> wish.wanted().orElseThrow().component(b.provider()).isPresent())
@@ -299,7 +331,7 @@ public final class ConvergenceChecker {
                         .filter(c -> c.cluster().equals(copy.cluster()) || canMoveTo(c.cluster(), key, decision, copy))
                         .toList();
         expect(
-                world.users.hasData(key) || isGood(copy.cluster(), candidates),
+                isKeptByClaim(key, wish) || isDone(key, wish) || isGood(copy.cluster(), candidates),
                 "%s is in %s, its places are %s",
                 key,
                 copy.cluster(),

@@ -6,6 +6,7 @@ import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.ProviderBinding;
 import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.score.CandidateCluster;
@@ -77,7 +78,10 @@ public final class CopyLifecycleRules implements CopyTransitionChecker.Applicati
     @Override
     public boolean wants(Decision decision, String component) {
         AppKey app = Objects.requireNonNull(decision.application());
-        return !decision.deleted() && world.users.names(app.component(component), decision.generation());
+        ComponentKey key = app.component(component);
+        return !decision.deleted()
+                && world.users.names(key, decision.generation())
+                && !world.checker.jobRules.hasFinished(key, decision.generation());
     }
 
     public void reported(String cluster, ComponentReport report) {
@@ -171,7 +175,9 @@ public final class CopyLifecycleRules implements CopyTransitionChecker.Applicati
     /** Checks that a component with data stays in the cluster with that data, unless its spec excludes that cluster. */
     private void checkDataLocality(AppKey app, Decision after) {
         String component = world.users.versions.lister(app, SimUsers.CLAIM, after.generation());
-        if (after.deleted() || component == null) {
+        if (after.deleted()
+                || component == null
+                || world.users.claimUse(after.generation()).freed()) {
             dataClusters.remove(app);
             return;
         }

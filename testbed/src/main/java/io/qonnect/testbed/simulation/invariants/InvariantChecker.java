@@ -48,6 +48,9 @@ public final class InvariantChecker {
     public final LastHealthyCopyRules lastCopyRules;
     public final ObjectHandoverRules handovers;
     public final CronJobRules cronJobRules;
+    public final JobRules jobRules;
+    public final LeadKnowledge knowledge;
+    private final ClaimInUseRules claimRules;
     private long effective;
 
     /** For each offset of the decision log, the number of earlier decisions that readers accepted. */
@@ -89,6 +92,9 @@ public final class InvariantChecker {
         lastCopyRules = new LastHealthyCopyRules(world);
         handovers = new ObjectHandoverRules(world);
         cronJobRules = new CronJobRules(world);
+        jobRules = new JobRules(world);
+        knowledge = new LeadKnowledge(world);
+        claimRules = new ClaimInUseRules(world);
     }
 
     /**
@@ -198,7 +204,12 @@ public final class InvariantChecker {
         ProviderBindingRules.effective(decision);
         handovers.effective(decision);
         cronJobRules.effective(before.orElse(null), decision);
-        before.ifPresent(b -> recordRetirements(b, decision));
+        claimRules.effective(before.orElse(null), decision);
+        before.ifPresent(b -> {
+            jobRules.effective(b, decision);
+            HeldMoveRules.effective(b, decision, knowledge);
+            recordRetirements(b, decision);
+        });
     }
 
     private static String text(Decision decision) {
@@ -213,6 +224,7 @@ public final class InvariantChecker {
                                         .map(id -> " holds " + id)
                                         .collect(Collectors.joining()))
                         .collect(Collectors.joining())
+                + (decision.pause() == null ? "" : " paused")
                 + (decision.homes().isEmpty() ? "" : " data " + decision.homes())
                 + (decision.pending().isEmpty() ? "" : " pending " + decision.pending());
     }
@@ -288,7 +300,8 @@ public final class InvariantChecker {
                 command.component(),
                 command.stamp(),
                 currentStamp);
-        boolean replaced = !world.users.isExclusive(command.component().application());
+        boolean replaced = !world.users.isExclusive(command.component().application())
+                && !jobRules.hasFinished(command.component(), command.generation());
         if (replaced && served && why.wanted() && stillWanted && why.before() != CopyState.Preparing) {
             InvariantViolation.unless(
                     world.clusters.values().stream()

@@ -94,7 +94,7 @@ public final class LastHealthyCopyRules {
                     before.copies().stream()
                             .filter(c -> c.component().equals(old.component()) && isServing(after, c))
                             .anyMatch(c -> isAvailableFor(after.lead(), key, c, SimulatedFederation.DRAIN_GRACE)),
-                    Invariant.S6,
+                    world.checker.knowledge.of(after, old).blame(Invariant.S6),
                     "%s retires %s in %s, and no other has been Available for its grace",
                     after.stamp(),
                     key,
@@ -105,15 +105,9 @@ public final class LastHealthyCopyRules {
                 && !isKeptForConsumer(before, old, after)
                 && !world.users.hasData(key, old.generation())
                 && !world.users.hasData(key, after.generation())) {
-            InvariantViolation.unless(
-                    isAvailableFor(after.lead(), key, old, SimulatedFederation.STEADY_FOR)
-                            || before.copies().stream()
-                                    .noneMatch(c -> c.component().equals(old.component()) && works(after, key, c)),
-                    Invariant.S6,
-                    "%s has %s in %s take over from one that works, and it has not been Available for a while",
-                    after.stamp(),
-                    key,
-                    old.cluster());
+            before.copiesOf(old.component()).stream()
+                    .filter(c -> works(after, key, c))
+                    .forEach(replaced -> checkTakeover(key, replaced, old, after));
         }
         String failure =
                 after.failures().getOrDefault(old.component(), Map.of()).get(old.cluster());
@@ -128,12 +122,38 @@ public final class LastHealthyCopyRules {
                 old.cluster());
     }
 
-    /** Whether a {@link Copy} certainly serves: its cluster is connected and has been undisturbed for a while. */
+    /** Checks that a successor has proved itself, and has the addresses of the working copy that it replaces. */
+    private void checkTakeover(ComponentKey key, Copy replaced, Copy successor, Decision after) {
+        LeadKnowledge.CopyView view = world.checker.knowledge.of(after, replaced);
+        // While the old copy has no ready pod, its users are better off with the new one. That copy then proves itself
+        // in the grace period, for which the old copy stays.
+        InvariantViolation.unless(
+                view.blips() || isAvailableFor(after.lead(), key, successor, SimulatedFederation.STEADY_FOR),
+                Invariant.S6,
+                "%s has %s in %s take over from one that works, and it has not been Available for a while",
+                after.stamp(),
+                key,
+                successor.cluster());
+        InvariantViolation.unless(
+                !view.says(LastHealthyCopyRules::hasAddress)
+                        || world.checker.knowledge.of(after, successor).says(LastHealthyCopyRules::hasAddress),
+                view.blame(Invariant.Calls),
+                "%s has %s in %s take over, where it has no address yet",
+                after.stamp(),
+                key,
+                successor.cluster());
+    }
+
+    private static boolean hasAddress(ComponentReport report) {
+        return report.entries().values().stream().anyMatch(addresses -> !addresses.isEmpty());
+    }
+
+    /** Whether a {@link Copy} certainly serves, apart from a blip: its cluster is connected and has been undisturbed for a while. */
     boolean works(Decision after, ComponentKey key, Copy copy) {
+        LeadKnowledge.CopyView view = world.checker.knowledge.of(after, copy);
         return (copy.state() == CopyState.Serving || copy.state() == CopyState.Draining)
-                && isReportedAvailable(after.lead(), key, copy)
-                && world.leads.stream()
-                        .anyMatch(l -> l.name.equals(after.lead()) && l.receivesHeartbeats(copy.cluster()))
+                && view.isAvailable(copy)
+                && view.heard()
                 && world.cluster(copy.cluster()).runsCleanly(key).isPresent();
     }
 
@@ -156,7 +176,11 @@ public final class LastHealthyCopyRules {
         CopyState now =
                 find(after, old.component(), old.cluster()).map(Copy::state).orElse(CopyState.Retired);
         boolean served = old.state() == CopyState.Serving || old.state() == CopyState.Draining;
-        if (served && now == CopyState.Retired && isWanted(after, old) && !world.users.isExclusive(app)) {
+        if (served
+                && now == CopyState.Retired
+                && isWanted(after, old)
+                && !world.checker.jobRules.hasFinished(key, old.generation())
+                && !world.users.isExclusive(app)) {
             InvariantViolation.unless(
                     !isReportedAvailable(after.lead(), key, old)
                             || before.copies().stream()

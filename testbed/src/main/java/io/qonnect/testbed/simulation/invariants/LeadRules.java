@@ -1,5 +1,6 @@
 package io.qonnect.testbed.simulation.invariants;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.DecisionLogReducer;
@@ -10,8 +11,8 @@ import io.qonnect.testbed.simulation.Invariant;
 import io.qonnect.testbed.simulation.InvariantViolation;
 import io.qonnect.testbed.simulation.SimulatedFederation;
 import io.qonnect.testbed.simulation.model.SimKafkaTopics;
-import io.qonnect.testbed.simulation.model.SimUsers;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -139,12 +140,22 @@ public final class LeadRules {
         Command command = world.log.command(value);
         InvariantViolation.unless(
                 command.action() != Command.Action.Run
-                        || command.objects().toString().contains(SimUsers.version(command.generation())),
+                        || world.users
+                                .component(command.component(), command.generation())
+                                .filter(spec -> images(spec.manifests()).equals(images(command.objects())))
+                                .isPresent(),
                 Invariant.S3,
                 "%s at %s is not rendered from generation %d, which it cites",
                 outgoing.key(),
                 outgoing.stamp(),
                 command.generation());
+    }
+
+    /** Returns the images in manifests. Their tags name the version that last changed them. */
+    private static List<String> images(List<JsonNode> manifests) {
+        return manifests.stream()
+                .flatMap(manifest -> manifest.findValuesAsText("image").stream())
+                .toList();
     }
 
     private void checkLease(@Nullable String lease, String replica) {

@@ -54,6 +54,7 @@ public final class ObjectHandoverRules {
         ApplicationVersionHistory versions = world.users.versions;
         if (cause == null
                 || !object.reliedOn
+                || world.checker.jobRules.hasFinished(command.component(), object.generation)
                 || !versions.listsThroughout(app, id, object.generation, cause.generation())) {
             return;
         }

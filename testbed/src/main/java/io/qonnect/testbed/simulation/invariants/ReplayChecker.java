@@ -80,7 +80,8 @@ public final class ReplayChecker {
         boolean same = before.generation() == after.generation()
                 && before.copies().equals(after.copies())
                 && before.choices().equals(after.choices())
-                && before.pending().equals(after.pending());
+                && before.pending().equals(after.pending())
+                && Objects.equals(before.pause(), after.pause());
         InvariantViolation.unless(
                 same,
                 Invariant.S3,

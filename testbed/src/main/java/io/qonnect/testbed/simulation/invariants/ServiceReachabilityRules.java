@@ -84,7 +84,10 @@ public final class ServiceReachabilityRules {
                 before.copies().stream()
                         .filter(other -> other.component().equals(old.component())
                                 && world.checker.lastCopyRules.works(after, app.component(other.component()), other))
-                        .forEach(replaced -> checkProviders(app, replaced, now, after));
+                        .forEach(replaced -> {
+                            checkProviders(app, replaced, now, after);
+                            checkExports(app, replaced, now, before, after);
+                        });
             }
         }
     }
@@ -97,6 +100,7 @@ public final class ServiceReachabilityRules {
         for (Copy caller : after.copies()) {
             if (caller.state() == CopyState.Serving
                     && CopyTransitionChecker.isChosen(after, caller)
+                    && makesCalls(caller, after)
                     && isReporting.test(caller.cluster())) {
                 InvariantViolation.unless(
                         report(app, caller.cluster()).routes().stream()
@@ -123,15 +127,21 @@ public final class ServiceReachabilityRules {
         for (ServiceRoute previousRoute : report(app, replaced.cluster()).routes()) {
             String provider =
                     world.users.versions.lister(app, "Service/" + previousRoute.service(), after.generation());
+            boolean blips = world.checker.knowledge.exportedUntilBlip(
+                    after.lead(), app, previousRoute.cluster(), previousRoute.service());
             if (provider != null
                     && world.users.versions.listsThroughout(
                             app, "Service/" + previousRoute.service(), after.generation(), Long.MAX_VALUE)
                     && !provider.equals(successor.component())
-                    && exports(app, previousRoute.cluster(), previousRoute.service())) {
+                    && (blips || exports(app, previousRoute.cluster(), previousRoute.service()))) {
+                // While the provider blips, no route to it has endpoints.
                 InvariantViolation.unless(
                         report(app, successor.cluster()).routes().stream()
-                                .anyMatch(has -> has.service().equals(previousRoute.service()) && !has.empty()),
-                        Invariant.Calls,
+                                .anyMatch(has ->
+                                        has.service().equals(previousRoute.service()) && (blips || !has.empty())),
+                        blips
+                                ? Invariant.Blip
+                                : world.checker.knowledge.of(after, replaced).blame(Invariant.Calls),
                         "%s lets %s of %s take over in %s, from where calls to %s fail",
                         after.stamp().text(),
                         successor.component(),
@@ -140,6 +150,57 @@ public final class ServiceReachabilityRules {
                         previousRoute.service());
             }
         }
+    }
+
+    /** Checks that the Services which callers in other clusters reach in the old copy have endpoints in the new one. */
+    private void checkExports(AppKey app, Copy replaced, Copy successor, Decision before, Decision after) {
+        for (String service : world.users.versions.services(app, successor)) {
+            boolean blips = world.checker.knowledge.exportedUntilBlip(after.lead(), app, replaced.cluster(), service);
+            boolean isCalled = after.copies().stream()
+                    .filter(caller -> isSettledCaller(caller, before, after)
+                            && !caller.cluster().equals(replaced.cluster()))
+                    .flatMap(caller -> report(app, caller.cluster()).routes().stream())
+                    .anyMatch(route -> route.service().equals(service)
+                            && route.component().equals(replaced.component())
+                            && route.cluster().equals(replaced.cluster()));
+            if (isCalled
+                    && (blips || exports(app, replaced.cluster(), service))
+                    && world.users.versions.listsThroughout(
+                            app, "Service/" + service, after.generation(), Long.MAX_VALUE)
+                    && !world.users.isRegrouped(app)) {
+                InvariantViolation.unless(
+                        exports(app, successor.cluster(), service),
+                        blips
+                                ? Invariant.Blip
+                                : world.checker.knowledge.of(after, replaced).blame(Invariant.Calls),
+                        "%s lets %s of %s take over in %s, where callers cannot reach %s",
+                        after.stamp().text(),
+                        successor.component(),
+                        app,
+                        successor.cluster(),
+                        service);
+            }
+        }
+    }
+
+    /** Whether a copy makes calls, and serves in its chosen cluster before and after a decision. */
+    private boolean isSettledCaller(Copy copy, Decision before, Decision after) {
+        Copy old = before.copy(copy.component(), copy.cluster());
+        return old != null
+                && old.state() == CopyState.Serving
+                && copy.state() == CopyState.Serving
+                && CopyTransitionChecker.isChosen(before, copy)
+                && CopyTransitionChecker.isChosen(after, copy)
+                && world.checker.knowledge.of(after, copy).heard()
+                && makesCalls(copy, after);
+    }
+
+    /** Whether a copy has a workload. A component with nothing but a Job makes no calls once the Job is complete. */
+    private boolean makesCalls(Copy copy, Decision decision) {
+        return !world.users
+                .versions
+                .services(Objects.requireNonNull(decision.application()), copy)
+                .isEmpty();
     }
 
     /**

@@ -12,6 +12,7 @@ import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.report.LinkReport;
 import io.qonnect.testbed.simulation.SimulatedFederation;
+import io.qonnect.testbed.simulation.faults.Fault;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -129,8 +130,16 @@ public final class SimCrossClusterLinks {
                         new ServiceEndpoints(List.of(new Endpoint(address(), Map.of("http", 9080))), List.of()));
             }
         }
-        exported.put(app, exports.keySet());
+        exported.put(app, Set.copyOf(exports.keySet()));
+        boolean blips = exports.keySet()
+                .removeIf(service -> cluster.inventory
+                        .holder(app, "Service/" + service)
+                        .filter(cluster.disturbances::isBlipping)
+                        .isPresent());
         LinkReport report = new LinkReport(app, links.routes(), exports, null);
+        if (blips) {
+            world.checker.knowledge.disturbed(report, Fault.ReadinessBlip);
+        }
         if (!report.equals(reported.put(app, report))) {
             world.engine.trace(() -> cluster.name + " reports links of " + app + ": exports " + exports.keySet()
                     + ", calls "

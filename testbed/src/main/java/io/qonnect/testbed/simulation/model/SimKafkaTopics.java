@@ -25,6 +25,7 @@ public final class SimKafkaTopics {
     public static final String SHEETS = "score-sheets";
     static final String READINGS = "readings";
     static final String RESCORE = "rescore";
+    public static final String ORDERS = "orders";
     public static final String DECISIONS = "decisions";
     public static final String PLACEMENTS = "placements";
 

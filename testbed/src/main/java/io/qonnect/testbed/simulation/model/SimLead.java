@@ -6,6 +6,7 @@ import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.Stamp;
+import io.qonnect.kb.order.OperatorOrder;
 import io.qonnect.kb.report.Report;
 import io.qonnect.kb.score.ScoreSheet;
 import io.qonnect.planner.lead.InputArrival;
@@ -113,6 +114,7 @@ public final class SimLead {
         output.forget();
         world.checker.sheets.forget(name);
         world.checker.lastCopyRules.forget(name);
+        world.checker.knowledge.forget(name);
         calls.forget();
         term = "";
         producer.forget();
@@ -240,9 +242,12 @@ public final class SimLead {
             boolean old = offset < ends.getOrDefault(topic, 0);
             String cluster = topic.substring("reports.".length());
             world.checker.lastCopyRules.read(name, cluster, report.component());
+            world.checker.knowledge.read(name, cluster, report);
             calls.onReport(cluster, report.links());
             silence.onReport(cluster, report, old, engine.now());
             handle(new LeadInput.ReportRead(cluster, report, old));
+        } else if (value instanceof OperatorOrder order) {
+            handle(SimPauseOperators.input(order));
         } else if (value instanceof Decision decision) {
             decision(offset, decision);
         }
@@ -288,6 +293,7 @@ public final class SimLead {
             if (decision.application() != null) {
                 world.checker.sheets.checkDecision(decision);
                 Optional<Decision> before = world.checker.before(decision, core.decisionLog());
+                before.ifPresent(last -> world.checker.knowledge.decided(last, decision, this::receivesHeartbeats));
                 world.checker.lastCopyRules.checkDecision(before, decision);
                 if (before.isEmpty()) {
                     AppKey app = decision.application();

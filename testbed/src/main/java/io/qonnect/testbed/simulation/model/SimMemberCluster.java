@@ -19,6 +19,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,6 +58,10 @@ public final class SimMemberCluster {
     public final SimCrossClusterLinks links;
     public final SimObjectInventory inventory;
     public final SimCronJobs cronJobs;
+    public final SimPods pods;
+    final SimJobs jobs;
+    final SimCopyDetails details;
+    final SimReportDisturbances disturbances;
 
     public SimMemberCluster(SimulatedFederation world, ClusterProfile template) {
         this.world = world;
@@ -66,6 +72,10 @@ public final class SimMemberCluster {
         this.objects = new SimWorkloads(world, this);
         this.inventory = new SimObjectInventory(world, this);
         this.cronJobs = new SimCronJobs(world, this);
+        this.pods = new SimPods(world, this);
+        this.jobs = new SimJobs(world, this);
+        this.details = new SimCopyDetails(world, this);
+        this.disturbances = new SimReportDisturbances(world, this);
         this.links = new SimCrossClusterLinks(world, this);
         this.exclusives = new SimExclusiveWorkloads(world, this);
         if (world.hasWatchdogs) {
@@ -285,7 +295,7 @@ public final class SimMemberCluster {
             return;
         }
         CopyCondition condition = exclusives.isRefused(last) ? CopyCondition.Fenced : objects.condition(last);
-        engine.trace(() -> name + " reports " + key + " " + condition + " at " + last.stamp());
+
         boolean scheduled = objects.isScheduled(key);
         Stamp stamp = last.stamp();
         ComponentReport report =
@@ -294,8 +304,22 @@ public final class SimMemberCluster {
                 && inventory.withData(key.application()).filter(key::equals).isPresent();
         report = left ? report.withKeptClaims("data") : objects.pulls(key) ? report.withDeadlinePaused() : report;
         report = world.hasCronJobs ? report.withWork(cronJobs.batchJobStatus(last)) : report;
-        uplink.send("component/" + key, Report.of(incarnation(), ++sequence, report));
+        ComponentReport sent = disturbances.distort(details.addTo(jobs.addTo(report)));
+        engine.trace(() -> name + " reports " + text(sent));
+        uplink.send("component/" + key, Report.of(incarnation(), ++sequence, sent));
         links.report(key.application());
+    }
+
+    private static String text(ComponentReport report) {
+        return report.component() + " " + report.condition() + " at " + report.stamp()
+                + (report.completed() ? ", completed" : "")
+                + Stream.of(
+                                report.workOrNone().runs().stream().map(run -> ", runs " + run.name()),
+                                report.claims().stream().map(claim -> ", uses " + claim),
+                                report.notes().stream().map(note -> ", " + note.kind()),
+                                report.entries().values().stream().map(addresses -> ", addresses " + addresses))
+                        .flatMap(parts -> parts)
+                        .collect(Collectors.joining());
     }
 
     void send(LinkReport report) {

@@ -43,12 +43,14 @@ public final class SimObjectInventory {
 
     private final SimulatedFederation world;
     private final SimMemberCluster cluster;
+    private final SimDroppedObjectPruner pruner;
     private final Map<AppKey, AppInventory> inventories = new TreeMap<>();
     private final Map<AppKey, Map<String, LiveObject>> objects = new TreeMap<>();
 
     SimObjectInventory(SimulatedFederation world, SimMemberCluster cluster) {
         this.world = world;
         this.cluster = cluster;
+        this.pruner = new SimDroppedObjectPruner(world, cluster);
     }
 
     /**
@@ -78,8 +80,21 @@ public final class SimObjectInventory {
                 cluster.cronJobs.apply(app, manifest);
             }
         }
-        remove(command, ObsoleteObjectFinder.of(command, entry));
+        remove(command, pruner.due(command, ObsoleteObjectFinder.of(command, entry)));
         return inherits;
+    }
+
+    /** Deletes the dropped objects of a running component that need not stay any longer. */
+    void prune(Command command) {
+        ComponentKey key = command.component();
+        InventoryEntry entry =
+                Objects.requireNonNull(of(key.application()).components().get(key.component()));
+        List<ObjectRef> due = pruner.due(command, ObsoleteObjectFinder.of(command, entry));
+        if (!due.isEmpty()) {
+            remove(command, due);
+            // The pods of a deleted workload may have been the last users of other objects.
+            prune(command);
+        }
     }
 
     /**
@@ -142,6 +157,7 @@ public final class SimObjectInventory {
                 gone.reliedOn &= !wasLastUser;
             } else if (gone != null) {
                 live(app).remove(ref.id());
+                cluster.pods.delete(app, ref.id());
                 world.engine.trace(() -> cluster.name + " deletes " + ref.id() + " of " + key);
                 world.checker.handovers.checkDeletion(cluster.name, command, ref.id(), gone);
                 if (holdsData(ref.id(), gone)) {

@@ -2,6 +2,8 @@ package io.qonnect.testbed.simulation.model;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.ApplicationSpecHasher;
 import io.qonnect.kb.application.ClusterAffinity;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.ObjectIds;
@@ -15,6 +17,7 @@ import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.record.Json;
 import io.qonnect.testbed.simulation.DiscreteEventEngine;
+import io.qonnect.testbed.simulation.Feature;
 import io.qonnect.testbed.simulation.SimulatedFederation;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -67,6 +70,9 @@ public final class SimUsers {
     /** The CronJobs of the applications that have one. */
     private final Map<AppKey, JsonNode> cronJobs = new TreeMap<>();
 
+    /** The editors that give the versions of each application the features of the run. */
+    private final Map<AppKey, List<VersionEditor>> editors = new TreeMap<>();
+
     private long generation;
 
     public SimUsers(SimulatedFederation world) {
@@ -105,9 +111,19 @@ public final class SimUsers {
         return groupings.containsKey(app);
     }
 
-    /** Whether a component has a PersistentVolumeClaim in the given version of its application. */
+    /** Whether the versions of an application rename configuration and workloads. */
+    boolean renames(AppKey app) {
+        return world.options.has(Feature.Renames) && !isRegrouped(app) && !isExclusive(app);
+    }
+
+    /** Whether a component lists a PersistentVolumeClaim, or is pinned by one, in the given version of its application. */
     public boolean hasData(ComponentKey key, long ofGeneration) {
-        return key.component().equals(versions.lister(key.application(), CLAIM, ofGeneration));
+        return key.component().equals(versions.lister(key.application(), CLAIM, ofGeneration))
+                || claimUse(ofGeneration).pins(key.component());
+    }
+
+    public ClaimUse claimUse(long ofGeneration) {
+        return ClaimUse.of(spec(ofGeneration));
     }
 
     /** Whether a component has a PersistentVolumeClaim in the newest version of its application. */
@@ -166,21 +182,20 @@ public final class SimUsers {
                         .filter(c -> !c.name().equals("details") || engine.chance("users", 0.8))
                         .map(c -> versioned(withCronJob(app, withData(app, c)), generation))
                         .toList();
-        publish(spec.components(grouping == null ? parts : grouping.next(parts)).wish(app, generation));
+        ApplicationSpec version =
+                spec.components(grouping == null ? parts : grouping.next(parts)).build();
+        ApplicationSpec previous = wishes.containsKey(app) ? wishes.get(app).spec() : null;
+        for (VersionEditor editor :
+                editors.computeIfAbsent(app, key -> VersionEditors.draw(world, key, stateful.contains(key)))) {
+            version = editor.edit(version, previous, generation);
+        }
+        publish(new Wish(app, generation, ApplicationSpecHasher.of(version), false, version));
     }
 
     private ComponentSpec withCronJob(AppKey app, ComponentSpec component) {
         JsonNode cronJob = component.name().equals(WITH_CRON_JOB) ? cronJobs.get(app) : null;
         return component.withManifests(Stream.concat(component.manifests().stream(), Stream.ofNullable(cronJob))
                 .toList());
-    }
-
-    /**
-     * Returns the text to search for in JSON manifests to tell which application version they come from. The text is
-     * that version's image tag, with the colon before it and the closing quote.
-     */
-    public static String version(long generation) {
-        return ":1.20.3-" + generation + "\"";
     }
 
     /**
@@ -191,7 +206,7 @@ public final class SimUsers {
         List<JsonNode> objects = component.manifests().stream()
                 .map(o -> Json.tryRead(
                                 o.toString()
-                                        .replace(":1.20.3\"", version(generation))
+                                        .replace(":1.20.3\"", ":1.20.3-" + generation + "\"")
                                         .getBytes(StandardCharsets.UTF_8),
                                 JsonNode.class)
                         .map(SimUsers::withShortGracePeriod)
@@ -277,10 +292,13 @@ public final class SimUsers {
                 .isPresent();
     }
 
-    private Optional<ComponentSpec> component(ComponentKey key, long ofGeneration) {
-        return Optional.ofNullable(byGeneration.get(ofGeneration))
-                .flatMap(Wish::wanted)
-                .flatMap(spec -> spec.component(key.component()));
+    /** Returns a version of an application; empty if the version deletes the application. */
+    public Optional<ApplicationSpec> spec(long ofGeneration) {
+        return Optional.ofNullable(byGeneration.get(ofGeneration)).flatMap(Wish::wanted);
+    }
+
+    public Optional<ComponentSpec> component(ComponentKey key, long ofGeneration) {
+        return spec(ofGeneration).flatMap(spec -> spec.component(key.component()));
     }
 
     private static JsonNode withShortGracePeriod(JsonNode object) {
@@ -312,16 +330,18 @@ public final class SimUsers {
     private static String text(Wish wish) {
         return wish.wanted()
                 .map(spec -> spec.components().stream()
-                        .map(c -> c.name()
-                                + c.manifests().stream()
-                                        .map(ObjectIds::of)
-                                        .filter(id -> id.startsWith("Service/"))
-                                        .map(ObjectIds::name)
-                                        .toList()
-                                + c.affinity().exclude().stream()
-                                        .map(cluster -> " not in " + cluster)
-                                        .collect(Collectors.joining()))
-                        .collect(Collectors.joining(", ")))
+                                .map(c -> c.name()
+                                        + c.manifests().stream()
+                                                .map(ObjectIds::of)
+                                                .filter(id -> id.startsWith("Service/"))
+                                                .map(ObjectIds::name)
+                                                .toList()
+                                        + c.affinity().exclude().stream()
+                                                .map(cluster -> " not in " + cluster)
+                                                .collect(Collectors.joining()))
+                                .collect(Collectors.joining(", "))
+                        + (spec.claims().isEmpty() ? "" : "; " + spec.claims())
+                        + (spec.followsUse() ? "" : "; of an earlier release"))
                 .orElse("delete");
     }
 

@@ -84,6 +84,8 @@ public final class SimWorkloads {
         ComponentKey key = command.component();
         WorkloadState old = running.get(key);
         boolean inherits = cluster.inventory.run(command);
+        cluster.jobs.apply(command);
+        cluster.details.apply(command);
         if (old != null && !old.stopping && rolledOut(old.command).equals(rolledOut(command)) && !old.failed) {
             old.everAvailable |= inherits;
             old.command = command;
@@ -103,6 +105,7 @@ public final class SimWorkloads {
         now.available = false;
         now.failed = false;
         now.everAvailable |= inherits;
+        cluster.pods.rollOut(command);
         now.pulls = false;
         now.scheduled &= now.bound.equals(request(now));
         running.put(key, now);
@@ -166,7 +169,7 @@ public final class SimWorkloads {
                 || (world.faults()
                         && new SplittableRandom((name + key + command.generation()).hashCode()).nextDouble()
                                 < world.options.rate(Fault.RolloutFails));
-        if (way == BrokenCluster.FailureMode.NeverReady) {
+        if (way == BrokenCluster.FailureMode.NeverReady || RenameVersionEditor.isStuck(command)) {
             return;
         }
         engine.after(pull(key, command) + engine.span(name, 20, 400), name + " rolls out", () -> {
@@ -180,6 +183,10 @@ public final class SimWorkloads {
                 now.downSince = -1;
                 if (now.available) {
                     cluster.inventory.available(command);
+                    cluster.pods.available(command, () -> prune(key));
+                    prune(key);
+                    cluster.jobs.start(key);
+                    cluster.disturbances.becameAvailable(key);
                 }
                 cluster.reportComponent(key);
                 if (now.available && way != null) {
@@ -197,6 +204,13 @@ public final class SimWorkloads {
                 }
             }
         });
+    }
+
+    private void prune(ComponentKey key) {
+        WorkloadState now = running.get(key);
+        if (now != null && !now.stopping && world.users.renames(key.application())) {
+            cluster.inventory.prune(now.command);
+        }
     }
 
     /** Returns the duration of the image pull; mostly 0, because the image is already there. */
@@ -220,7 +234,11 @@ public final class SimWorkloads {
      * @param forGood whether the pods crash again after each restart, which counts as a failure after a while
      */
     private void crash(ComponentKey key, WorkloadState one, Command command, boolean forGood) {
-        if (running.get(key) != one || one.stopping || !one.available || !isAt(one, command)) {
+        if (running.get(key) != one
+                || one.stopping
+                || !one.available
+                || !isAt(one, command)
+                || cluster.jobs.isAlone(key)) {
             return;
         }
         one.available = false;
@@ -233,6 +251,7 @@ public final class SimWorkloads {
                 one.failed = forGood;
                 one.clean = forGood ? null : command.stamp();
                 one.downSince = forGood ? one.downSince : -1;
+                prune(key);
                 cluster.reportComponent(key);
             }
         });
@@ -253,6 +272,8 @@ public final class SimWorkloads {
         ComponentKey key = command.component();
         WorkloadState now = running.get(key);
         cluster.inventory.stop(command);
+        cluster.jobs.delete(key);
+        cluster.details.delete(key);
         if (now == null) {
             cluster.reportComponent(key);
             return;

@@ -1,0 +1,45 @@
+package io.qonnect.testbed.simulation.invariants;
+
+import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.report.ObjectNote;
+import io.qonnect.testbed.history.CopyTransitionChecker;
+import io.qonnect.testbed.simulation.Invariant;
+import io.qonnect.testbed.simulation.InvariantViolation;
+
+/** Checks that no planned move starts while the application is paused, or while a field is changed that the move would reset. A failover waits for neither. */
+final class HeldMoveRules {
+
+    private HeldMoveRules() {}
+
+    static void effective(Decision before, Decision after, LeadKnowledge knowledge) {
+        for (PlannedMove move : PlannedMove.startedBy(before, after, knowledge)) {
+            if (move.from().state() == CopyState.Serving) {
+                InvariantViolation.unless(
+                        after.pause() == null, Invariant.Held, "%s, which is paused", move.text(after));
+                InvariantViolation.unless(
+                        !move.view()
+                                .says(report -> report.notes().stream()
+                                        .anyMatch(note -> note.kind() == ObjectNote.Kind.FieldChanged)),
+                        move.view().blame(Invariant.Held),
+                        "%s, which resets a changed field",
+                        move.text(after));
+            }
+        }
+        for (Copy copy : after.copies()) {
+            PendingComponent pending = after.pending(copy.component());
+            InvariantViolation.unless(
+                    pending == null
+                            || copy.state() != CopyState.Stranded
+                            || !CopyTransitionChecker.isChosen(after, copy)
+                            || !(pending.has(PendingComponent.PAUSED) || pending.has(PendingComponent.IN_FORCE)),
+                    Invariant.Held,
+                    "%s holds %s back in %s, which is lost",
+                    after.stamp().text(),
+                    copy.component(),
+                    copy.cluster());
+        }
+    }
+}
