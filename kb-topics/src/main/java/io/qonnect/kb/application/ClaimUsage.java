@@ -153,7 +153,8 @@ public final class ClaimUsage {
         return !tiers.isEmpty()
                 && (named.isEmpty()
                         || named.stream()
-                                .anyMatch(cluster ->
-                                        components.stream().allMatch(component -> component.allowsByName(cluster))));
+                                .anyMatch(cluster -> components.stream()
+                                        .allMatch(component ->
+                                                component.affinity().allows(cluster))));
     }
 }

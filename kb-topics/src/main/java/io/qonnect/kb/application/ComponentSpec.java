@@ -254,10 +254,4 @@ public record ComponentSpec(
         Resources all = perReplica().times(replicas);
         return requestOnce == null ? all : all.plus(requestOnce);
     }
-
-    /** Whether the affinity allows a cluster by its name. Labels and tiers are not looked at. */
-    public boolean allowsByName(String cluster) {
-        return !affinity.exclude().contains(cluster)
-                && (affinity.clusterNames().isEmpty() || affinity.clusterNames().contains(cluster));
-    }
 }

@@ -13,6 +13,7 @@ import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.report.CopyCondition;
+import io.qonnect.kb.tenant.ClusterLimit;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -69,6 +70,16 @@ class ClaimUseTest {
         shop.lead.settle();
 
         assertThat(shop.lead.decision().homes()).containsExactly(Map.entry("web", "b"));
+    }
+
+    @Test
+    void narrowerClustersOfATenantDoNotGiveUpData() {
+        serves(spec("", STORE), "store a=0.9 b=0.5");
+
+        shop.publish(new ClusterLimit(List.of("b")).applyTo(spec("", STORE)), "store b=0.9 a=NotInAffinity");
+
+        assertThat(shop.states()).containsExactly("store@a:Serving");
+        assertThat(shop.pending("store")).contains("DataKept");
     }
 
     @Test

@@ -10,12 +10,17 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.decision.Pause;
+import io.qonnect.kb.link.Connectivity;
+import io.qonnect.kb.link.ConnectivityDriverType;
+import io.qonnect.kb.link.ServiceExposureMode;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.report.BatchJobStatus;
 import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.kb.report.ObjectNote;
+import io.qonnect.kb.tenant.ClusterLimit;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -65,6 +70,28 @@ class MoveHoldTest {
 
         assertThat(shop.states()).containsExactly("web@a:Serving");
         assertThat(shop.lead.the("web", "a").generation()).isEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Stays, a", "Follows, b"})
+    void entryOfATenantStartsBesideItsPodsAndKeepsItsPolicy(String policy, String cluster) {
+        String service =
+                "{apiVersion: v1, kind: Service, metadata: {name: web}, spec: {type: NodePort, selector: {app: web}, ports: [{port: 80}]}}";
+        ApplicationSpec spec = new ClusterLimit(List.of("a", "b"))
+                .applyTo(spec("", component("web", "entry: " + policy, service, deployment("web"))));
+        List.of("a", "b")
+                .forEach(name -> shop.lead.declare(
+                        name,
+                        open -> open.withConnectivity(new Connectivity(
+                                ConnectivityDriverType.SERVICE, null, ServiceExposureMode.LOAD_BALANCER, Map.of()))));
+        shop.publish(spec, "web a=0.9 b=0.5", "web-entry b=0.9 a=0.5");
+        shop.lead.settle();
+        assertThat(shop.states()).containsExactly("web@a:Serving", "web-entry@a:Serving");
+
+        shop.publish(spec, "web b=0.9 a=0.1", "web-entry a=0.9 b=0.5");
+        shop.lead.settle();
+
+        assertThat(shop.states()).contains("web@b:Serving", "web-entry@" + cluster + ":Serving");
     }
 
     private void cronJobIs(String cluster, boolean byHand) {

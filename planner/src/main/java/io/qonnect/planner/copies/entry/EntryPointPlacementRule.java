@@ -36,13 +36,17 @@ public final class EntryPointPlacementRule {
         if (entry == null) {
             return false;
         }
-        if (entry.of() != null && component.affinity().equals(ClusterAffinity.ANY)) {
+        // The limit of a tenant is no choice of a cluster: it only moves an entry that lies outside the limit.
+        String target = draft.target(component.name());
+        if (entry.of() != null
+                && component.affinity().asWritten().equals(ClusterAffinity.ANY)
+                && (target == null || component.affinity().allows(target))) {
             return true;
         }
         CopyDraft copy = draft.targetCopy(component.name());
         return copy != null
                 && (copy.is(CopyState.Serving) || copy.is(CopyState.Stranded))
-                && allows(component.affinity(), copy.cluster)
+                && component.affinity().allows(copy.cluster)
                 && !draft.input.facts().forgotten(copy.cluster);
     }
 
@@ -55,15 +59,6 @@ public final class EntryPointPlacementRule {
                         .component(copy.component)
                         .filter(c -> decides(draft, c))
                         .isPresent();
-    }
-
-    /**
-     * Whether the application spec allows the cluster by name. Labels and tiers are ignored, because they may change
-     * unintentionally.
-     */
-    private static boolean allows(ClusterAffinity affinity, String cluster) {
-        return !affinity.exclude().contains(cluster)
-                && (affinity.clusterNames().isEmpty() || affinity.clusterNames().contains(cluster));
     }
 
     public static void apply(DecisionDraft draft) {

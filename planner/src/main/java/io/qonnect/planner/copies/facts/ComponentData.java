@@ -60,7 +60,7 @@ public final class ComponentData {
      * cluster by name. Labels, tiers and a tenant's clusters are ignored: they may change without that intention.
      */
     public static boolean wantsDataIn(ComponentSpec component, String cluster) {
-        return component.allowsByName(cluster);
+        return component.affinity().asWritten().allows(cluster);
     }
 
     /** Whether the component is pinned to the cluster that holds its data. */
