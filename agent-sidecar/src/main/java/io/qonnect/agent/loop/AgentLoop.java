@@ -203,6 +203,11 @@ public final class AgentLoop {
         retainedClaims.reportTo(receiver);
     }
 
+    /** Records whether a claim of the cluster exists and has an owner other than a pod. */
+    public void claimOwned(ObjectRef claim, boolean owned) {
+        surveyor.claimOwned(claim, owned);
+    }
+
     /** Looks for the claims of operators, after a pod with claims was created or scheduled. */
     public void claimMounted(ObjectOwner owner) {
         surveyor.claimMounted(owner);

@@ -22,8 +22,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -161,15 +159,7 @@ final class DriftCorrector {
             notices.remove(component);
             stamps.remove(component);
         } else if (!found.isEmpty() || !emptied.isEmpty()) {
-            recordCorrected(
-                    component,
-                    Stream.concat(
-                                    emptied.stream()
-                                            .map(claim -> claim + ", and a new claim was created without its data"),
-                                    found.isEmpty()
-                                            ? Stream.empty()
-                                            : Stream.of(String.join("; ", found) + "; it was put back"))
-                            .collect(Collectors.joining("; ")));
+            recordCorrected(component, found, emptied);
         }
         if (Command.NOTHING_ADOPTED.equals(outcome.reason())) {
             DriftNotice notice =
@@ -181,19 +171,23 @@ final class DriftCorrector {
         drifted(detector.drifted(component) ? component : null);
     }
 
-    private void recordCorrected(ComponentKey component, String found) {
+    private void recordCorrected(ComponentKey component, List<String> found, List<String> emptied) {
         long now = clock.millis();
         DriftCorrectionLimiter limiter =
                 correctionLimiters.computeIfAbsent(component, c -> new DriftCorrectionLimiter());
         limiter.recordCorrection(now);
         boolean contested = limiter.isContested(now);
-        DriftNotice notice = contested
-                ? new DriftNotice(
-                        EventReasons.CONTESTED,
-                        found + " and is changed again and again, so that it will be put back less and" + " less often",
-                        now)
-                : new DriftNotice(EventReasons.DRIFT_CORRECTED, found, now);
-        LOG.warn("drift component={} reason={} found={}", component, notice.reason(), found);
+        List<String> sentences = new ArrayList<>();
+        if (!found.isEmpty()) {
+            sentences.add(String.join("; ", found) + "; it was put back"
+                    + (contested
+                            ? " and is changed again and again, so that it will be put back less and less often"
+                            : ""));
+        }
+        emptied.forEach(claim -> sentences.add(claim + ", and the new claim does not have its data"));
+        DriftNotice notice = new DriftNotice(
+                contested ? EventReasons.CONTESTED : EventReasons.DRIFT_CORRECTED, String.join(". ", sentences), now);
+        LOG.warn("drift component={} reason={} found={}", component, notice.reason(), notice.message());
         notices.put(component, notice);
         taskExecutor.later(
                 contested ? DriftCorrectionLimiter.quietMillis() : NOTICE_MILLIS, () -> forget(component, notice));

@@ -55,6 +55,9 @@ final class ObjectSurveyor {
 
     private final Set<ComponentKey> polled = new HashSet<>();
 
+    /** The claims of the cluster that have an owner. */
+    private final Set<ObjectRef> ownedClaims = new HashSet<>();
+
     /**
      * Creates the surveyor.
      *
@@ -95,6 +98,13 @@ final class ObjectSurveyor {
                 command -> OwnershipLabeler.owner(command.component()).equals(owner) || hasOperators(command));
     }
 
+    /** Surveys the components of a namespace when one of its claims gets its first owner, loses its last, or is deleted with one. */
+    void claimOwned(ObjectRef claim, boolean owned) {
+        if (owned ? ownedClaims.add(claim) : ownedClaims.remove(claim)) {
+            surveyWhere(claim.namespace(), command -> true);
+        }
+    }
+
     private void surveyWhere(String namespace, Predicate<Command> concerned) {
         KeyRanges.componentsIn(namespace, components).values().stream()
                 .map(state -> state.command)
@@ -115,7 +125,7 @@ final class ObjectSurveyor {
         if (command == null
                 || entry == null
                 || command.action() != Command.Action.Run
-                || !(hasClaims(command, entry) || hasIgnoredFields(command, entry))) {
+                || !(mayHaveClaims(command, entry) || hasIgnoredFields(command, entry))) {
             return;
         }
         if (hasOperators(command) && polled.add(key)) {
@@ -132,8 +142,11 @@ final class ObjectSurveyor {
         }
     }
 
-    private static boolean hasClaims(Command command, InventoryEntry entry) {
-        return ClaimTracker.concerns(command) || !entry.details().ofClaims().equals(EntryDetails.NONE);
+    private boolean mayHaveClaims(Command command, InventoryEntry entry) {
+        String namespace = command.component().application().namespace();
+        return ClaimTracker.concerns(command)
+                || ownedClaims.stream().anyMatch(claim -> claim.namespace().equals(namespace))
+                || !entry.details().ofClaims().equals(EntryDetails.NONE);
     }
 
     private static boolean hasIgnoredFields(Command command, InventoryEntry entry) {
@@ -175,7 +188,7 @@ final class ObjectSurveyor {
     private boolean update(Command command, InventoryEditor editor) throws ApiFailure {
         List<ObjectNote> changed = ChangedFieldFinder.find(command, reconciler.api());
         editor.updateDetails(details -> details.withNotes(ObjectNote.Kind.FieldChanged, changed));
-        return hasClaims(command, editor.entry())
+        return taskExecutor.read(() -> mayHaveClaims(command, editor.entry()))
                 && new ClaimTracker(reconciler.api(), reconciler.deleter(editor), command, editor).track();
     }
 

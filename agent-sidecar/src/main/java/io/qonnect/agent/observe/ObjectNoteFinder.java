@@ -40,7 +40,7 @@ public final class ObjectNoteFinder {
                                 ObjectNote.Kind.PartialRollout,
                                 ref.id(),
                                 ref.id()
-                                        + " keeps pods of an earlier revision because of its updateStrategy; a new copy would run only the newest"));
+                                        + " keeps pods of an earlier revision because of a partition or the strategy OnDelete; a new copy would run only the newest"));
             }
         }
         entry.details()

@@ -131,7 +131,7 @@ public final class ComponentReconciler {
                 context);
         if (outcome.phase() == Phase.Applied || outcome.phase() == Phase.ObjectsGone) {
             ignoredFields.forget(command.component());
-            changes.forget(command.component());
+            changes.recordDone(command);
         }
         return outcome;
     }

@@ -230,4 +230,14 @@ class OperatorClaimsTest {
         assertThat(cluster.actions()).containsExactly("Deleted Job/import", "Retained PersistentVolumeClaim/results");
         assertThat(cluster.report().claims()).containsExactly("results");
     }
+
+    @Test
+    void findsAClaimThatAServingDeploymentOwnsWithoutMountingIt() {
+        ObjectNode web = Manifests.deployment("web", "");
+        cluster.send(run(1, web));
+
+        cluster.make(cluster.ownedBy(web, boundClaim("cache")));
+
+        assertThat(cluster.report().claims()).containsExactly("cache");
+    }
 }

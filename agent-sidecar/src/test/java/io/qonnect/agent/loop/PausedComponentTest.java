@@ -74,12 +74,31 @@ class PausedComponentTest {
     }
 
     @Test
-    void appliesANewVersionOnce() {
+    void appliesOnlyWhatANewVersionChanges() {
         cluster.send(command(3, 2, "a").withPaused(true));
-        assertRepaired(false);
+        assertRepaired(true);
 
-        cluster.delete(SERVICE);
-        assertThat(cluster.has(SERVICE)).isFalse();
+        ObjectNode rotated = object("v1", "Secret", "login", "data: {password: dGhpcmQ=}");
+        Command third = run(WEB, 4, 3, rotated, SERVICE, DEPLOYMENT, configMap("added", ""))
+                .withPaused(true);
+        cluster.send(third);
+        assertThat(cluster.live(SECRET).path("data")).isEqualTo(rotated.path("data"));
+        assertThat(cluster.live(DEPLOYMENT).at("/spec/template/spec/image").asText())
+                .isEqualTo("repaired");
+        assertThat(cluster.has(configMap("added", ""))).isTrue();
+
+        cluster.delete(configMap("added", ""));
+        cluster.restart(third);
+        assertThat(cluster.has(configMap("added", ""))).isFalse();
+    }
+
+    @Test
+    void appliesTheSecretsOfAVersionThatCameWhileNoAgentRan() {
+        cluster.restart(command(3, 2, "a").withPaused(true));
+
+        assertThat(cluster.live(SECRET).path("data")).isEqualTo(SECRET.path("data"));
+        assertThat(cluster.live(DEPLOYMENT).at("/spec/template/spec/image").asText())
+                .isEqualTo("repaired");
     }
 
     @Test

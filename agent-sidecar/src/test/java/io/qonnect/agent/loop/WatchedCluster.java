@@ -194,6 +194,10 @@ final class WatchedCluster {
     }
 
     private void watch() {
+        api.claims("shop")
+                .forEach(claim -> loop.claimOwned(
+                        ObjectRef.of(claim),
+                        !claim.at("/metadata/ownerReferences").isEmpty()));
         Map<ObjectRef, JsonNode> now = new TreeMap<>();
         api.objects.forEach((ref, object) -> {
             if (ref.kind().equals("Pod") || LABELS.belongsToInstallation(object)) {

@@ -14,6 +14,7 @@ import io.qonnect.agent.observe.ObjectView;
 import io.qonnect.agent.observe.PodView;
 import io.qonnect.agent.observe.ReplicaSetView;
 import io.qonnect.agent.observe.WorkloadView;
+import io.qonnect.agent.reconcile.claims.VolumeClaimManager;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -80,6 +81,7 @@ public final class MemberClusterWatch implements AutoCloseable {
                 loop::node,
                 (id, version) -> loop.nodeGone(id));
         unlisted = watches.size();
+        claimOwners();
         loop.watched().onKind(this::objects);
     }
 
@@ -150,6 +152,26 @@ public final class MemberClusterWatch implements AutoCloseable {
         thread.setDaemon(true);
         thread.start();
         running.add(thread);
+    }
+
+    /** Watches which claims have owners, because any object of a component may become one. The agent does not wait for this list. */
+    private void claimOwners() {
+        ChangeForwarder<ClaimOwnership> relay = new ChangeForwarder<>(
+                seen -> id(seen.claim()),
+                seen -> loop.claimOwned(seen.claim(), seen.owned()),
+                (id, version) -> loop.claimOwned(ref("v1", "PersistentVolumeClaim", id), false));
+        relay.onFirstList = () -> {};
+        watches.add(new ListWatch<>(http, "/api/v1/persistentvolumeclaims", ClaimOwnership::of, relay));
+    }
+
+    private record ClaimOwnership(ObjectRef claim, boolean owned) {
+        static ClaimOwnership of(JsonNode claim) {
+            ObjectRef ref = ObjectRef.of(claim);
+            return new ClaimOwnership(
+                    VolumeClaimManager.ref(ref.namespace(), ref.name()),
+                    claim.at("/metadata/ownerReferences").findValuesAsText("kind").stream()
+                            .anyMatch(kind -> !kind.equals("Pod")));
+        }
     }
 
     /** The fields that the agent keeps of a watched object, with the fingerprint that reveals changes by others. */
