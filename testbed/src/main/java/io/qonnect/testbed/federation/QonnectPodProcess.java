@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 
 /**
  * A QONNECT process that runs in a pod. The kubelet restarts the process when it ends, and a Deployment replaces the
@@ -133,8 +134,17 @@ public final class QonnectPodProcess implements ManagedProcess {
 
     /** Waits until the pod is ready. */
     public void awaitReady() {
+        await(this::isReady);
+    }
+
+    /** Waits until another pod than the named one is ready, as after an upgrade of the chart. */
+    void awaitSuccessorOf(String oldPod) {
+        await(() -> !podName().equals(oldPod) && isReady());
+    }
+
+    private void await(BooleanSupplier ready) {
         long end = System.nanoTime() + TIMEOUT.toNanos();
-        while (!isReady()) {
+        while (!ready.getAsBoolean()) {
             if (System.nanoTime() - end > 0) {
                 throw new TestbedException(name + " was not ready after " + TIMEOUT.toSeconds() + " s: "
                         + pod().map(pod -> pod.path("status").toString()).orElse("there is no pod"));

@@ -259,6 +259,20 @@ public final class RealMemberClusters implements AutoCloseable {
         }
     }
 
+    /**
+     * Lets the agent of one cluster keep deleted claims for a while; returns when its new pod is ready.
+     *
+     * @param retention the chart's value {@code claimRetention}, such as {@code 24h}
+     */
+    public void retainClaims(String cluster, String retention, String bootstrapServers) {
+        QonnectPodProcess agent = pod("agent-" + cluster);
+        String oldPod = agent.podName();
+        Map<String, Object> values = agentValues(cluster, bootstrapServers);
+        values.put("claimRetention", retention);
+        install("qonnect-agent", "qonnect-agent", AGENTS, cluster, values);
+        agent.awaitSuccessorOf(oldPod);
+    }
+
     private Map<String, Object> agentValues(String cluster, String bootstrapServers) {
         Map<String, Object> values = values(bootstrapServers, TestbedImages.AGENT, images.agent());
         values.put("cluster", cluster);
