@@ -6,7 +6,7 @@ import io.qonnect.client.view.AppState;
 import io.qonnect.client.view.ComponentStatus;
 import io.qonnect.client.view.ComponentStatus.CopyStatus;
 import io.qonnect.client.view.FederationView;
-import io.qonnect.client.view.MoveHold;
+import io.qonnect.client.view.HoldKind;
 import io.qonnect.client.view.OperationProgress;
 import io.qonnect.client.view.PlacementBlockers;
 import io.qonnect.client.view.ServiceCallLister;
@@ -139,8 +139,8 @@ final class WaitReasonFormatter {
         if (pending.stream().anyMatch(p -> PlacementBlockers.awaitsFence(p) || PlacementBlockers.isPinnedByData(p))) {
             return List.of();
         }
-        Optional<MoveHold> hold =
-                pending.stream().flatMap(p -> MoveHold.of(p).stream()).findFirst();
+        Optional<HoldKind> hold =
+                pending.stream().flatMap(p -> HoldKind.of(p).stream()).findFirst();
         if (hold.isPresent()) {
             return List.of(hold.get().remedy(commands, DisplayFormatter.app(application)));
         }

@@ -3,7 +3,7 @@ package io.qonnect.client.doctor;
 import io.qonnect.client.doctor.Finding.Area;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.FederationView;
-import io.qonnect.client.view.MoveHold;
+import io.qonnect.client.view.HoldKind;
 import io.qonnect.client.view.PlacementBlockers;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
@@ -87,7 +87,7 @@ final class ApplicationChecks {
                             + " delete it.",
                     RunbookEntry.DATA_KEPT);
         }
-        Optional<MoveHold> hold = MoveHold.of(pending);
+        Optional<HoldKind> hold = HoldKind.of(pending);
         if (hold.isPresent()) {
             return Finding.warning(
                     Area.applications,

@@ -20,12 +20,12 @@ import java.util.stream.Stream;
 final class ClaimWarnings {
     private final ApplicationSpec spec;
     private final ClaimUsage usage;
-    private final List<List<String>> groups;
+    
 
     ClaimWarnings(ApplicationSpec spec) {
         this.spec = spec;
         this.usage = new ClaimUsage(spec);
-        this.groups = usage.groups();
+        
     }
 
     /** Returns the remarks that follow from the document alone. */
@@ -37,17 +37,12 @@ final class ClaimWarnings {
 
     /** Whether a claim keeps the component in its cluster: one that it uses, or that a component beside it uses. */
     boolean isPinned(String component) {
-        return groupOf(component).stream()
+        return Stream.concat(Stream.of(component), usage.groupOf(component).stream())
                 .flatMap(member -> Stream.concat(usage.listed(member).stream(), usage.borrowed(member).stream()))
                 .anyMatch(spec::pins);
     }
 
-    private List<String> groupOf(String component) {
-        return groups.stream()
-                .filter(group -> group.contains(component))
-                .findFirst()
-                .orElse(List.of(component));
-    }
+    
 
     private List<String> unlistedClaims() {
         Map<String, List<String>> users = new TreeMap<>();
@@ -66,7 +61,7 @@ final class ClaimWarnings {
     }
 
     private List<String> splitClaims() {
-        return SharedClaimFinder.apart(spec, usage, (one, other) -> groupOf(one).contains(other)).stream()
+        return SharedClaimFinder.apart(spec, usage, (one, other) -> usage.groupOf(one).contains(other)).stream()
                 .map(split -> split.component() + " and " + split.other() + " use the claim " + split.claim()
                         + ", but their tiers or clusters exclude each other. " + split.component()
                         + " needs a claim of that name in its own cluster, and will not see the data of "

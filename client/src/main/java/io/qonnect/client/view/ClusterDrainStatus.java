@@ -180,7 +180,7 @@ public final class ClusterDrainStatus {
             return entry.name() + " has done its work there, and waits for the cluster to return";
         }
         Optional<PendingComponent> held =
-                pending(entry).filter(p -> MoveHold.of(p).isPresent());
+                pending(entry).filter(p -> HoldKind.of(p).isPresent());
         if (stuck(entry) && held.isPresent()) {
             return entry.name() + " is held: "
                     + DisplayFormatter.plain(held.get().message());

@@ -31,7 +31,7 @@ public final class DrainCommand extends BaseCommand {
     @Option(
             names = "--force",
             description =
-                    "End running Jobs instead of waiting for them. A Job begins again in its next cluster; a run of a CronJob does not.")
+                    "End running Jobs instead of waiting for them, and move what a pause or a change in force holds. A Job begins again in its next cluster; a run of a CronJob does not.")
     boolean force;
 
     @Mixin

@@ -6,7 +6,7 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /** The reasons for which a component stays in a cluster that it should leave, although another may have room. */
-public enum MoveHold {
+public enum HoldKind {
     /** The application is paused. */
     Paused(PendingComponent.PAUSED),
     /** The move would drop something that is in force, such as a canary by partition. */
@@ -16,12 +16,12 @@ public enum MoveHold {
 
     private final String code;
 
-    MoveHold(String code) {
+    HoldKind(String code) {
         this.code = code;
     }
 
     /** Returns what holds a Pending component; empty = it is Pending for another reason. */
-    public static Optional<MoveHold> of(PendingComponent pending) {
+    public static Optional<HoldKind> of(PendingComponent pending) {
         return Arrays.stream(values()).filter(hold -> pending.has(hold.code)).findFirst();
     }
 
