@@ -377,6 +377,30 @@ paths:
       responses:
         "202": {$ref: "#/components/responses/Accepted"}
         default: {$ref: "#/components/responses/Problem"}
+  /held-deletions:
+    get:
+      operationId: listHeldDeletions
+      tags: [applications]
+      description: "Lists the applications whose deletion a hub holds, because too many resources were deleted at once."
+      parameters:
+      - $ref: "#/components/parameters/namespace"
+      responses:
+        "200":
+          description: The held deletions.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/HeldDeletionList"}
+        default: {$ref: "#/components/responses/Problem"}
+  /namespaces/{namespace}/resume-deletions:
+    post:
+      operationId: resumeDeletions
+      tags: [applications]
+      description: "Lets the held deletions of one namespace go on. Needs the right to change its applications."
+      parameters:
+      - $ref: "#/components/parameters/inNamespace"
+      responses:
+        "202": {$ref: "#/components/responses/Accepted"}
+        default: {$ref: "#/components/responses/Problem"}
   /clusters:
     get:
       operationId: listClusters
@@ -982,6 +1006,17 @@ components:
         memoryBytes: {type: integer, description: memory of all of them together}
         nodeCpuMillis: {type: integer, description: "CPU of the largest one, millicores"}
         nodeMemoryBytes: {type: integer, description: memory of the largest one}
+    HeldDeletionList:
+      type: object
+      required: [items]
+      properties:
+        items:
+          type: array
+          items:
+            type: object
+            required: [application]
+            properties:
+              application: {type: string, description: "`ns/name`"}
     InputFinding:
       description: A reason for which the input is refused.
       type: object

@@ -152,8 +152,7 @@ public final class AppDescriptionFormatter {
                 message,
                 copy.notes().stream()
                         .filter(note -> !copy.undoneWork().contains(note))
-                        .map(note -> DisplayFormatter.plain(note.message())
-                                + (note.kind().holdsMove() ? " A planned move waits meanwhile." : "")));
+                        .map(note -> (note.kind().holdsMove() ? "a planned move waits: " : "") + DisplayFormatter.plain(note.message())));
     }
 
     private List<String> reasons() {

@@ -315,7 +315,7 @@ class AppDescriptionGoldenTest {
 
         Noted
           details in fog-cost: ConfigMap old stays.
-          details in fog-cost: StatefulSet db runs two revisions. A planned move waits meanwhile.
+          details in fog-cost: a planned move waits: StatefulSet db runs two revisions.
         """)
                 .endsWith("Waits for\n  details in fog-cost does not do its work: Service web has no address.\n");
         assertThat(ResourceListings.APPS.table(AppStatus.all(view), false).text())

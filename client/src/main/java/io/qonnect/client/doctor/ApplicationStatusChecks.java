@@ -9,37 +9,15 @@ import io.qonnect.client.view.PlacementRisk;
 import io.qonnect.client.view.UndoneWork;
 import io.qonnect.kb.decision.Pause;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 
 /** Reports what the state Serving does not show: undone work, risks to data and protection, and pauses. */
 final class ApplicationStatusChecks {
-    /** Number of findings of one cause that are listed one by one; the others are only counted. */
-    private static final int MAX_LISTED = 5;
-
     private ApplicationStatusChecks() {}
 
     static List<Finding> of(DiagnosisInput snapshot) {
-        Map<RunbookEntry, List<Finding>> byCause = new EnumMap<>(RunbookEntry.class);
-        for (AppStatus status : AppStatus.all(snapshot.view())) {
-            of(status, snapshot)
-                    .forEach(finding -> byCause.computeIfAbsent(
-                                    Objects.requireNonNull(finding.runbook()), none -> new ArrayList<>())
-                            .add(finding));
-        }
         List<Finding> findings = new ArrayList<>();
-        byCause.forEach((cause, all) -> {
-            findings.addAll(all.subList(0, Math.min(MAX_LISTED, all.size())));
-            if (all.size() > MAX_LISTED) {
-                findings.add(Finding.warning(
-                        Area.applications,
-                        (all.size() - MAX_LISTED) + " more of this kind.",
-                        "`" + snapshot.commands().of("get apps -o yaml") + "` has all, in the status.",
-                        cause));
-            }
-        });
+        AppStatus.all(snapshot.view()).forEach(status -> findings.addAll(of(status, snapshot)));
         int expiring = ClaimStatus.expiring(snapshot.view()).size();
         if (expiring > 0) {
             findings.add(Finding.ok(

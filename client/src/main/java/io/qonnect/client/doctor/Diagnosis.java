@@ -2,8 +2,14 @@ package io.qonnect.client.doctor;
 
 import io.qonnect.client.doctor.Finding.Level;
 import io.qonnect.client.view.AppStatus;
+import io.qonnect.kb.name.AppKey;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * The result of {@code doctor}.
@@ -11,6 +17,9 @@ import java.util.List;
  * @param findings findings by area, in the order of the checks
  */
 public record Diagnosis(List<Finding> findings) {
+    /** Number of findings of one cause that are listed one by one; the others are only counted. */
+    private static final int MAX_LISTED = 5;
+
     public Diagnosis {
         findings = List.copyOf(findings);
     }
@@ -30,10 +39,36 @@ public record Diagnosis(List<Finding> findings) {
             findings.addAll(ClusterChecks.of(snapshot));
             findings.addAll(ConnectionChecks.of(snapshot));
             findings.addAll(ApplicationChecks.of(snapshot));
-            findings.addAll(ApplicationStatusChecks.of(snapshot));
+            findings.addAll(firstOfEachCause(ApplicationStatusChecks.of(snapshot)));
+            findings.addAll(firstOfEachCause(ofHubs(snapshot).values()));
             findings.addAll(VersionChecks.of(snapshot));
         }
         return new Diagnosis(findings);
+    }
+
+    private static List<Finding> firstOfEachCause(Collection<Finding> all) {
+        Map<Optional<RunbookEntry>, List<Finding>> byCause = all.stream()
+                .collect(Collectors.groupingBy(
+                        finding -> Optional.ofNullable(finding.runbook()), LinkedHashMap::new, Collectors.toList()));
+        List<Finding> listed = new ArrayList<>();
+        byCause.values().forEach(same -> {
+            listed.addAll(same.subList(0, Math.min(MAX_LISTED, same.size())));
+            if (same.size() > MAX_LISTED) {
+                Finding first = same.get(0);
+                listed.add(new Finding(
+                        first.area(),
+                        first.level(),
+                        (same.size() - MAX_LISTED) + " more of this kind.",
+                        null,
+                        first.runbook()));
+            }
+        });
+        return listed;
+    }
+
+    /** Returns the finding of each application whose resource in a hub is gone, or waits to be deleted. */
+    public static Map<AppKey, Finding> ofHubs(DiagnosisInput snapshot) {
+        return HubChecks.of(snapshot);
     }
 
     /**

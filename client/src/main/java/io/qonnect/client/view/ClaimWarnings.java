@@ -20,12 +20,10 @@ import java.util.stream.Stream;
 final class ClaimWarnings {
     private final ApplicationSpec spec;
     private final ClaimUsage usage;
-    
 
     ClaimWarnings(ApplicationSpec spec) {
         this.spec = spec;
         this.usage = new ClaimUsage(spec);
-        
     }
 
     /** Returns the remarks that follow from the document alone. */
@@ -41,8 +39,6 @@ final class ClaimWarnings {
                 .flatMap(member -> Stream.concat(usage.listed(member).stream(), usage.borrowed(member).stream()))
                 .anyMatch(spec::pins);
     }
-
-    
 
     private List<String> unlistedClaims() {
         Map<String, List<String>> users = new TreeMap<>();
@@ -61,7 +57,9 @@ final class ClaimWarnings {
     }
 
     private List<String> splitClaims() {
-        return SharedClaimFinder.apart(spec, usage, (one, other) -> usage.groupOf(one).contains(other)).stream()
+        return SharedClaimFinder.apart(
+                        spec, usage, (one, other) -> usage.groupOf(one).contains(other))
+                .stream()
                 .map(split -> split.component() + " and " + split.other() + " use the claim " + split.claim()
                         + ", but their tiers or clusters exclude each other. " + split.component()
                         + " needs a claim of that name in its own cluster, and will not see the data of "

@@ -16,6 +16,7 @@ import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.DecisionBuilder;
 import io.qonnect.kb.decision.Pause;
 import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.event.EventReasons;
 import io.qonnect.kb.fixture.Bookinfo;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.Stamp;
@@ -28,6 +29,7 @@ import io.qonnect.kb.report.ObjectNote;
 import io.qonnect.kb.report.Report;
 import io.qonnect.kb.topic.Topics;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -140,6 +142,41 @@ class ApplicationStatusChecksTest {
                 .anyMatch(finding -> finding.found().contains("still kept: 1; `./qonnect get claims`"));
     }
 
+    @Test
+    void namesAnApplicationThatItsHubHasGivenUp() {
+        fixture.put(Topics.APPLICATIONS, Bookinfo.KEY.toString(), storedWish().put("author", "hub/main"));
+
+        assertThat(fixture.complaints())
+                .singleElement()
+                .asString()
+                .contains("bookinfo runs on without an owner: its Application resource in hub/main is gone.");
+    }
+
+    @Test
+    void namesAHeldDeletion() {
+        fixture.put(
+                Topics.APPLICATIONS,
+                Bookinfo.KEY.toString(),
+                storedWish().put("author", "hub/main").put("owner", "hub/main"));
+        assertThat(fixture.complaints()).isEmpty();
+
+        fixture.eventOfCopy(EventReasons.DELETION_HELD);
+        assertThat(fixture.complaints()).singleElement().asString().endsWith("[DeletionHeld]");
+    }
+
+    @Test
+    void countsTheFindingsOfOneCauseBeyondTheFirstFive() {
+        report(available()
+                .withNotes(
+                        Collections.nCopies(7, new ObjectNote(ObjectNote.Kind.NoAddress, "Service/a", "No address."))));
+
+        assertThat(fixture.complaints()).hasSize(6).endsWith("warning applications: 2 more of this kind. [NoAddress]");
+    }
+
+    private static ObjectNode storedWish() {
+        return Json.mapper().valueToTree(Bookinfo.wish(3, Objective.cost));
+    }
+
     /** Returns the specification as a release stored it that knew only what a component lists. */
     private static ApplicationSpec asReleased(ApplicationSpec spec) {
         return spec.withComponents(spec.components().stream()
@@ -149,11 +186,11 @@ class ApplicationStatusChecksTest {
     }
 
     private void wish(ApplicationSpec spec) {
-        ObjectNode wish = Json.mapper().valueToTree(Bookinfo.wish(3, Objective.cost));
+
         fixture.put(
                 Topics.APPLICATIONS,
                 Bookinfo.KEY.toString(),
-                wish.set("spec", Json.mapper().valueToTree(spec)));
+                storedWish().set("spec", Json.mapper().valueToTree(spec)));
     }
 
     /** Returns a decision in which components serve; each component is followed by its cluster. */

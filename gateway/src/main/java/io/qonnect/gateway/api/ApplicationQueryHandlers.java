@@ -3,6 +3,7 @@ package io.qonnect.gateway.api;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.dryrun.DryRunSnapshot;
+import io.qonnect.client.publish.ApplicationExporter;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.versions.ApplicationVersionMetadata;
 import io.qonnect.client.versions.SecretValueMasker;
@@ -12,6 +13,7 @@ import io.qonnect.client.view.AppExplanation;
 import io.qonnect.client.view.AppState;
 import io.qonnect.client.view.AppStatus;
 import io.qonnect.client.view.ComponentStatus;
+import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.ServiceCallLister;
 import io.qonnect.client.whatif.CurrentClusterRanking;
 import io.qonnect.gateway.model.CachedApplicationStatus;
@@ -25,6 +27,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -200,16 +203,17 @@ final class ApplicationQueryHandlers {
     }
 
     ApiReply versions(ApiRequest request) {
-        List<ApplicationVersionMetadata> all = queryVersions(request, VersionHistory::all);
+        List<ApplicationVersionMetadata> all = queryVersions(request, (versions, view) -> versions.all());
         return ApiReply.json(new ResultPage<>(all, all.size(), null));
     }
 
     ApiReply spec(ApiRequest request) {
         AppKey key = request.application();
-        return queryVersions(request, versions -> {
+        return queryVersions(request, (versions, view) -> {
             ApplicationVersionMetadata version =
                     version(request, "generation", versions).orElseGet(versions::current);
             ApplicationSpec spec = versions.spec(version)
+                    .map(stored -> ApplicationExporter.written(view, key, stored))
                     .orElseThrow(() -> new ApiError(
                             404, "Generation " + version.generation() + " is the deletion of " + key + "."));
             return ApiReply.text("application/yaml", DisplayFormatter.yaml(SecretValueMasker.of(key, spec)))
@@ -223,7 +227,7 @@ final class ApplicationQueryHandlers {
                 ApplicationVersionMetadata to,
                 SpecDiffGenerator.Side before,
                 SpecDiffGenerator.Side after) {}
-        ComparedVersions sides = queryVersions(request, versions -> {
+        ComparedVersions sides = queryVersions(request, (versions, view) -> {
             ApplicationVersionMetadata from = version(request, "from", versions).orElseGet(versions::previous);
             ApplicationVersionMetadata to = version(request, "to", versions).orElseGet(versions::current);
             return new ComparedVersions(from, to, versions.side(from), versions.side(to));
@@ -245,10 +249,10 @@ final class ApplicationQueryHandlers {
      * Runs a query on the kept versions of the request's application. These versions remain after the application is
      * deleted.
      */
-    private <T> T queryVersions(ApiRequest request, Function<VersionHistory, T> query) {
+    private <T> T queryVersions(ApiRequest request, BiFunction<VersionHistory, FederationView, T> query) {
         AppKey key = request.application();
         try {
-            return models.present().read(state -> query.apply(VersionHistory.of(state.versions(), key)));
+            return models.present().read(state -> query.apply(VersionHistory.of(state.versions(), key), state.view()));
         } catch (RequestFailed missing) {
             throw new ApiError(404, String.join(" ", missing.sentences()));
         }

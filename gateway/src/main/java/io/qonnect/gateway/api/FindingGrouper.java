@@ -70,6 +70,11 @@ final class FindingGrouper {
                         .forEach(finding -> all.add(new ApplicationFinding(finding, key)));
             }
         });
+        Diagnosis.ofHubs(snapshot).forEach((key, finding) -> {
+            if (request.includes(key)) {
+                all.add(new ApplicationFinding(finding, key));
+            }
+        });
         return all.stream()
                 .filter(found -> found.finding().level() != Finding.Level.ok)
                 .collect(Collectors.groupingBy(ApplicationFinding::cause, LinkedHashMap::new, Collectors.toList()))

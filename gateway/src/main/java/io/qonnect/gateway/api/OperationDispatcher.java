@@ -47,6 +47,10 @@ public final class OperationDispatcher {
         byId.put("rollBack", applicationChanges::rollBack);
         byId.put("resumeApplication", applicationChanges::resume);
 
+        HeldDeletionHandlers heldDeletions = new HeldDeletionHandlers(model, writer);
+        byId.put("listHeldDeletions", heldDeletions::list);
+        byId.put("resumeDeletions", heldDeletions::resume);
+
         ClusterQueryHandlers clusters = new ClusterQueryHandlers(models);
         byId.put("listClusters", clusters::list);
         byId.put("getCluster", clusters::get);

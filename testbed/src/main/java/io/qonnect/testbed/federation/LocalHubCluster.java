@@ -8,6 +8,7 @@ import io.qonnect.testbed.NodeSpec;
 import io.qonnect.testbed.ProgressListener;
 import io.qonnect.testbed.access.CertificateAuthority;
 import io.qonnect.testbed.etcd.Etcd;
+import io.qonnect.testbed.kubernetes.ApiErrorResponseException;
 import io.qonnect.testbed.kubernetes.ApiResource;
 import io.qonnect.testbed.kubernetes.KubeCluster;
 import io.qonnect.testbed.kubernetes.KubeOptions;
@@ -15,6 +16,7 @@ import io.qonnect.testbed.process.Folders;
 import io.qonnect.testbed.process.PortAllocator;
 import io.qonnect.testbed.process.ReadinessWaiter;
 import io.qonnect.testbed.tools.ExternalToolProvider;
+import java.net.HttpURLConnection;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -32,6 +34,9 @@ public final class LocalHubCluster implements AutoCloseable {
             new ApiResource("apiextensions.k8s.io/v1", "customresourcedefinitions");
     public static final ApiResource WEBHOOKS =
             new ApiResource("admissionregistration.k8s.io/v1", "validatingwebhookconfigurations");
+    private static final ApiResource POLICIES = new ApiResource(WEBHOOKS.apiVersion(), "validatingadmissionpolicies");
+    private static final ApiResource POLICY_BINDINGS =
+            new ApiResource(WEBHOOKS.apiVersion(), "validatingadmissionpolicybindings");
 
     /**
      * The cluster index from which the hub's IP address ranges are derived. The index is above those of all member
@@ -68,6 +73,7 @@ public final class LocalHubCluster implements AutoCloseable {
             LocalHubCluster hub = new LocalHubCluster(etcd, cluster, Folders.create(folder.resolve("webhook")));
             hub.define();
             hub.registerWebhook();
+            hub.registerOrphanPolicy(progress);
             return hub;
         } catch (RuntimeException failed) {
             Optional.ofNullable(cluster).ifPresent(KubeCluster::close);
@@ -94,6 +100,23 @@ public final class LocalHubCluster implements AutoCloseable {
                         .flatMap(stored -> stored.at("/status/conditions").valueStream())
                         .anyMatch(condition -> condition.path("type").asText().equals("Established")
                                 && condition.path("status").asText().equals("True")));
+    }
+
+    /** Creates the chart's admission policy and its binding. Kubernetes serves these kinds from 1.30 on. */
+    private void registerOrphanPolicy(ProgressListener progress) {
+        var documents = StrictDocumentParser.readAll(Folders.resource(LocalHubCluster.class, "orphan-policy.yaml")
+                        .getBytes(StandardCharsets.UTF_8))
+                .orElseThrow();
+        try {
+            cluster.view().create(POLICIES, null, documents.get(0).value());
+            cluster.view().create(POLICY_BINDINGS, null, documents.get(1).value());
+        } catch (ApiErrorResponseException refused) {
+            if (refused.status() != HttpURLConnection.HTTP_NOT_FOUND) {
+                throw refused;
+            }
+            progress.step(
+                    "the hub is too old for admission policies, so only a running gateway notices --cascade=orphan");
+        }
     }
 
     private void registerWebhook() {

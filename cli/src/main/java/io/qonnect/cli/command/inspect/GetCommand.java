@@ -285,7 +285,7 @@ public final class GetCommand extends BaseCommand {
         AppKey key = app.application();
         ObjectNode document = Optional.ofNullable(view.wishes().get(key))
                 .flatMap(Wish::wanted)
-                .map(spec -> ApplicationExporter.document(key, spec))
+                .map(spec -> ApplicationExporter.document(key, ApplicationExporter.written(view, key, spec)))
                 .orElseGet(() -> ApplicationExporter.head(key));
         return document.set("status", Json.mapper().valueToTree(app));
     }
