@@ -18,6 +18,7 @@ import io.qonnect.planner.copies.data.ApplicationTakeOverRule;
 import io.qonnect.planner.copies.data.ClaimUseRule;
 import io.qonnect.planner.copies.data.HandoverPlacementRule;
 import io.qonnect.planner.copies.data.ObjectHandoverRule;
+import io.qonnect.planner.copies.data.RetainedClaimRule;
 import io.qonnect.planner.copies.data.VolumePinningRule;
 import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionCause;
@@ -102,6 +103,7 @@ public final class Planner {
         VolumePinningRule.apply(draft);
         ClaimUseRule.inheritDataClusters(draft);
         ApplicationTakeOverRule.apply(draft);
+        RetainedClaimRule.apply(draft);
         CopyDeadlineRule.apply(draft);
         BrokenCopyRule.apply(draft);
         MoveWithdrawalRule.apply(draft);

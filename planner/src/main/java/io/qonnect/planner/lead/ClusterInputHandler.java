@@ -147,6 +147,7 @@ final class ClusterInputHandler {
     List<Event> report(InputArrival arrival, LeadInput.ReportRead read) {
         ComponentReport copy = read.report().component();
         ComponentReport before = copy == null ? null : clusters.reported(read.cluster(), copy.component());
+        List<ExpiringClaim> expiringBefore = expiringIn(read.cluster());
         ClusterStore.Change change = clusters.report(read);
         Heartbeat heartbeat = read.report().heartbeat();
         if (change == ClusterStore.Change.Present) {
@@ -162,9 +163,8 @@ final class ClusterInputHandler {
         }
         if (heartbeat != null) {
             List<Event> events = new ArrayList<>(heartbeat(arrival, read, heartbeat));
-            List<ExpiringClaim> expiring = read.report().expiring();
-            if (expiring != null) {
-                events.addAll(objectEvents.of(arrival.at(), read.cluster(), expiring));
+            if (read.report().expiring() != null) {
+                events.addAll(expiringChanged(arrival, read.cluster(), expiringBefore));
             }
             return events;
         }
@@ -186,6 +186,17 @@ final class ClusterInputHandler {
             return events;
         }
         return List.of();
+    }
+
+    private List<ExpiringClaim> expiringIn(String cluster) {
+        return clusters.expiringClaims().getOrDefault(cluster, List.of());
+    }
+
+    /** Plans the applications whose claims a cluster has begun to retain, and returns events for the expired claims. */
+    private List<Event> expiringChanged(InputArrival arrival, String cluster, List<ExpiringClaim> before) {
+        List<ExpiringClaim> now = expiringIn(cluster);
+        now.stream().filter(claim -> !before.contains(claim)).forEach(claim -> replan(claim.application()));
+        return objectEvents.ofExpired(arrival.at(), cluster, before, now);
     }
 
     /**

@@ -8,6 +8,7 @@ import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;
+import io.qonnect.kb.report.ExpiringClaim;
 import io.qonnect.kb.report.Report;
 import io.qonnect.kb.report.ReportPosition;
 import io.qonnect.planner.capacity.CapacityLedger;
@@ -43,6 +44,7 @@ final class ClusterStore implements PlanningContext {
     private final ClusterSilenceTracker silences = new ClusterSilenceTracker();
     private final CapacityLedger ledger = new CapacityLedger();
     private final RoundTripTimeStore distances = new RoundTripTimeStore();
+    private final Map<String, List<ExpiringClaim>> expiringClaims = new TreeMap<>();
     private long nanos;
 
     /** Time until which decisions wait for the reports of live clusters. */
@@ -136,6 +138,10 @@ final class ClusterStore implements PlanningContext {
             return links.put(cluster, report.links()) ? Change.Routes : Change.Nothing;
         }
         if (report.heartbeat() != null) {
+            List<ExpiringClaim> expiring = report.expiring();
+            if (expiring != null) {
+                expiringClaims.put(cluster, expiring);
+            }
             links.heartbeat(cluster, report.heartbeat().takesLinks());
             boolean served = clusterReports.served.follow(report);
             boolean kinds = clusterReports.updateMissingKinds(report.heartbeat(), nanos) || served;
@@ -399,6 +405,11 @@ final class ClusterStore implements PlanningContext {
                 report.images(),
                 entry.history(),
                 entry.recent());
+    }
+
+    @Override
+    public Map<String, List<ExpiringClaim>> expiringClaims() {
+        return Collections.unmodifiableMap(expiringClaims);
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.qonnect.kb.cluster.ServedApi;
 import io.qonnect.kb.link.ServiceRoute;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
+import io.qonnect.kb.report.ExpiringClaim;
 import io.qonnect.kb.report.ReportPosition;
 import io.qonnect.planner.capacity.FreeCapacity;
 import io.qonnect.planner.connectivity.ReportedLinks;
@@ -12,6 +13,7 @@ import io.qonnect.planner.joint.RoundTripTime;
 import io.qonnect.planner.liveness.ClusterState;
 import io.qonnect.planner.selection.ClusterAvailability;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Facts about clusters and copies when an application is planned. */
@@ -102,6 +104,9 @@ public interface PlanningContext {
     /** Returns the round-trip time between two different clusters; null = unknown. */
     @Nullable
     RoundTripTime distance(String one, String other);
+
+    /** Returns the deleted claims that agents retain, by cluster. Clusters without retention are absent. */
+    Map<String, List<ExpiringClaim>> expiringClaims();
 
     /** Returns the last report of a copy; null = none yet. */
     @Nullable

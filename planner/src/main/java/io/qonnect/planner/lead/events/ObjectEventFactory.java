@@ -10,10 +10,8 @@ import io.qonnect.kb.report.ObjectNote;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Creates the events for what agents report of single objects: deletions, retained claims and undone work. */
@@ -27,7 +25,6 @@ public final class ObjectEventFactory {
     private static final Duration CLOCK_SKEW = Duration.ofSeconds(5);
 
     private final DecisionEventFactory decisionEvents;
-    private final Map<String, List<ExpiringClaim>> expiringByCluster = new HashMap<>();
 
     public ObjectEventFactory(DecisionEventFactory decisionEvents) {
         this.decisionEvents = decisionEvents;
@@ -54,8 +51,7 @@ public final class ObjectEventFactory {
     }
 
     /** Returns an event for each retained claim that has expired and that the cluster no longer lists. */
-    public List<Event> of(Instant at, String cluster, List<ExpiringClaim> expiring) {
-        List<ExpiringClaim> before = Objects.requireNonNullElse(expiringByCluster.put(cluster, expiring), List.of());
+    public List<Event> ofExpired(Instant at, String cluster, List<ExpiringClaim> before, List<ExpiringClaim> expiring) {
         return before.stream()
                 .filter(claim ->
                         !expiring.contains(claim) && !at.plus(CLOCK_SKEW).isBefore(claim.expires()))
