@@ -217,6 +217,16 @@ class ClaimUseTest {
     }
 
     @Test
+    void wishThatPinsAClaimKeepsAComponentInItsLostCluster() {
+        serves(ofEarlierRelease(WEB), "web a=0.9");
+        shop.loseCluster("a");
+
+        shop.publish(spec("", WEB), "web b=0.9");
+
+        assertThat(shop.states()).containsExactly("web@a:Stranded");
+    }
+
+    @Test
     void earlierWishIsMovedTogetherOnlyByTheNextOne() {
         serves(ofEarlierRelease(STORE, BACKUP), "store a=0.9 b=0.1", "backup b=0.9 a=0.1");
         assertThat(shop.states()).containsExactly("backup@b:Serving", "store@a:Serving");

@@ -132,6 +132,17 @@ class PassingStateTest {
     }
 
     @Test
+    void addressSurvivesAReadinessFailureWhileTheMoveIsWithdrawn() {
+        moveWaitsForAddress();
+
+        address("a", CopyCondition.Progressing, "192.0.2.1");
+        shop.publish(WEB, "web a=0.9 b=TierMismatch");
+        address("a", CopyCondition.Progressing, "192.0.2.1");
+
+        assertThat(shop.states()).containsExactly("web@a:Serving", "web@b:Retired");
+    }
+
+    @Test
     void addressSurvivesAReportThatLacksIt() {
         moveWaitsForAddress();
 

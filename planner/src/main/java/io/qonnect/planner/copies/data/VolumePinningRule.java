@@ -43,7 +43,7 @@ public final class VolumePinningRule {
     public static void recordDataClusters(DecisionDraft draft) {
         for (CopyDraft copy : draft.all()) {
             if (draft.isTarget(copy)
-                    && copy.is(CopyState.Serving)
+                    && (copy.is(CopyState.Serving) || wasLostBeforeItWasPinned(draft, copy))
                     && copy.claims
                     && (isUndecided(draft, copy.component)
                             ? !hasReplacedClaim(draft, copy)
@@ -53,6 +53,13 @@ public final class VolumePinningRule {
                 draft.homes.put(copy.component, copy.cluster);
             }
         }
+    }
+
+    /** Whether a copy served with claims that only the newest wish pins, and its cluster is lost already. */
+    private static boolean wasLostBeforeItWasPinned(DecisionDraft draft, CopyDraft copy) {
+        return copy.is(CopyState.Stranded)
+                && !draft.homes.containsKey(copy.component)
+                && ComponentData.isPinnedByUse(draft, copy.component);
     }
 
     /**

@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -120,7 +121,9 @@ public final class ExclusiveComponentRule {
         }
         List<CopyDraft> open = copies.stream().filter(c -> mayRun(draft, c)).toList();
         PendingComponent explanation = draft.pending.get(component);
-        if (explanation != null && explanation.has(PendingComponent.FENCE_AWAITED)) {
+        if (explanation != null
+                && Stream.of(PendingComponent.FENCE_AWAITED, PendingComponent.IN_FORCE, PendingComponent.PAUSED)
+                        .anyMatch(explanation::has)) {
             draft.pending.remove(component);
         }
         open.stream()

@@ -52,7 +52,11 @@ public final class CopyDeadlineRule {
         for (CopyDraft copy : draft.all()) {
             Copy before = copy.before;
             // skip a copy that calls a retired copy: it is about to get another address to call, which may repair it
-            if (before != null && !copy.changed() && mayFallBack(draft, copy) && !losesProvider(draft, copy)) {
+            if (before != null
+                    && !copy.changed()
+                    && mayFallBack(draft, copy)
+                    && !losesProvider(draft, copy)
+                    && !hasOnlyAddress(draft, copy)) {
                 String why = fails(draft, before);
                 if (why != null) {
                     giveUp(draft, copy, why);
@@ -207,6 +211,15 @@ public final class CopyDeadlineRule {
                         .filter(c -> c != copy && (c.is(CopyState.Serving) || c.is(CopyState.Draining)))
                         .filter(c -> ComponentData.hasData(draft, c))
                         .anyMatch(works);
+    }
+
+    /** Whether a copy that may recover has an address, and the copies that could take over from it have none. */
+    private static boolean hasOnlyAddress(DecisionDraft draft, CopyDraft copy) {
+        return RecentState.mayStillServe(draft, copy)
+                && draft.copiesOf(copy.component).stream()
+                        .filter(other -> other != copy && (other.is(CopyState.Serving) || other.is(CopyState.Draining)))
+                        .allMatch(other ->
+                                RecentState.missingAddress(draft, copy, other).isPresent());
     }
 
     private static boolean losesProvider(DecisionDraft draft, CopyDraft consumer) {

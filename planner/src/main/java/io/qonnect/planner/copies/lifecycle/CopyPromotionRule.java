@@ -23,9 +23,7 @@ public final class CopyPromotionRule {
     private CopyPromotionRule() {}
 
     static boolean isDue(DecisionDraft draft, CopyDraft copy) {
-        // An old copy that has only just failed may recover, so the new copy must not take over without its paths.
-        boolean needed = hasNoWorkingAlternative(draft, copy)
-                && (!hasRecoverableAlternative(draft, copy) || hasAllPaths(draft, copy));
+        boolean needed = isNeededAtOnce(draft, copy);
         // Delay the takeover while a new application version that moves objects between components waits for its score
         // sheet. The check of network paths uses the newest version, which does not match the running copies yet.
         boolean regroups = draft.input.waitsForSheet()
@@ -36,6 +34,14 @@ public final class CopyPromotionRule {
                 && draft.isTarget(copy)
                 && draft.hasBeenAvailableFor(copy, draft.input.limits().steadyFor());
         return needed || (lasted && hasAllPaths(draft, copy));
+    }
+
+    /**
+     * Whether no other copy works. An old copy that has only just failed may recover, so the new copy is then needed only if it has all paths.
+     */
+    private static boolean isNeededAtOnce(DecisionDraft draft, CopyDraft copy) {
+        return hasNoWorkingAlternative(draft, copy)
+                && (!hasRecoverableAlternative(draft, copy) || hasAllPaths(draft, copy));
     }
 
     private static boolean hasAllPaths(DecisionDraft draft, CopyDraft copy) {
@@ -55,7 +61,7 @@ public final class CopyPromotionRule {
         if (!answers(draft, copy)) {
             return false;
         }
-        return hasNoWorkingAlternative(draft, copy)
+        return isNeededAtOnce(draft, copy)
                 || draft.all().stream()
                         .anyMatch(
                                 c -> c.is(CopyState.Serving) && CopyDeadlineRule.boundTo(c, copy) && answers(draft, c));
