@@ -1,5 +1,12 @@
 package io.qonnect.cli.command;
 
+import io.qonnect.kb.change.AdmissionResult;
+import io.qonnect.kb.change.ChangeAdmission;
+import io.qonnect.kb.record.ChangeHeaders;
+import io.qonnect.kb.change.ChangeRequest;
+import io.qonnect.kb.change.NamespaceState;
+import java.util.Optional;
+import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -94,19 +101,21 @@ class ServerDryRunTest {
     }
 
     @Test
-    void refusesAnObjectOfAnotherApplicationAsIntakeWould() {
-        PaperTestbed.registrations().forEach(cluster -> take(Topics.CLUSTERS, cluster.name(), cluster));
-        PaperTestbed.profiles().forEach(this::lives);
-        ApplicationSpec wanted = details(Objective.energy).build();
-        AppKey elsewhere = new AppKey("other", "owner");
-        take(
-                Topics.APPLICATIONS,
-                elsewhere.toString(),
-                details(Objective.energy).wish(elsewhere, 6));
-        assertThat(outlook(wanted).places()).hasSize(1);
-    }
+    void placesARenamedApplicationWhereItsClaimIs() {
+PaperTestbed.registrations().forEach(cluster -> take(Topics.CLUSTERS, cluster.name(), cluster));
+PaperTestbed.profiles().forEach(this::lives);
+Wish wish = ShopObjects.spec(ShopObjects.component("details", ShopObjects.deployment("web"), ShopObjects.claim("data"))).wish(Bookinfo.KEY, 7);
+take(Topics.APPLICATIONS, "bookinfo", wish);
+placed("fog-performance", wish.generation());
+ChangeRequest rename = ChangeRequest.publishing(new Application(new AppKey("bookinfo", "renamed"), wish.wanted().orElseThrow()), ChangeHeaders.NONE.ownedBy("hub/main").withOffers(new ChangeHeaders.Offers(List.of("bookinfo"), List.of())));
+AdmissionResult admitted = ChangeAdmission.decide(rename, NamespaceState.of(Stream.of(wish.ownedBy("hub/main"))), Optional.empty(), 8, null);
 
-    @Test
+DryRunResult result = new ServerDryRun(DryRunSnapshot.of(view)).run(admitted.wish(), admitted.givers()).outlook();
+assertThat(result.places()).containsExactly(new DryRunResult.Place("details", null, "fog-performance"));
+assertThat(result.deletions()).isEmpty();
+}
+
+@Test
     void namesKindsThatItCannotCheck() throws IOException {
         Path example = Path.of("../examples/camel-k/application.yaml");
         assertThat(ServerDryRun.uncheckedKinds(ApplicationReader.read(Files.readAllBytes(example))

@@ -1,5 +1,8 @@
 package io.qonnect.gateway.hub;
 
+import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.topic.Topics;
+import io.qonnect.kb.application.Wish;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -218,4 +221,20 @@ class ApplicationResourceReconcilerTest {
         assertThat(hub.held()).isEmpty();
         assertThat(hub.resources()).isEmpty();
     }
+
+@Test
+void upgradeAlonePublishesNothingAlthoughTheResourceNowReadsDifferently() throws IOException {
+hub.apply("web", SETTINGS);
+hub.pass(2);
+Wish accepted = hub.wish("web");
+ApplicationSpec earlier = accepted.wanted().orElseThrow().withClaims(Map.of(), false);
+hub.put(Topics.APPLICATIONS, "shop/web", new Wish(accepted.application(), accepted.generation(), "of the earlier reader", false, earlier).ownedBy("hub/main"));
+hub.pass(700);
+assertThat(hub.wish("web").generation()).isEqualTo(accepted.generation());
+assertThat(hub.resource("web").status().generation()).isEqualTo(accepted.generation());
+
+hub.apply("web", SETTINGS, CLAIM);
+hub.pass(2);
+assertThat(hub.wish("web").generation()).isGreaterThan(accepted.generation());
+}
 }

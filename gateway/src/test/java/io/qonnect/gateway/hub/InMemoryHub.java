@@ -101,7 +101,7 @@ final class InMemoryHub implements HubApi, UserChangeWriter {
         }
     }
 
-    private long put(String topic, String key, Object value) {
+    long put(String topic, String key, Object value) {
         model.accept(List.of(new TopicRecord(topic, 0, ++offsets, now.toEpochMilli(), key, Json.bytes(value))));
         return offsets;
     }
