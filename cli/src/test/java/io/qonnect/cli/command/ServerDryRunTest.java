@@ -1,12 +1,5 @@
 package io.qonnect.cli.command;
 
-import io.qonnect.kb.change.AdmissionResult;
-import io.qonnect.kb.change.ChangeAdmission;
-import io.qonnect.kb.record.ChangeHeaders;
-import io.qonnect.kb.change.ChangeRequest;
-import io.qonnect.kb.change.NamespaceState;
-import java.util.Optional;
-import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -25,11 +18,16 @@ import io.qonnect.kb.application.Dependency;
 import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.application.reading.ApplicationReader;
+import io.qonnect.kb.change.AdmissionResult;
+import io.qonnect.kb.change.ChangeAdmission;
+import io.qonnect.kb.change.ChangeRequest;
+import io.qonnect.kb.change.NamespaceState;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.decision.ClusterChoice;
 import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.decision.CopyObjects;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.fixture.Bookinfo;
@@ -40,6 +38,7 @@ import io.qonnect.kb.link.ProbePeers;
 import io.qonnect.kb.link.ServiceEndpoints;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.Stamp;
+import io.qonnect.kb.record.ChangeHeaders;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.report.Heartbeat;
 import io.qonnect.kb.report.NetworkReport;
@@ -52,6 +51,8 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ServerDryRunTest {
@@ -102,20 +103,29 @@ class ServerDryRunTest {
 
     @Test
     void placesARenamedApplicationWhereItsClaimIs() {
-PaperTestbed.registrations().forEach(cluster -> take(Topics.CLUSTERS, cluster.name(), cluster));
-PaperTestbed.profiles().forEach(this::lives);
-Wish wish = ShopObjects.spec(ShopObjects.component("details", ShopObjects.deployment("web"), ShopObjects.claim("data"))).wish(Bookinfo.KEY, 7);
-take(Topics.APPLICATIONS, "bookinfo", wish);
-placed("fog-performance", wish.generation());
-ChangeRequest rename = ChangeRequest.publishing(new Application(new AppKey("bookinfo", "renamed"), wish.wanted().orElseThrow()), ChangeHeaders.NONE.ownedBy("hub/main").withOffers(new ChangeHeaders.Offers(List.of("bookinfo"), List.of())));
-AdmissionResult admitted = ChangeAdmission.decide(rename, NamespaceState.of(Stream.of(wish.ownedBy("hub/main"))), Optional.empty(), 8, null);
+        PaperTestbed.registrations().forEach(cluster -> take(Topics.CLUSTERS, cluster.name(), cluster));
+        PaperTestbed.profiles().forEach(this::lives);
+        Wish wish = ShopObjects.spec(
+                        ShopObjects.component("details", ShopObjects.deployment("web"), ShopObjects.claim("data")))
+                .wish(Bookinfo.KEY, 7);
+        take(Topics.APPLICATIONS, "bookinfo", wish);
+        placed("fog-performance", wish.generation(), "Deployment/web", "PersistentVolumeClaim/data");
+        ChangeRequest rename = ChangeRequest.publishing(
+                new Application(new AppKey("bookinfo", "renamed"), wish.wanted().orElseThrow()),
+                ChangeHeaders.NONE
+                        .ownedBy("hub/main")
+                        .withOffers(new ChangeHeaders.Offers(List.of("bookinfo"), List.of())));
+        AdmissionResult admitted = ChangeAdmission.decide(
+                rename, NamespaceState.of(Stream.of(wish.ownedBy("hub/main"))), Optional.empty(), 8, null);
 
-DryRunResult result = new ServerDryRun(DryRunSnapshot.of(view)).run(admitted.wish(), admitted.givers()).outlook();
-assertThat(result.places()).containsExactly(new DryRunResult.Place("details", null, "fog-performance"));
-assertThat(result.deletions()).isEmpty();
-}
+        DryRunResult result = new ServerDryRun(DryRunSnapshot.of(view))
+                .run(admitted.wish(), admitted.givers())
+                .outlook();
+        assertThat(result.places()).containsExactly(new DryRunResult.Place("details", null, "fog-performance"));
+        assertThat(result.deletions()).isEmpty();
+    }
 
-@Test
+    @Test
     void namesKindsThatItCannotCheck() throws IOException {
         Path example = Path.of("../examples/camel-k/application.yaml");
         assertThat(ServerDryRun.uncheckedKinds(ApplicationReader.read(Files.readAllBytes(example))
@@ -206,7 +216,7 @@ assertThat(result.deletions()).isEmpty();
         take(reports, "heartbeat", Report.of("a", 2, new Heartbeat(250, true, false, null)));
     }
 
-    private void placed(String cluster, long generation) {
+    private void placed(String cluster, long generation, String... objects) {
         offset = 0;
         Stamp stamp = new Stamp(1, 1);
         take(Topics.DECISIONS, "", Decision.barrier(new Stamp(1, 0), "t", "qonnect", Instant.EPOCH, "lead"));
@@ -221,6 +231,11 @@ assertThat(result.deletions()).isEmpty();
                                 .wasAvailable(true)
                                 .build()))
                         .choices(List.of(new ClusterChoice("details", cluster, null, 1, List.of())))
+                        .objects(
+                                objects.length == 0
+                                        ? List.of()
+                                        : List.of(new CopyObjects(
+                                                "details", cluster, List.of(objects), List.of(), List.of(), false)))
                         .build());
     }
 

@@ -1,12 +1,12 @@
 package io.qonnect.gateway.hub;
 
-import io.qonnect.kb.application.ApplicationSpec;
-import io.qonnect.kb.application.ApplicationSpecHasher;
-import io.qonnect.kb.application.ComponentSpec;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.client.view.TenantLimitPredictor;
 import io.qonnect.gateway.model.FederationModel;
 import io.qonnect.kb.application.Application;
+import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.ApplicationSpecHasher;
+import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.ObjectIds;
 import io.qonnect.kb.change.CurrentVersion;
 import io.qonnect.kb.reader.Problem;
@@ -28,9 +28,10 @@ final class ResourceContentCache {
      *
      * @param hash the hash that its application has once it is accepted; null = the resource is invalid
      * @param objects the ids of the objects that it lists, as far as they can be told
- * @param clusters the cluster names of each component, within the limit of its tenant
- */
-record Content(@Nullable String hash, List<Problem> problems, Set<String> objects, Map<String, List<String>> clusters) {}
+     * @param clusters the cluster names of each component, within the limit of its tenant
+     */
+    record Content(
+            @Nullable String hash, List<Problem> problems, Set<String> objects, Map<String, List<String>> clusters) {}
 
     /** A cached content, with the spec and the tenant that it depends on. */
     private record Entry(List<?> version, Content content) {}
@@ -57,12 +58,22 @@ record Content(@Nullable String hash, List<Problem> problems, Set<String> object
 
     private Content read(HubResource resource) {
         ReadResult<Application> read = resource.read();
-        if (!read.isOk()) { return new Content(null, read.problems(), objectsOfInvalid(resource), Map.of()); }
-ApplicationSpec spec = model.read(state -> TenantLimitPredictor.accepted(state.view(), read.orElseThrow())).spec();
-return new Content(ApplicationSpecHasher.of(spec), List.of(), CurrentVersion.objectsOf(spec), spec.components().stream().collect(Collectors.toMap(ComponentSpec::name, component -> component.affinity().clusterNames())));
-}
+        if (!read.isOk()) {
+            return new Content(null, read.problems(), objectsOfInvalid(resource), Map.of());
+        }
+        ApplicationSpec spec = model.read(state -> TenantLimitPredictor.accepted(state.view(), read.orElseThrow()))
+                .spec();
+        return new Content(
+                ApplicationSpecHasher.of(spec),
+                List.of(),
+                CurrentVersion.objectsOf(spec),
+                spec.components().stream()
+                        .collect(Collectors.toMap(
+                                ComponentSpec::name,
+                                component -> component.affinity().clusterNames())));
+    }
 
-/** Returns the objects of a resource that the reader refuses. A typo in a renamed resource must not cost the data that it was to get. */
+    /** Returns the objects of a resource that the reader refuses. A typo in a renamed resource must not cost the data that it was to get. */
     private static Set<String> objectsOfInvalid(HubResource resource) {
         return Json.tryRead(resource.spec().getBytes(StandardCharsets.UTF_8), JsonNode.class).stream()
                 .flatMap(spec -> spec.findValues("manifests").stream())

@@ -1,11 +1,9 @@
 package io.qonnect.gateway.hub;
 
-import io.qonnect.kb.application.ApplicationSpec;
-import java.util.List;
-import java.util.Objects;
 import io.qonnect.client.change.ApplicationChange;
 import io.qonnect.gateway.hub.ResourceStatus.Publication;
 import io.qonnect.kb.application.Application;
+import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.change.CurrentVersion;
 import io.qonnect.kb.change.OwnerRelease;
@@ -17,7 +15,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -46,7 +46,8 @@ final class ResourcePublisher {
     Optional<Duration> publish(HubResource found) throws IOException {
         HubResource resource = noteUsedTakeOver(found);
         ResourceContentCache.Content content = contents.of(resource);
-        String hash = acceptedByEarlierRelease(resource, content).map(Wish::hash).orElse(content.hash());
+        String hash =
+                acceptedByEarlierRelease(resource, content).map(Wish::hash).orElse(content.hash());
         Publication sent = resource.status().published();
         if (hash == null) {
             context.report(resource, PublicationState.invalid(content.problems()), sent);
@@ -75,24 +76,30 @@ final class ResourcePublisher {
     }
 
     /**
- * Returns the version that an earlier release made of the resource as it is now. This release may read the same resource differently, and an upgrade alone must change nothing. A change of the tenant's clusters still does.
- */
-private Optional<Wish> acceptedByEarlierRelease(HubResource resource, ResourceContentCache.Content content) {
-Publication sent = resource.status().published();
-if (sent == null || !sent.isOf(resource)) { return Optional.empty(); }
-return resource.key().flatMap(context::owned)
-.filter(wish -> wish.generation() == sent.offset() || Objects.equals(resource.status().generation(), wish.generation()))
-.filter(wish -> wish.wanted().filter(spec -> !spec.followsUse() && hasSameClusters(spec, content)).isPresent());
-}
+     * Returns the version that an earlier release made of the resource as it is now. This release may read the same resource differently, and an upgrade alone must change nothing. A change of the tenant's clusters still does.
+     */
+    private Optional<Wish> acceptedByEarlierRelease(HubResource resource, ResourceContentCache.Content content) {
+        Publication sent = resource.status().published();
+        if (sent == null || !sent.isOf(resource)) {
+            return Optional.empty();
+        }
+        return resource.key()
+                .flatMap(context::owned)
+                .filter(wish -> wish.generation() == sent.offset()
+                        || Objects.equals(resource.status().generation(), wish.generation()))
+                .filter(wish -> wish.wanted()
+                        .filter(spec -> !spec.followsUse() && hasSameClusters(spec, content))
+                        .isPresent());
+    }
 
-private static boolean hasSameClusters(ApplicationSpec stored, ResourceContentCache.Content content) {
-return stored.components().stream().allMatch(component -> {
-List<String> names = component.affinity().clusterNames();
-return content.clusters().getOrDefault(component.name(), names).equals(names);
-});
-}
+    private static boolean hasSameClusters(ApplicationSpec stored, ResourceContentCache.Content content) {
+        return stored.components().stream().allMatch(component -> {
+            List<String> names = component.affinity().clusterNames();
+            return content.clusters().getOrDefault(component.name(), names).equals(names);
+        });
+    }
 
-private HubResource noteUsedTakeOver(HubResource resource) throws IOException {
+    private HubResource noteUsedTakeOver(HubResource resource) throws IOException {
         String value = resource.takeOver();
         Publication sent = resource.status().published();
         return value != null

@@ -1,16 +1,16 @@
 package io.qonnect.gateway.hub;
 
-import io.qonnect.kb.application.ApplicationSpec;
-import io.qonnect.kb.topic.Topics;
-import io.qonnect.kb.application.Wish;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.change.OwnerRelease;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.order.OperatorOrder;
 import io.qonnect.kb.reader.ErrorCodes;
 import io.qonnect.kb.record.ChangeHeaders;
+import io.qonnect.kb.topic.Topics;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
@@ -222,19 +222,23 @@ class ApplicationResourceReconcilerTest {
         assertThat(hub.resources()).isEmpty();
     }
 
-@Test
-void upgradeAlonePublishesNothingAlthoughTheResourceNowReadsDifferently() throws IOException {
-hub.apply("web", SETTINGS);
-hub.pass(2);
-Wish accepted = hub.wish("web");
-ApplicationSpec earlier = accepted.wanted().orElseThrow().withClaims(Map.of(), false);
-hub.put(Topics.APPLICATIONS, "shop/web", new Wish(accepted.application(), accepted.generation(), "of the earlier reader", false, earlier).ownedBy("hub/main"));
-hub.pass(700);
-assertThat(hub.wish("web").generation()).isEqualTo(accepted.generation());
-assertThat(hub.resource("web").status().generation()).isEqualTo(accepted.generation());
+    @Test
+    void upgradeAlonePublishesNothingAlthoughTheResourceNowReadsDifferently() throws IOException {
+        hub.apply("web", SETTINGS);
+        hub.pass(2);
+        Wish accepted = hub.wish("web");
+        ApplicationSpec earlier = accepted.wanted().orElseThrow().withClaims(Map.of(), false);
+        hub.put(
+                Topics.APPLICATIONS,
+                "shop/web",
+                new Wish(accepted.application(), accepted.generation(), "of the earlier reader", false, earlier)
+                        .ownedBy("hub/main"));
+        hub.pass(700);
+        assertThat(hub.wish("web").generation()).isEqualTo(accepted.generation());
+        assertThat(hub.resource("web").status().generation()).isEqualTo(accepted.generation());
 
-hub.apply("web", SETTINGS, CLAIM);
-hub.pass(2);
-assertThat(hub.wish("web").generation()).isGreaterThan(accepted.generation());
-}
+        hub.apply("web", SETTINGS, CLAIM);
+        hub.pass(2);
+        assertThat(hub.wish("web").generation()).isGreaterThan(accepted.generation());
+    }
 }
