@@ -37,7 +37,7 @@ class ObjectDeletionTest {
                         "PersistentVolumeClaim disk of db would be deleted, with its data.",
                         "PersistentVolumeClaim data-db-* of db would be deleted, with its data.",
                         "Deployment web of web would be deleted.",
-                        "PersistentVolumeClaim cache of web would be left in its cluster, by its helm.sh/resource-policy.",
+                        "PersistentVolumeClaim cache of web would be left in its cluster, because it is marked to be kept.",
                         "StatefulSet db of db would be deleted.");
         assertThat(ObjectDeletion.dataWarning(deletions))
                 .contains("Warning: this deletes the claims disk, data-db-*, with the data.");
