@@ -227,6 +227,15 @@ class ClaimUseTest {
     }
 
     @Test
+    void wishThatPinsADisposableClaimDoesNotMoveItsComponent() {
+        serves(spec("claims: {data: Disposable}", STORE), "store a=0.9 b=0.1");
+
+        shop.publish(spec("", STORE), "store b=0.9 a=0.1");
+
+        assertThat(shop.states()).containsExactly("store@a:Serving");
+    }
+
+    @Test
     void earlierWishIsMovedTogetherOnlyByTheNextOne() {
         serves(ofEarlierRelease(STORE, BACKUP), "store a=0.9 b=0.1", "backup b=0.9 a=0.1");
         assertThat(shop.states()).containsExactly("backup@b:Serving", "store@a:Serving");

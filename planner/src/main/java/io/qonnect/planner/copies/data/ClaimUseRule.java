@@ -26,8 +26,8 @@ public final class ClaimUseRule {
             if (copy.state.runs() && copy.generation == draft.input.wish().generation()) {
                 copy.claims = ComponentData.hasPinningClaims(draft, copy.component);
             } else if (copy.state.runs() && draft.input.usableSheet() != null) {
-                // an earlier wish may have used the same claims without recording them
-                copy.claims |= ComponentData.isPinnedByUse(draft, copy.component);
+                // an earlier wish may have used the same claims without recording or pinning them
+                copy.claims |= ComponentData.hasClaimsThatNowPin(draft, copy);
             }
         }
     }

@@ -59,7 +59,9 @@ public final class VolumePinningRule {
     private static boolean wasLostBeforeItWasPinned(DecisionDraft draft, CopyDraft copy) {
         return copy.is(CopyState.Stranded)
                 && !draft.homes.containsKey(copy.component)
-                && ComponentData.isPinnedByUse(draft, copy.component);
+                && copy.before != null
+                && !copy.before.claims()
+                && ComponentData.hasClaimsThatNowPin(draft, copy);
     }
 
     /**

@@ -1,9 +1,11 @@
 package io.qonnect.planner.copies.facts;
 
 import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.ObjectIds;
 import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionDraft;
 import java.util.Collection;
+import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -17,8 +19,18 @@ public final class ComponentData {
                 && (pinsAny(draft, draft.input.claims().listed(component)) || isPinnedByUse(draft, component));
     }
 
+    /** Whether a copy of an earlier wish has claims already that the newest wish pins. */
+    public static boolean hasClaimsThatNowPin(DecisionDraft draft, CopyDraft copy) {
+        List<String> own = draft.objects.of(copy).all().stream()
+                .filter(ObjectIds::isClaim)
+                .map(ObjectIds::name)
+                .filter(draft.input.claims().listed(copy.component)::contains)
+                .toList();
+        return pinsAny(draft, own) || isPinnedByUse(draft, copy.component);
+    }
+
     /** Whether the component is tied to a cluster by claims that it uses without listing them. */
-    public static boolean isPinnedByUse(DecisionDraft draft, String component) {
+    private static boolean isPinnedByUse(DecisionDraft draft, String component) {
         return draft.input.spec().followsUse()
                 && (pinsAny(draft, draft.input.claims().outside(component))
                         || draft.copiesOf(component).stream()
@@ -33,7 +45,7 @@ public final class ComponentData {
         return Stream.concat(mounted.stream(), copy.usedClaims.stream()).filter(draft.input.spec()::pins);
     }
 
-    public static boolean pinsAny(DecisionDraft draft, Collection<String> claims) {
+    private static boolean pinsAny(DecisionDraft draft, Collection<String> claims) {
         return claims.stream().anyMatch(draft.input.spec()::pins);
     }
 
