@@ -54,12 +54,12 @@ public final class ClaimUsage {
     }
 
     /** Returns the claims that a component lists, or that its StatefulSets create. */
-    public SortedSet<String> listed(String component) {
+    public Set<String> listed(String component) {
         return listed.getOrDefault(component, Collections.emptySortedSet());
     }
 
     /** Returns the claims that a component's pods mount, although the component does not list them. */
-    public SortedSet<String> borrowed(String component) {
+    public Set<String> borrowed(String component) {
         return mounted.getOrDefault(component, Collections.emptySortedSet());
     }
 
