@@ -15,8 +15,9 @@ final class HeldMoveRules {
     private HeldMoveRules() {}
 
     static void effective(Decision before, Decision after, LeadKnowledge knowledge) {
-        for (PlannedMove move : PlannedMove.startedBy(before, after, knowledge)) {
-            if (move.from().state() == CopyState.Serving) {
+for (PlannedMove move : PlannedMove.startedBy(before, after, knowledge)) {
+// A component that a new version gives data has no choice but to go where that data is.
+if (move.from().state() == CopyState.Serving && !move.to().cluster().equals(after.homes().get(move.to().component()))) {
                 InvariantViolation.unless(
                         after.pause() == null, Invariant.Held, "%s, which is paused", move.text(after));
                 InvariantViolation.unless(
@@ -26,9 +27,10 @@ final class HeldMoveRules {
                         move.view().blame(Invariant.Held),
                         "%s, which resets a changed field",
                         move.text(after));
-            }
-        }
-        for (Copy copy : after.copies()) {
+            } } }
+
+/** Checks that no component waits in a lost cluster for a pause or a changed field. An exclusive one waits for its fence instead. */
+static void checkFailovers(Decision after) { for (Copy copy : after.copies()) {
             PendingComponent pending = after.pending(copy.component());
             InvariantViolation.unless(
                     pending == null

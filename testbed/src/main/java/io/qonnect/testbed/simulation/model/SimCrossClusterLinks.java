@@ -131,13 +131,9 @@ public final class SimCrossClusterLinks {
             }
         }
         exported.put(app, Set.copyOf(exports.keySet()));
-        boolean blips = exports.keySet()
-                .removeIf(service -> cluster.inventory
-                        .holder(app, "Service/" + service)
-                        .filter(cluster.disturbances::isBlipping)
-                        .isPresent());
+        exports.replaceAll((service, endpoints) -> cluster.inventory.holder(app, "Service/" + service).filter(cluster.disturbances::isBlipping).isPresent() ? ServiceEndpoints.NONE : endpoints);
         LinkReport report = new LinkReport(app, links.routes(), exports, null);
-        if (blips) {
+        if (exports.containsValue(ServiceEndpoints.NONE)) {
             world.checker.knowledge.disturbed(report, Fault.ReadinessBlip);
         }
         if (!report.equals(reported.put(app, report))) {
