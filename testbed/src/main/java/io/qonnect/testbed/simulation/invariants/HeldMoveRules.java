@@ -15,9 +15,10 @@ final class HeldMoveRules {
     private HeldMoveRules() {}
 
     static void effective(Decision before, Decision after, LeadKnowledge knowledge) {
-for (PlannedMove move : PlannedMove.startedBy(before, after, knowledge)) {
-// A component that a new version gives data has no choice but to go where that data is.
-if (move.from().state() == CopyState.Serving && !move.to().cluster().equals(after.homes().get(move.to().component()))) {
+        for (PlannedMove move : PlannedMove.startedBy(before, after, knowledge)) {
+            // A component that a new version gives data has no choice but to go where that data is.
+            if (move.from().state() == CopyState.Serving
+                    && !move.to().cluster().equals(after.homes().get(move.to().component()))) {
                 InvariantViolation.unless(
                         after.pause() == null, Invariant.Held, "%s, which is paused", move.text(after));
                 InvariantViolation.unless(
@@ -27,10 +28,13 @@ if (move.from().state() == CopyState.Serving && !move.to().cluster().equals(afte
                         move.view().blame(Invariant.Held),
                         "%s, which resets a changed field",
                         move.text(after));
-            } } }
+            }
+        }
+    }
 
-/** Checks that no component waits in a lost cluster for a pause or a changed field. An exclusive one waits for its fence instead. */
-static void checkFailovers(Decision after) { for (Copy copy : after.copies()) {
+    /** Checks that no component waits in a lost cluster for a pause or a changed field. An exclusive one waits for its fence instead. */
+    static void checkFailovers(Decision after) {
+        for (Copy copy : after.copies()) {
             PendingComponent pending = after.pending(copy.component());
             InvariantViolation.unless(
                     pending == null

@@ -205,8 +205,11 @@ public final class InvariantChecker {
         handovers.effective(decision);
         cronJobRules.effective(before.orElse(null), decision);
         claimRules.effective(before.orElse(null), decision);
-        if (!copies.isExclusive(decision)) { HeldMoveRules.checkFailovers(decision); }
-before.ifPresent(b -> { jobRules.effective(b, decision);
+        if (!copies.isExclusive(decision)) {
+            HeldMoveRules.checkFailovers(decision);
+        }
+        before.ifPresent(b -> {
+            jobRules.effective(b, decision);
             HeldMoveRules.effective(b, decision, knowledge);
             recordRetirements(b, decision);
         });

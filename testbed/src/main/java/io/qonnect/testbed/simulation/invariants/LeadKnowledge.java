@@ -1,8 +1,8 @@
 package io.qonnect.testbed.simulation.invariants;
 
-import io.qonnect.kb.link.ServiceEndpoints;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.link.ServiceEndpoints;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;
@@ -158,7 +158,9 @@ public final class LeadKnowledge {
     boolean exportedUntilBlip(String lead, AppKey app, String cluster, String service) {
         Reports<LinkReport> reports = links.getOrDefault(key(lead, cluster, app), new Reports<>());
         return isBridged(reports)
-                && Objects.requireNonNull(reports.undisturbed).exports().containsKey(service) && ServiceEndpoints.NONE.equals(Objects.requireNonNull(reports.newest).exports().get(service));
+                && Objects.requireNonNull(reports.undisturbed).exports().containsKey(service)
+                && ServiceEndpoints.NONE.equals(
+                        Objects.requireNonNull(reports.newest).exports().get(service));
     }
 
     private static String key(String lead, String cluster, Object subject) {

@@ -131,7 +131,12 @@ public final class SimCrossClusterLinks {
             }
         }
         exported.put(app, Set.copyOf(exports.keySet()));
-        exports.replaceAll((service, endpoints) -> cluster.inventory.holder(app, "Service/" + service).filter(cluster.disturbances::isBlipping).isPresent() ? ServiceEndpoints.NONE : endpoints);
+        exports.replaceAll((service, endpoints) -> cluster.inventory
+                        .holder(app, "Service/" + service)
+                        .filter(cluster.disturbances::isBlipping)
+                        .isPresent()
+                ? ServiceEndpoints.NONE
+                : endpoints);
         LinkReport report = new LinkReport(app, links.routes(), exports, null);
         if (exports.containsValue(ServiceEndpoints.NONE)) {
             world.checker.knowledge.disturbed(report, Fault.ReadinessBlip);

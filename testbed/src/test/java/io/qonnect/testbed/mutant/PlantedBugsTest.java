@@ -1,0 +1,34 @@
+package io.qonnect.testbed.mutant;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Checks that an invariant finds the bug that it was written for. {@code qonnect simulate --mutants} accepts any invariant. */
+@Tag("slow")
+class PlantedBugsTest {
+
+    private static final int SEEDS = 100;
+
+    @ParameterizedTest
+    @CsvSource({
+        "reported-claim-ignored, Pinned",
+        "prunes-what-pods-use, Pruning",
+        "job-not-awaited, Once",
+        "pause-holds-nothing, Held",
+        "blip-ends-a-wait, Blip"
+    })
+    void isFoundByItsInvariant(String name, String invariant) {
+        Mutant mutant = MutantDefinitionReader.read().stream()
+                .filter(one -> one.name().equals(name))
+                .findFirst()
+                .orElseThrow();
+
+        assertThat(new MutantSearch().findDetectingSeed(mutant, LongStream.rangeClosed(1, SEEDS)))
+                .map(detection -> detection.finding().by())
+                .contains(invariant);
+    }
+}
