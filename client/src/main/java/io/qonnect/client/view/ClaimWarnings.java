@@ -104,8 +104,9 @@ final class ClaimWarnings {
                 .filter(component -> claim.application().namespace().equals(application.namespace()))
                 .map(component -> "Warning: the claim " + DisplayFormatter.plain(claim.name()) + " that "
                         + DisplayFormatter.app(claim.application()) + " had is kept in " + cluster + " until "
-                        + claim.expires().truncatedTo(ChronoUnit.SECONDS) + ". In that cluster " + component
-                        + " gets the claim with its old data. To start empty, first run there: kubectl delete pvc -n "
+                        + claim.expires().truncatedTo(ChronoUnit.SECONDS)
+                        + ". Unless its tiers, its clusterAffinity or spec.claims let it start elsewhere, " + component
+                        + " gets the claim with its old data. To start empty, first run in that cluster: kubectl delete pvc -n "
                         + application.namespace() + " " + DisplayFormatter.plain(claim.name()));
     }
 }

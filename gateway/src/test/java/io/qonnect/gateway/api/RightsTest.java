@@ -57,7 +57,13 @@ class RightsTest {
                     .doesNotContain("4242.0");
         }
 
-        assertThat(gateway.written()).extracting(RecordedGateway.Written::key).containsOnly(OWN.toString());
+        // an order about a whole namespace has no key
+        assertThat(gateway.written())
+                .filteredOn(change -> !change.key().equals(OWN.toString()))
+                .singleElement()
+                .extracting(RecordedGateway.Written::value)
+                .asString()
+                .contains("ResumeNamespaceDeletions", "\"namespace\":\"" + OWN.namespace() + "\"");
     }
 
     @Test

@@ -1,5 +1,8 @@
 package io.qonnect.cli.command.application;
 
+import io.qonnect.cli.ExitCode;
+import io.qonnect.client.text.DisplayFormatter;
+import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.order.OperatorOrder;
 import picocli.CommandLine.Command;
 
@@ -14,6 +17,8 @@ import picocli.CommandLine.Command;
 public final class PauseCommand extends PauseOrderCommand {
     @Override
     public Integer call() {
-        return order(OperatorOrder.Kind.Pause, "unpause");
+        AppKey paused = order(OperatorOrder.Kind.Pause);
+        console().suggestNext("unpause " + DisplayFormatter.app(paused));
+        return ExitCode.OK;
     }
 }

@@ -1,6 +1,5 @@
 package io.qonnect.cli.command.application;
 
-import io.qonnect.cli.ExitCode;
 import io.qonnect.cli.command.BaseCommand;
 import io.qonnect.cli.command.options.ArgumentParser;
 import io.qonnect.cli.command.options.ConnectionOptions;
@@ -40,8 +39,8 @@ abstract class PauseOrderCommand extends BaseCommand {
     @Mixin
     ConnectionOptions connection = new ConnectionOptions();
 
-    /** Sends the order unless the application is in that state already, and waits until the order is in effect. */
-    final int order(OperatorOrder.Kind kind, String nextCommand) {
+    /** Sends the order unless the application is in that state already, and returns the application once the order is in effect. */
+    final AppKey order(OperatorOrder.Kind kind) {
         Duration limit = ArgumentParser.parseDuration("--timeout", timeout);
         AppKey key = namespace.app(name);
         boolean paused = kind == OperatorOrder.Kind.Pause;
@@ -63,7 +62,6 @@ abstract class PauseOrderCommand extends BaseCommand {
             throw RequestFailed.notAccepted(end.sentences());
         }
         end.sentences().forEach(console()::data);
-        console().suggestNext(nextCommand + " " + DisplayFormatter.app(key));
-        return ExitCode.OK;
+        return key;
     }
 }

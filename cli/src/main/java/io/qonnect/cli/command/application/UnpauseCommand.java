@@ -1,5 +1,8 @@
 package io.qonnect.cli.command.application;
 
+import io.qonnect.cli.ExitCode;
+import io.qonnect.client.text.DisplayFormatter;
+import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.order.OperatorOrder;
 import picocli.CommandLine.Command;
 
@@ -13,6 +16,8 @@ import picocli.CommandLine.Command;
 public final class UnpauseCommand extends PauseOrderCommand {
     @Override
     public Integer call() {
-        return order(OperatorOrder.Kind.Unpause, "describe app");
+        AppKey unpaused = order(OperatorOrder.Kind.Unpause);
+        console().suggestNext("describe app " + DisplayFormatter.app(unpaused));
+        return ExitCode.OK;
     }
 }

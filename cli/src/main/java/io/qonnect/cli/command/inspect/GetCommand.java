@@ -48,7 +48,7 @@ import picocli.CommandLine.Parameters;
             "  qonnect get apps",
             "  qonnect get app bookinfo -o yaml > app.yaml   # to edit and apply",
             "  qonnect get components bookinfo -w      # watch a move, copy by copy",
-            "  qonnect get claims                      # also deleted ones that are still kept",
+            "  qonnect get claims                      # also deleted ones that are kept",
             "  qonnect get clusters -o wide",
             "  qonnect get clusters -o name            # one kind/name per line, for scripts",
             "  qonnect get leads --etcd http://etcd.example.org:2379"
