@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.agent.observe.HealthIssue;
+import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.report.BuiltImage;
@@ -185,7 +186,7 @@ class CamelReplayTest {
     }
 
     @Test
-    void noticesAFailedKitOfWhichTheIntegrationSaysNothing() {
+    void noticesAFailedKitOfWhichTheIntegrationSaysNothing() throws ApiFailure {
         CamelReplay cluster = new CamelReplay("build", "Integration", "relay").run(RELAY);
         cluster.until(10);
         ObjectNode kit = (ObjectNode)
