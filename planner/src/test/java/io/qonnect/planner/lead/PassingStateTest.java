@@ -87,6 +87,20 @@ class PassingStateTest {
     }
 
     @Test
+    void jobIsNotRepeatedWhenItsClusterIsLostRightAfterItsCompletionAndANewWish() {
+        shop.publish(BATCH, "batch a=0.9 b=0.5");
+        jobRuns(false);
+        shop.lead.endTerm();
+        shop.reports("batch", "a", ComponentReport::complete);
+        shop.publish(BATCH, "batch b=0.9 a=0.1");
+        shop.replaceLead();
+
+        shop.loseCluster("a");
+
+        assertJobNeverRanInB();
+    }
+
+    @Test
     void changedJobRunsInItsNewClusterAlthoughTheOldOneHasJustCompleted() {
         shop.publish(BATCH, "batch a=0.9 b=0.5");
         jobRuns(false);

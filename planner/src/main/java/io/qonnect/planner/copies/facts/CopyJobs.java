@@ -3,6 +3,7 @@ package io.qonnect.planner.copies.facts;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.ObjectIds;
 import io.qonnect.kb.decision.ClusterChoice;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.Decision;
@@ -71,6 +72,16 @@ public final class CopyJobs {
                         .findFirst()
                         .map(job -> job.at("/metadata/name").asText())
                 : Optional.empty();
+    }
+
+    /** Whether the newest wish has the same Jobs as a completed copy, and nothing else that runs or serves. */
+    public static boolean hasDoneAllWanted(DecisionDraft draft, CopyDraft copy) {
+        return copy.jobs != null
+                && copy.jobs.equals(hashOfWantedJobs(draft, copy))
+                && manifests(draft, copy).stream()
+                        .map(ObjectIds::of)
+                        .allMatch(id ->
+                                ObjectIds.kind(id).equals("Job") || ObjectIds.isShareable(id) || ObjectIds.isClaim(id));
     }
 
     /** Returns the hash of the Jobs that the newest wish gives the copy's component; null = there are none. */

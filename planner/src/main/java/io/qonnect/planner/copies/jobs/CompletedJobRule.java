@@ -6,6 +6,7 @@ import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.PendingComponent;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.record.JsonHash;
+import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionCause;
 import io.qonnect.planner.copies.draft.DecisionDraft;
@@ -55,16 +56,20 @@ public final class CompletedJobRule {
         }
     }
 
-    /** Whether the component is reported complete for the newest application version at its chosen cluster. */
+    /**
+     * Whether the component is reported complete at its chosen cluster, with the Jobs of the newest wish. The report counts even if a new wish or the loss of the cluster arrives in the same step.
+     */
     private static boolean isComplete(DecisionDraft draft, ComponentSpec component) {
         CopyDraft copy = draft.targetCopy(component.name());
         ObservedCopy observed = copy == null || copy.before == null ? null : draft.input.seen(copy.before);
-        return copy != null
-                && copy.is(CopyState.Serving)
-                && copy.generation == draft.input.wish().generation()
-                && draft.confirmed(copy)
-                && observed != null
-                && observed.completed();
+        if (copy == null
+                || observed == null
+                || !observed.completed()
+                || observed.condition() != CopyCondition.Available
+                || !(copy.is(CopyState.Serving) || copy.is(CopyState.Stranded))) {
+            return false;
+        }
+        return copy.generation == draft.input.wish().generation() || CopyJobs.hasDoneAllWanted(draft, copy);
     }
 
     private static void leave(DecisionDraft draft, ComponentSpec component, CopyDraft copy) {
