@@ -3,7 +3,7 @@ package io.qonnect.agent.reconcile;
 import java.util.Set;
 
 /**
- * What the event loop knows about a command's surroundings, and a worker cannot read from the API server.
+ * The facts about a command's surroundings that the event loop knows, and that a worker cannot read from the API server.
  *
  * @param available whether the component is Available with this command
  * @param wantedElsewhere objects of the component that another application waits to create, as {@code ObjectIds} names them

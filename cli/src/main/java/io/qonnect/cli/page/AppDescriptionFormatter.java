@@ -152,7 +152,8 @@ public final class AppDescriptionFormatter {
                 message,
                 copy.notes().stream()
                         .filter(note -> !copy.undoneWork().contains(note))
-                        .map(note -> (note.kind().holdsMove() ? "a planned move waits: " : "") + DisplayFormatter.plain(note.message())));
+                        .map(note -> (note.kind().holdsMove() ? "a planned move waits: " : "")
+                                + DisplayFormatter.plain(note.message())));
     }
 
     private List<String> reasons() {

@@ -8,7 +8,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What Intake has made of a record in {@code specs}, as far as a view shows.
+ * Intake's answer to a record in {@code specs}, as far as a view shows.
  *
  * @param wish the application's current version; null = it has none
  * @param refusal null unless the record was refused

@@ -16,7 +16,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the parts of the reconciler share: the hub's API server, the federation, and the name under which the hub owns applications.
+ * The services that the parts of the reconciler share: the hub's API server, the federation, and the name under which the hub owns applications.
  *
  * @param owner such as {@code hub/prod}
  */

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /** Remembers the result of reading each resource, which is the most expensive step of a reconciliation. Thread safe. */
 final class ResourceContentCache {
     /**
-     * What a resource says.
+     * The content of a resource.
      *
      * @param hash the hash that its application has once it is accepted; null = the resource is invalid
      * @param objects the ids of the objects that it lists, as far as they can be told

@@ -34,7 +34,7 @@ public record ResourceStatus(
     public static final ResourceStatus NONE =
             new ResourceStatus(-1, null, null, List.of(), List.of(), null, null, List.of(), null);
 
-    /** Who has paused the application, and when. */
+    /** The author and the time of a pause. */
     public record Paused(@Nullable String by, Instant since) {}
 
     /** A condition as Kubernetes defines it. */

@@ -2,7 +2,7 @@ package io.qonnect.kb.application;
 
 import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
 
-/** What a user says of the data in a PersistentVolumeClaim, under {@code spec.claims}. */
+/** A user's statement about the data in a PersistentVolumeClaim, under {@code spec.claims}. */
 public enum ClaimPolicy {
     /**
      * The data is in one cluster only, so the components that use the claim stay there. This is the default, also for

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record IgnoredFields(String kind, @Nullable String name, List<String> jsonPointers, OnMove onMove) {
 
-    /** What a move does with a value that somebody else has set. A new copy starts with the manifest's value. */
+    /** The effect of a move on a value that somebody else has set. A new copy starts with the manifest's value. */
     public enum OnMove {
         /** The move waits until the field has the manifest's value again. */
         @JsonEnumDefaultValue

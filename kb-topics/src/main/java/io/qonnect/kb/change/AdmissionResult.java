@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What Intake does with a change.
+ * The result of Intake's checks on a change.
  *
  * @param wish the application's version if the change is accepted
  * @param givers the new versions of the applications from which the change takes objects

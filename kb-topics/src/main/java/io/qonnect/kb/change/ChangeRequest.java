@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param spec the new version as the user wrote it; null unless the kind is {@link Kind#Publish}
  */
 public record ChangeRequest(Kind kind, AppKey key, @Nullable ApplicationSpec spec, ChangeHeaders headers) {
-    /** What a record can ask for. */
+    /** The changes that a record can ask for. */
     public enum Kind {
         Publish,
         Delete,

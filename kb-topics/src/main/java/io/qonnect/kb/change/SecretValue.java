@@ -11,13 +11,13 @@ import java.util.List;
  * @param secret the name of the Secret
  */
 public record SecretValue(String secret, ObjectNode parent, String field) {
-    /** What is shown in place of a value. */
+    /** The text that is shown in place of a value. */
     public static final String MASK = "***";
 
-    /** What a diff shows in place of the old value, if the value changes. */
+    /** The text that a diff shows in place of the old value, if the value changes. */
     public static final String MASK_BEFORE = MASK + " (before)";
 
-    /** What a diff shows in place of the new value, if the value changes. */
+    /** The text that a diff shows in place of the new value, if the value changes. */
     public static final String MASK_AFTER = MASK + " (after)";
 
     /** The annotation in which kubectl repeats the whole object. */

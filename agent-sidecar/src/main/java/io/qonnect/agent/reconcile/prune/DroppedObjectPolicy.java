@@ -30,7 +30,7 @@ public final class DroppedObjectPolicy {
     public record Dropped(String id, Set<String> uses, List<String> successorsWithoutAddress) {}
 
     /**
-     * What is known of the component.
+     * The state of the component.
      *
      * @param available whether the objects of the newest version are Available
      * @param fenced whether the component must never run twice, so that nothing waits for a successor

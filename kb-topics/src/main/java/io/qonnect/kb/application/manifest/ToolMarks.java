@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  */
 public final class ToolMarks {
 
-    /** What a mark asks for. */
+    /** The effect that a mark asks for. */
     public enum Effect {
         /** The tool applies the object at a certain step of an installation or upgrade. */
         InstallHook,

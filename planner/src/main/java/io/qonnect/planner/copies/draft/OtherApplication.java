@@ -5,7 +5,7 @@ import io.qonnect.kb.decision.Decision;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the lead knows of an application with which the planned application exchanges objects.
+ * The state of an application with which the planned application exchanges objects.
  *
  * @param wish its newest wish; null = none was read yet
  * @param decision its newest decision; null = none

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the reports of a copy showed lately, across commands. One report may lack something for a moment, so the lead
+ * The recent content of a copy's reports, across commands. One report may lack something for a moment, so the lead
  * remembers when each thing disappeared. Times are monotonic nanoseconds of this process.
  *
  * @param shown the Jobs that are not stuck, the notes, and the {@link Claim}s, {@link Address}es and

@@ -20,7 +20,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What each lead has read of the copies, with gaps and blips bridged. While a lead has seen a disturbed report only for
+ * The reports that each lead has read, with gaps and blips bridged. While a lead has seen a disturbed report only for
  * a short time, the report before it still counts. A lead that has read no earlier report cannot know better, so the
  * disturbed report counts then.
  */
@@ -32,7 +32,7 @@ public final class LeadKnowledge {
     private static final long BLIP_BRIDGED_FOR = 500 * DiscreteEventEngine.MS;
 
     /**
-     * What a lead knew of a copy.
+     * A lead's knowledge of a copy.
      *
      * @param report the report that counts; null = none
      * @param bridged the gap or blip in the lead's newest report, if {@code report} is the one before it; else null
@@ -82,7 +82,7 @@ public final class LeadKnowledge {
 
     private final Map<String, Reports<LinkReport>> links = new HashMap<>();
 
-    /** What the lead knew of the previous decision's copies when it decided, by term/sequence/component/cluster. */
+    /** The lead's knowledge of the previous decision's copies when it decided, by term/sequence/component/cluster. */
     private final Map<String, CopyView> whenDecided = new HashMap<>();
 
     LeadKnowledge(SimulatedFederation world) {

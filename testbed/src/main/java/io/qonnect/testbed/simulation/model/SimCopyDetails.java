@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * What others add to the copies in one member cluster, and what the agent reports of it: the claim that an operator
+ * The things that others add to the copies in one member cluster, and the agent's reports of them: the claim that an operator
  * creates for a custom resource, the address of a load balancer, and a field that somebody has changed.
  */
 public final class SimCopyDetails {
