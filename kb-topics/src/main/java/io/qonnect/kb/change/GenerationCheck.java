@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * only on the last application version that was accepted before the record. Reading the record again after a restart
  * therefore gives the same result.
  */
-final class GenerationCheck {
+public final class GenerationCheck {
     private GenerationCheck() {}
 
     /**
@@ -23,7 +23,7 @@ final class GenerationCheck {
      * @param expected the generation that the record expects; null = the record has no condition
      * @param inForce the current version; null = the application has no version
      */
-    static Optional<Problem> problem(
+    public static Optional<Problem> problem(
             @Nullable ExpectedGeneration expected, AppKey application, @Nullable CurrentVersion inForce) {
         Long generation = inForce == null ? null : inForce.generation();
         boolean exists = inForce != null && !inForce.deleted();

@@ -9,12 +9,15 @@ import io.qonnect.client.kafka.RecordSender;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.kb.change.AdmissionResult;
+import io.qonnect.kb.change.CurrentVersion;
+import io.qonnect.kb.change.GenerationCheck;
 import io.qonnect.kb.change.NamespaceState;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.reader.ErrorCodes;
 import io.qonnect.kb.reader.Problem;
 import io.qonnect.kb.reader.ReadResult;
 import io.qonnect.kb.record.ChangeHeaders;
+import io.qonnect.kb.record.ExpectedGeneration;
 import io.qonnect.kb.topic.Topics;
 import java.time.Clock;
 import java.util.List;
@@ -46,6 +49,19 @@ final class CommandLineChanges implements ApplicationChangeService.Federation {
     /** Returns what Intake would accept for a change, and fails if Intake would refuse it. */
     AdmissionResult require(ApplicationChange change) {
         return require(service.check(change.request()));
+    }
+
+    /**
+     * Fails unless the newest version, accepted or still pending, has the expected generation. Intake lets a repeated
+     * change pass as unchanged, which is wrong for a command that means one step from the version in force.
+     */
+    void requireGeneration(AppKey application, ExpectedGeneration expected) {
+        CurrentVersion newest = afterPendingRecords(application)
+                .flatMap(namespace -> namespace.version(application.name()))
+                .orElse(null);
+        GenerationCheck.problem(expected, application, newest).ifPresent(problem -> {
+            throw refusal(application, List.of(problem));
+        });
     }
 
     static AdmissionResult require(AdmissionResult result) {

@@ -156,8 +156,7 @@ final class PublishInputOptions {
             return adopt ? read.orElseThrow().adopting() : read.orElseThrow();
         }
 
-        console.message("Error code: " + read.problems().get(0).code() + ". Refused; nothing was published. "
-                + read.problems().size() + " to correct:");
+        console.message("Refused; nothing was published. " + read.problems().size() + " to correct:");
         List<String> sentences = new ArrayList<>(InputProblemFormatter.sentences(read.problems()));
         if (InputProblemFormatter.isPlainManifests(read.problems())) {
             sentences.add(missingNameHint(sources, console));
@@ -168,7 +167,8 @@ final class PublishInputOptions {
             sentences.add("To leave out what only operators may apply: "
                     + console.commands().of("publish -f " + toArguments()));
         }
-        throw RequestFailed.refused(sentences);
+        throw RequestFailed.refused(
+                CommandLineChanges.withCode(sentences, read.problems().get(0).code()));
     }
 
     boolean hasOptions() {

@@ -78,6 +78,8 @@ public final class RollbackCommand extends BaseCommand {
         FederationView view = new FederationView();
         ApplicationVersionCollector collector = connection.versions(key, view);
         Rollback rollback = Rollback.of(collector, view, key, generation);
+        CommandLineChanges changes = new CommandLineChanges(connection, Optional.of(view));
+        changes.requireGeneration(key, rollback.expected());
         ApplicationChange change = CommandLineChanges.require(ApplicationChange.republishing(
                 key, rollback.content(), takeOver.headers().expecting(rollback.expected())));
         if (dryRun != null) {
@@ -95,7 +97,6 @@ public final class RollbackCommand extends BaseCommand {
             console().message("Nothing was published. To go back, leave out --dry-run.");
             return ExitCode.OK;
         }
-        CommandLineChanges changes = new CommandLineChanges(connection, Optional.of(view));
         AdmissionResult admitted = changes.require(change);
         console()
                 .message(
