@@ -4,6 +4,7 @@ import static io.qonnect.it.operations.Operator.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.it.testbed.NeedsTools;
 import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
 import io.qonnect.kb.topic.ApplicationTopicPartitionCount;
@@ -112,15 +113,23 @@ class ReleasedTopicsIT {
 
     /**
      * Returns a summary of each component with its state and copies. The copies include their stamps, so any new
-     * command changes the summary.
+     * command changes the summary. Notes are left out, because they are about the test's clusters, which have no Ingress
+     * controller.
      */
     private static List<String> summaries(Iterable<JsonNode> components) {
         return StreamSupport.stream(components.spliterator(), false)
+                .map(ReleasedTopicsIT::withoutNotes)
                 .map(component -> Stream.of("application", "component", "state", "generation", "copies")
                         .map(component::path)
                         .toList()
                         .toString())
                 .toList();
+    }
+
+    private static JsonNode withoutNotes(JsonNode component) {
+        JsonNode result = component.deepCopy();
+        result.path("copies").forEach(copy -> ((ObjectNode) copy).remove("notes"));
+        return result;
     }
 
     private static String state(JsonNode cluster) {
