@@ -73,13 +73,58 @@ class ChangeDoorsIT {
         }
     }
 
+    /**
+     * Returns changes that the reader refuses, whatever the namespace contains. All fit the resource's schema, because
+     * a hub's API server refuses other resources itself, without a code.
+     */
+    static List<BadChange> documents() {
+        return List.of(
+                withField(ErrorCodes.UNKNOWN_FIELD, "tiers: edge"),
+                withField(ErrorCodes.MISSING, "connectivity: [{port: 80}]"),
+                withManifest(
+                        ErrorCodes.TYPE, "{apiVersion: v1, kind: ConfigMap, metadata: {name: a, labels: {v: 1}}}"),
+                withField(ErrorCodes.VALUE, "serviceLevel: {latencyP95: 0ms}"),
+                withField(ErrorCodes.UNIT, "serviceLevel: {latencyP95: 1s, window: 5 min}"),
+                withField(ErrorCodes.FIELD_NOT_ENFORCED, "dependsOn: []"),
+                withField(ErrorCodes.SELF_EDGE, "connectivity: [{target: web}]"),
+                withField(ErrorCodes.UNKNOWN_COMPONENT, "connectivity: [{target: nobody}]"),
+                withManifest(ErrorCodes.KIND_NOT_ALLOWED, "{apiVersion: v1, kind: Node, metadata: {name: mine}}"),
+                withManifest(ErrorCodes.NAME, "{apiVersion: v1, kind: ConfigMap, metadata: {name: Not_A_Name}}"),
+                withManifest(
+                        ErrorCodes.FOREIGN_NAMESPACE,
+                        "{apiVersion: v1, kind: ConfigMap, metadata: {name: a, namespace: other}}"),
+                withManifest(
+                        ErrorCodes.RESERVED_LABEL,
+                        "{apiVersion: v1, kind: ConfigMap, metadata: {name: a, labels: {qonnect.io/mine: x}}}"),
+                withManifest(ErrorCodes.DUPLICATE_OBJECT, SETTINGS + ", " + SETTINGS),
+                withManifest(
+                        ErrorCodes.SUBJECT,
+                        "{apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, metadata: {name: a}, roleRef: {kind: Role, name: a}, subjects: [{kind: Group, name: all}]}"),
+                withPodField(ErrorCodes.POD_SECURITY, "hostPID: true"),
+                withPodField(ErrorCodes.NOT_EVERYWHERE, "nodeName: worker-7"),
+                withPodField(ErrorCodes.QUANTITY, "initContainers: [{name: i, resources: {requests: {cpu: much}}}]"),
+                withPodField(
+                        ErrorCodes.DUPLICATE_ENTRY, "volumes: [{name: v, emptyDir: {}}, {name: v, emptyDir: {}}]"));
+    }
+
+    private static BadChange withField(String code, String field) {
+        return new BadChange(code, field + ", " + manifests(SETTINGS), namespace -> {});
+    }
+
+    private static BadChange withManifest(String code, String manifest) {
+        return new BadChange(code, manifests(manifest), namespace -> {});
+    }
+
+    private static BadChange withPodField(String code, String field) {
+        return withManifest(
+                code,
+                "{apiVersion: batch/v1, kind: Job, metadata: {name: web}, spec: {template: {spec: {" + field
+                        + ", containers: [{name: web, image: 'web:1'}]}}}}");
+    }
+
+    /** Returns a change for each code of {@link ChangeCheck}. */
     static List<BadChange> changes() {
         return List.of(
-                new BadChange(ErrorCodes.UNKNOWN_FIELD, "tiers: edge, " + manifests(SETTINGS), namespace -> {}),
-                new BadChange(
-                        ErrorCodes.KIND_NOT_ALLOWED,
-                        manifests("{apiVersion: v1, kind: Node, metadata: {name: mine}}"),
-                        namespace -> {}),
                 new BadChange(
                         ErrorCodes.MASKED_SECRET,
                         manifests("{apiVersion: v1, kind: Secret, metadata: {name: keys}, stringData: {word: '***'}}"),
@@ -141,7 +186,7 @@ class ChangeDoorsIT {
     }
 
     @ParameterizedTest
-    @MethodSource("changes")
+    @MethodSource({"documents", "changes"})
     void isRefusedWithTheSameCodeEverywhere(BadChange bad) throws IOException {
         String namespace = bad.namespace();
         hub.createNamespace(namespace);
