@@ -91,7 +91,7 @@ class HubHandoverIT {
 
     @Test
     void cascadeOrphan() {
-        hub.delete(namespace, "old?propagationPolicy=Orphan");
+        hub.orphan(namespace, "old");
         awaitReleased();
     }
 
@@ -99,7 +99,7 @@ class HubHandoverIT {
     void cascadeOrphanWhileNoGatewayRuns() throws InterruptedException {
         hub.stopGateway();
         try {
-            hub.delete(namespace, "old?propagationPolicy=Orphan");
+            hub.orphan(namespace, "old");
             // what the garbage collector does
             assertThatThrownBy(() -> hub.patch(
                             namespace, "old", TestHub.yaml("{metadata: {finalizers: [qonnect.io/application]}}")))

@@ -115,6 +115,11 @@ final class TestHub implements AutoCloseable {
         api.delete(LocalHubCluster.APPLICATIONS, namespace, name);
     }
 
+    /** Deletes a resource as {@code kubectl delete --cascade=orphan} does. */
+    void orphan(String namespace, String name) {
+        api.delete(LocalHubCluster.APPLICATIONS, namespace, name, "Orphan");
+    }
+
     JsonNode get(String namespace, String name) {
         return api.get(LocalHubCluster.APPLICATIONS, namespace, name).orElseThrow();
     }

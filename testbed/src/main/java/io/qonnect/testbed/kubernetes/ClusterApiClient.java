@@ -133,8 +133,13 @@ public final class ClusterApiClient {
 
     /** Deletes an object with background propagation; returns false if it does not exist. */
     public boolean delete(ApiResource resource, @Nullable String namespace, String name) {
+        return delete(resource, namespace, name, "Background");
+    }
+
+    /** Deletes an object with the given propagation policy, such as {@code Orphan}; returns false if it does not exist. */
+    public boolean delete(ApiResource resource, @Nullable String namespace, String name, String propagationPolicy) {
         try {
-            send("DELETE", resource.path(namespace, name) + "?propagationPolicy=Background", null, null);
+            send("DELETE", resource.path(namespace, name) + "?propagationPolicy=" + propagationPolicy, null, null);
             return true;
         } catch (ApiErrorResponseException refused) {
             if (refused.status() == 404) {
