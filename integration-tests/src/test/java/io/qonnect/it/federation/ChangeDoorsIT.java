@@ -81,8 +81,7 @@ class ChangeDoorsIT {
         return List.of(
                 withField(ErrorCodes.UNKNOWN_FIELD, "tiers: edge"),
                 withField(ErrorCodes.MISSING, "connectivity: [{port: 80}]"),
-                withManifest(
-                        ErrorCodes.TYPE, "{apiVersion: v1, kind: ConfigMap, metadata: {name: a, labels: {v: 1}}}"),
+                withManifest(ErrorCodes.TYPE, "{apiVersion: v1, kind: ConfigMap, metadata: {name: a, labels: {v: 1}}}"),
                 withField(ErrorCodes.VALUE, "serviceLevel: {latencyP95: 0ms}"),
                 withField(ErrorCodes.UNIT, "serviceLevel: {latencyP95: 1s, window: 5 min}"),
                 withField(ErrorCodes.FIELD_NOT_ENFORCED, "dependsOn: []"),
