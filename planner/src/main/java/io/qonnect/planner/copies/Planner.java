@@ -11,6 +11,7 @@ import io.qonnect.kb.decision.PendingComponent;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.score.ScoreSheet;
 import io.qonnect.planner.copies.choice.ClusterChoiceRule;
+import io.qonnect.planner.copies.choice.EndedHoldRule;
 import io.qonnect.planner.copies.choice.MoveWithdrawalRule;
 import io.qonnect.planner.copies.choice.RunningCopyAdoptionRule;
 import io.qonnect.planner.copies.choice.ServiceLevelRule;
@@ -107,6 +108,7 @@ public final class Planner {
         CopyDeadlineRule.apply(draft);
         BrokenCopyRule.apply(draft);
         MoveWithdrawalRule.apply(draft);
+        EndedHoldRule.apply(draft);
         ServiceLevelRule.apply(draft);
 
         // 4. Choose the cluster of each component. Entry points come last, because they follow their backend pods.
