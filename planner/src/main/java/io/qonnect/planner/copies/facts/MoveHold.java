@@ -26,12 +26,14 @@ public record MoveHold(String code, String cause, String duration) {
             return Optional.empty();
         }
         boolean serves = copy.is(CopyState.Serving);
+        // A draining copy serves again when its successor fails, and a pause keeps the component there, too.
+        boolean staysInPause = serves || copy.is(CopyState.Draining);
         boolean forced = draft.input.facts().forced(copy.cluster);
         // A broken copy does no work and has nothing in force, but somebody may be repairing it during a pause.
         boolean works = !draft.servingFailures.containsKey(copy.component);
         return Optional.<MoveHold>empty()
                 .or(() -> serves ? forData(draft, copy) : Optional.empty())
-                .or(() -> serves && !forced ? forPause(draft) : Optional.empty())
+                .or(() -> staysInPause && !forced ? forPause(draft) : Optional.empty())
                 .or(() -> serves && works && !forced ? forWhatIsInForce(draft, copy) : Optional.empty())
                 .or(() -> works && !forced ? forJob(draft, copy) : Optional.empty());
     }
