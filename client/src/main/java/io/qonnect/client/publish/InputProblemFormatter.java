@@ -11,7 +11,7 @@ public final class InputProblemFormatter {
 
     static Problem ofApplication(String file) {
         return new Problem(
-                "NO_MANIFEST",
+                ErrorCodes.NO_MANIFEST,
                 "",
                 0,
                 0,
@@ -23,7 +23,7 @@ public final class InputProblemFormatter {
 
     static Problem ofKustomization(String file) {
         return new Problem(
-                "NO_MANIFEST",
+                ErrorCodes.NO_MANIFEST,
                 "",
                 0,
                 0,

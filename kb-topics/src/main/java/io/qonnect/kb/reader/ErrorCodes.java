@@ -131,6 +131,11 @@ public final class ErrorCodes {
             remedy = "Put it under `manifests` of a component, or publish it with `--name`.")
     public static final String MANIFEST = "MANIFEST";
 
+    @Doc(
+            meaning = "What is to be published contains no manifest that can be applied.",
+            remedy = "Name the files or the folder of the manifests, as the message says.")
+    public static final String NO_MANIFEST = "NO_MANIFEST";
+
     @Doc(meaning = "A file that is to be published cannot be read.", remedy = "Check its path and its permissions.")
     public static final String NO_FILE = "NO_FILE";
 

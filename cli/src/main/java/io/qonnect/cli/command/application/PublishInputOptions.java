@@ -157,7 +157,10 @@ final class PublishInputOptions {
         }
 
         console.message("Refused; nothing was published. " + read.problems().size() + " to correct:");
-        List<String> sentences = new ArrayList<>(InputProblemFormatter.sentences(read.problems()));
+        // A suggested command stays the last line, where scripts and users look for it.
+        List<String> sentences = new ArrayList<>(CommandLineChanges.withCode(
+                InputProblemFormatter.sentences(read.problems()),
+                read.problems().get(0).code()));
         if (InputProblemFormatter.isPlainManifests(read.problems())) {
             sentences.add(missingNameHint(sources, console));
         }
@@ -167,8 +170,7 @@ final class PublishInputOptions {
             sentences.add("To leave out what only operators may apply: "
                     + console.commands().of("publish -f " + toArguments()));
         }
-        throw RequestFailed.refused(
-                CommandLineChanges.withCode(sentences, read.problems().get(0).code()));
+        throw RequestFailed.refused(sentences);
     }
 
     boolean hasOptions() {

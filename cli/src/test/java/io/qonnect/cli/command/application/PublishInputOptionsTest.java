@@ -169,8 +169,10 @@ class PublishInputOptionsTest {
         args.addAll(options.isEmpty() ? List.of() : List.of(options.split(" ")));
         assertThat(run(args.toArray(String[]::new))).isEqualTo(ExitCode.REFUSED);
         assertThat(err.toString().lines().skip(1))
-                .containsExactly(path("prod.yaml") + ": the document is a Kustomization; kubectl renders one that is"
-                        + " called kustomization.yaml. Rename it, and publish its folder.");
+                .containsExactly(
+                        path("prod.yaml") + ": the document is a Kustomization; kubectl renders one that is"
+                                + " called kustomization.yaml. Rename it, and publish its folder.",
+                        "Error code: NO_MANIFEST");
     }
 
     @Test
