@@ -7,6 +7,7 @@ import static io.qonnect.kb.fixture.Documents.spec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.decision.Pause;
@@ -224,5 +225,49 @@ class MoveHoldTest {
         shop.lead.drain();
 
         assertThat(shop.lead.decision().pause()).isEqualTo(PAUSE);
+    }
+
+    /** Lets web wait in a draining cluster, and publishes a wish whose scores do not arrive. */
+    private void webWaitsWithoutScores(String reason) {
+        shop.lead.declare("a", ClusterRegistration::asDraining);
+        shop.publish(new Application(LeadFixture.APP, WEB).wish(2));
+        assertThat(shop.pending("web")).contains(reason);
+    }
+
+    @Test
+    void reasonEndsWithThePauseWhileScoresAreAwaited() {
+        webServes();
+        order(PAUSE);
+        shop.lead.settle();
+        webWaitsWithoutScores("Paused");
+
+        order(null);
+
+        assertThat(shop.lead.decision().pending("web")).isNull();
+    }
+
+    @Test
+    void reasonEndsWithAForcedDrainWhileScoresAreAwaited() {
+        webServes();
+        order(PAUSE);
+        shop.lead.settle();
+        webWaitsWithoutScores("Paused");
+
+        shop.lead.declare("a", ClusterRegistration::asForced);
+
+        assertThat(shop.lead.decision().pending("web")).isNull();
+    }
+
+    @Test
+    void reasonEndsWithTheRollOutWhileScoresAreAwaited() {
+        webServes();
+        ObjectNote canary = new ObjectNote(ObjectNote.Kind.PartialRollout, "Deployment/web", "Deployment web differs");
+        shop.reports("web", "a", report -> report.withNotes(List.of(canary)));
+        webWaitsWithoutScores("InForce");
+
+        shop.reports("web", "a", report -> report);
+        shop.lead.pass(shop.lead.blip().plusSeconds(1));
+
+        assertThat(shop.lead.decision().pending("web")).isNull();
     }
 }

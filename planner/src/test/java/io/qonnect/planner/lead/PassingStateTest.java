@@ -6,6 +6,7 @@ import static io.qonnect.kb.fixture.Documents.job;
 import static io.qonnect.kb.fixture.Documents.spec;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.record.JsonHash;
@@ -220,5 +221,16 @@ class PassingStateTest {
         shop.lead.pass(shop.lead.progressDeadline().dividedBy(4).plusSeconds(1));
 
         assertThat(shop.states()).containsExactly("web@a:Retired", "web@b:Preparing");
+    }
+
+    @Test
+    void jobInALostClusterIsNotSaidToRunWhileScoresAreAwaited() {
+        moveWaitsForJob();
+        shop.publish(new Application(LeadFixture.APP, BATCH).wish(3));
+        assertThat(shop.pending("batch")).contains("JobRuns");
+
+        shop.loseCluster("a");
+
+        assertThat(shop.pending("batch")).doesNotContain("JobRuns");
     }
 }

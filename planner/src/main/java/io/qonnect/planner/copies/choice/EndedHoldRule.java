@@ -1,23 +1,23 @@
 package io.qonnect.planner.copies.choice;
 
-import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.PendingComponent;
-import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionDraft;
+import io.qonnect.planner.copies.facts.MoveHold;
 
 /**
- * Stops saying that a component waits for a pause or for what is in force, once its cluster is lost. Choosing a cluster
- * replaces that reason too, but no cluster is chosen while the scores of a new version are awaited.
+ * Stops saying that a component waits for a {@link MoveHold} once that hold has ended. Choosing a cluster replaces the
+ * reason too, but no cluster is chosen while the scores of a new version are awaited.
  */
 public final class EndedHoldRule {
     private EndedHoldRule() {}
 
     public static void apply(DecisionDraft draft) {
-        draft.pending.values().removeIf(pending -> {
-            CopyDraft copy = draft.targetCopy(pending.component());
-            return copy != null
-                    && copy.is(CopyState.Stranded)
-                    && (pending.has(PendingComponent.PAUSED) || pending.has(PendingComponent.IN_FORCE));
-        });
+        draft.pending.values().removeIf(pending -> MoveHold.isNamedBy(pending) && !isHeldAsSaid(draft, pending));
+    }
+
+    private static boolean isHeldAsSaid(DecisionDraft draft, PendingComponent pending) {
+        return MoveHold.of(draft, draft.targetCopy(pending.component()))
+                .filter(hold -> pending.has(hold.code()))
+                .isPresent();
     }
 }

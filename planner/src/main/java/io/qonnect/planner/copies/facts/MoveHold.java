@@ -8,6 +8,7 @@ import io.qonnect.kb.report.ObjectNote;
 import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionDraft;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,7 +23,7 @@ public record MoveHold(String code, String cause, String duration) {
 
     /** Returns the first hold of a copy. A forced drain ends all holds except those for data. */
     public static Optional<MoveHold> of(DecisionDraft draft, @Nullable CopyDraft copy) {
-        if (copy == null || ComponentData.isTied(draft, copy.component)) {
+        if (copy == null || copy.is(CopyState.Stranded) || ComponentData.isTied(draft, copy.component)) {
             return Optional.empty();
         }
         boolean serves = copy.is(CopyState.Serving);
@@ -36,6 +37,12 @@ public record MoveHold(String code, String cause, String duration) {
                 .or(() -> staysInPause && !forced ? forPause(draft) : Optional.empty())
                 .or(() -> serves && works && !forced ? forWhatIsInForce(draft, copy) : Optional.empty())
                 .or(() -> works && !forced ? forJob(draft, copy) : Optional.empty());
+    }
+
+    /** Whether a component is Pending for a hold that ends by itself. Data is a reason for other rules, too. */
+    public static boolean isNamedBy(PendingComponent pending) {
+        return Stream.of(PendingComponent.PAUSED, PendingComponent.IN_FORCE, PendingComponent.JOB_RUNS)
+                .anyMatch(pending::has);
     }
 
     /** Whether a move that has begun is withdrawn. The old copy of a move is kept until its Job has ended anyway. */
