@@ -71,8 +71,8 @@ public final class DiscreteEventEngine {
         queue.add(new Event(now + nanos, order++, name, body));
     }
 
-    /** Mixes an event into the hash of the run. Two runs of the same seed must give the same hash. */
-    void recordEvent(String what) {
+    /** Mixes an event or a decision into the hash of the run. Two runs of the same seed must give the same hash. */
+    public void recordEvent(String what) {
         hash = hash * 1_000_003 + what.hashCode();
         hash = hash * 31 + now;
     }

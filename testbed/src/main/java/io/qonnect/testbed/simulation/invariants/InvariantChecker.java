@@ -10,6 +10,8 @@ import io.qonnect.kb.decision.DecisionTrigger;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
+import io.qonnect.kb.record.Json;
+import io.qonnect.kb.record.JsonHash;
 import io.qonnect.testbed.history.ReferenceLogReducer;
 import io.qonnect.testbed.simulation.Invariant;
 import io.qonnect.testbed.simulation.InvariantViolation;
@@ -173,6 +175,7 @@ public final class InvariantChecker {
                 decision.stamp(),
                 decision.term(),
                 verdict);
+        world.engine.recordEvent(JsonHash.of(Json.mapper().valueToTree(decision)));
         world.engine.trace(() -> "decision " + decision.stamp() + " of " + decision.lead() + " at " + offset + " is "
                 + verdict + ": " + text(decision));
         if (verdict != Verdict.Effective) {
