@@ -30,12 +30,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Sends a bad document for each of Intake's checks through the command line, the API, the hub and plain Kafka, and expects the same error code from all. */
@@ -44,6 +46,8 @@ class ChangeDoorsIT {
     private static final String TOKEN = UUID.randomUUID().toString();
     private static final Pattern CODE = Pattern.compile("Error code: ([A-Z_]+)");
     private static final String SETTINGS = "{apiVersion: v1, kind: ConfigMap, metadata: {name: settings}}";
+    private static final String NODE_PORT =
+            "{apiVersion: v1, kind: Service, metadata: {name: web}, spec: {type: NodePort, selector: {app: web}, ports: [{port: 80}]}}";
 
     @TempDir
     static Path folder;
@@ -54,12 +58,13 @@ class ChangeDoorsIT {
     /**
      * A document that one check refuses.
      *
-     * @param fields the fields of its only component
+     * @param spec the fields of the application's spec
      * @param preparation makes the namespace ready for the refusal
      */
-    record BadChange(String code, String fields, Consumer<String> preparation) {
+    record BadChange(String code, String spec, Consumer<String> preparation) {
         String namespace() {
-            return "doors-" + code.toLowerCase(Locale.ROOT).replace('_', '-');
+            return (code.equals(ErrorCodes.RESERVED_NAMESPACE) ? "kube-doors-" : "doors-")
+                    + code.toLowerCase(Locale.ROOT).replace('_', '-');
         }
 
         /** Whether the change expects an existing application. A hub never expects a generation. */
@@ -102,62 +107,124 @@ class ChangeDoorsIT {
                 withPodField(ErrorCodes.POD_SECURITY, "hostPID: true"),
                 withPodField(ErrorCodes.NOT_EVERYWHERE, "nodeName: worker-7"),
                 withPodField(ErrorCodes.QUANTITY, "initContainers: [{name: i, resources: {requests: {cpu: much}}}]"),
-                withPodField(
-                        ErrorCodes.DUPLICATE_ENTRY, "volumes: [{name: v, emptyDir: {}}, {name: v, emptyDir: {}}]"));
+                withPodField(ErrorCodes.DUPLICATE_ENTRY, "volumes: [{name: v, emptyDir: {}}, {name: v, emptyDir: {}}]"),
+                withSpecField(ErrorCodes.WEIGHTS, "qos: {weights: {energy: 0}}"),
+                withSpecField(ErrorCodes.ALGORITHM_NOT_BUILT, "qos: {weights: {energy: 1}, algorithm: Optimizer}"),
+                withManifest(ErrorCodes.RESERVED_NAMESPACE, SETTINGS),
+                withField(ErrorCodes.REPLICAS, "replicas: 2"),
+                withField(
+                        ErrorCodes.DUPLICATE_EDGE,
+                        "connectivity: [{address: 'db.example.org:5432', maxLatency: 9ms}, {address: 'db.example.org:5432', maxLatency: 9ms}]"),
+                withManifest(
+                        ErrorCodes.SELECTOR,
+                        "{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {selector: {matchLabels: {app: other}}, template: {metadata: {labels: {app: web}}, spec: {containers: [{name: web, image: 'web:1'}]}}}}"),
+                withManifest(
+                        ErrorCodes.TOO_LARGE,
+                        "{apiVersion: v1, kind: ConfigMap, metadata: {name: a, annotations: {long: "
+                                + "x".repeat(270_000) + "}}}"),
+                withManifest(
+                        ErrorCodes.TOO_DEEP,
+                        "{apiVersion: example.org/v1, kind: Tree, metadata: {name: a}, spec: " + "{a: ".repeat(40) + "1"
+                                + "}".repeat(40) + "}"),
+                withManifest(
+                        ErrorCodes.TOO_MANY_VALUES,
+                        "{apiVersion: example.org/v1, kind: Row, metadata: {name: a}, spec: {cells: ["
+                                + "0,".repeat(25_000) + "0]}}"),
+                withManifest(
+                        ErrorCodes.ENCRYPTED,
+                        "{apiVersion: v1, kind: Secret, metadata: {name: a}, stringData: {word: 'ENC[AES256_GCM,data:YQ==,iv:YQ==,tag:YQ==,type:str]'}}"),
+                withSecondComponent(
+                        ErrorCodes.NO_SERVICE,
+                        "connectivity: [{target: web}], " + manifests(SETTINGS.replace("settings", "b"))),
+                withSecondComponent(
+                        ErrorCodes.PLACEHOLDER,
+                        manifests("{apiVersion: v1, kind: ConfigMap, metadata: {name: b}, data: {at: '${web.host}'}}")),
+                new BadChange(
+                        ErrorCodes.CANNOT_BE_FENCED,
+                        "failover: {fencing: Strict}, " + component(manifests(job("restartPolicy: Never"))),
+                        namespace -> {}),
+                new BadChange(
+                        ErrorCodes.DUPLICATE_COMPONENT,
+                        "components: [{name: web, entry: Stays, "
+                                + manifests(job("restartPolicy: Never") + ", " + NODE_PORT) + "}, {name: web-entry, "
+                                + manifests(SETTINGS) + "}]",
+                        namespace -> {}));
     }
 
     private static BadChange withField(String code, String field) {
-        return new BadChange(code, field + ", " + manifests(SETTINGS), namespace -> {});
+        return inNamespace(code, field + ", " + manifests(SETTINGS), namespace -> {});
     }
 
     private static BadChange withManifest(String code, String manifest) {
-        return new BadChange(code, manifests(manifest), namespace -> {});
+        return inNamespace(code, manifests(manifest), namespace -> {});
     }
 
     private static BadChange withPodField(String code, String field) {
-        return withManifest(
+        return withManifest(code, job(field));
+    }
+
+    private static BadChange withSpecField(String code, String field) {
+        return new BadChange(code, field + ", " + component(manifests(SETTINGS)), namespace -> {});
+    }
+
+    private static BadChange withSecondComponent(String code, String fields) {
+        return new BadChange(
                 code,
-                "{apiVersion: batch/v1, kind: Job, metadata: {name: web}, spec: {template: {spec: {" + field
-                        + ", containers: [{name: web, image: 'web:1'}]}}}}");
+                "components: [{name: web, " + manifests(SETTINGS) + "}, {name: second, " + fields + "}]",
+                namespace -> {});
+    }
+
+    /** Returns an application of one component, which has the given fields. */
+    private static BadChange inNamespace(String code, String fields, Consumer<String> preparation) {
+        return new BadChange(code, component(fields), preparation);
+    }
+
+    private static String component(String fields) {
+        return "components: [{name: web, " + fields + "}]";
+    }
+
+    private static String job(String podField) {
+        return "{apiVersion: batch/v1, kind: Job, metadata: {name: web}, spec: {template: {spec: {" + podField
+                + ", containers: [{name: web, image: 'web:1'}]}}}}";
     }
 
     /** Returns a change for each code of {@link ChangeCheck}. */
     static List<BadChange> changes() {
         return List.of(
-                new BadChange(
+                inNamespace(
                         ErrorCodes.MASKED_SECRET,
                         manifests("{apiVersion: v1, kind: Secret, metadata: {name: keys}, stringData: {word: '***'}}"),
                         namespace -> {}),
-                new BadChange(
+                inNamespace(
                         ErrorCodes.OBJECT_OWNED,
                         manifests(SETTINGS),
                         namespace -> existing(namespace, "other", ChangeHeaders.NONE)),
-                new BadChange(
+                inNamespace(
                         ErrorCodes.TENANT_CLUSTER,
                         "placement: {clusterAffinity: {clusterNames: [fog-cost]}}, " + manifests(SETTINGS),
                         tenant("--clusters", "edge-energy")),
-                new BadChange(
+                inNamespace(
                         ErrorCodes.TENANT_QUOTA,
                         manifests(TestHub.resource("any", "web", "1")
                                         .at("/spec/components/0/manifests/0")
                                         .toString())
                                 .replace("\"1Mi\"", "\"2Mi\""),
                         tenant("--memory", "1Mi")),
-                new BadChange(
+                inNamespace(
                         ErrorCodes.TENANT_HOST,
                         manifests(
                                 "{apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {name: web}, spec: {rules: [{host: bank.example.org}]}}"),
                         tenant("--hosts", "shop.example.org")),
-                new BadChange(
+                inNamespace(
                         ErrorCodes.TENANT_OBJECT,
                         manifests(
                                 "{apiVersion: v1, kind: Service, metadata: {name: web}, spec: {type: ExternalName, externalName: bank.example.org}}"),
                         tenant("--components", "9")),
-                new BadChange(
+                inNamespace(
                         ErrorCodes.APPLICATION_OWNED,
                         manifests(SETTINGS),
                         namespace -> existing(namespace, "web", ChangeHeaders.NONE.ownedBy("hub/other"))),
-                new BadChange(ErrorCodes.GENERATION_CONFLICT, manifests(SETTINGS), namespace -> {}));
+                inNamespace(ErrorCodes.GENERATION_CONFLICT, manifests(SETTINGS), namespace -> {}));
     }
 
     @BeforeAll
@@ -191,7 +258,7 @@ class ChangeDoorsIT {
         hub.createNamespace(namespace);
         bad.preparation().accept(namespace);
         Map<String, Wish> before = hub.applications(namespace);
-        JsonNode document = document(namespace, "web", bad.fields());
+        JsonNode document = document(namespace, "web", bad.spec());
         try {
             assertThat(byKafka(bad, document)).as("Kafka").isEqualTo(bad.code());
             assertThat(byCommandLine(bad, document)).as("command line").isEqualTo(bad.code());
@@ -213,12 +280,42 @@ class ChangeDoorsIT {
         }
     }
 
+    /** A hub is missing here, because kubectl turns YAML into JSON before an API server sees the text. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            YAML_SYNTAX        | kind:           | kind: [
+            YAML_TAG           | name: web,      | name: !!binary web,
+            YAML_ALIAS         | name: web,      | name: *web,
+            YAML_MERGE_KEY     | name: web,      | <<: {name: web},
+            YAML_KEY           | {name: settings | {labels: {on: a}, name: settings
+            YAML_DUPLICATE_KEY | name: web,      | name: web, name: web,
+            YAML_VERSION       | apiVersion: q   | %YAML 1.1\\n---\\napiVersion: q
+            NUMBER             | [{name: web,    | [{replicas: 09, name: web,
+            """)
+    void badTextIsRefusedWithTheSameCodeEverywhere(String code, String good, String bad) throws IOException {
+        String text =
+                ("apiVersion: qonnect.io/v1alpha1\nkind: Application\nmetadata: {name: web, namespace: doors-text}\nspec: {"
+                                + component(manifests(SETTINGS)) + "}\n")
+                        .replaceFirst(Pattern.quote(good), Matcher.quoteReplacement(bad.translateEscapes()));
+        Path file = Files.writeString(folder.resolve("application.yaml"), text);
+
+        assertThat(refusalOf(send("doors-text/web", Files.readAllBytes(file), ChangeHeaders.NONE)))
+                .as("Kafka")
+                .isEqualTo(code);
+        assertThat(codeIn(hub.operator.attempt("publish", "-f", file.toString()).err()))
+                .as("command line")
+                .isEqualTo(code);
+        assertThat(codeOf(api, "doors-text", text)).as("API").isEqualTo(code);
+    }
+
     @Test
     void dryRunOfAResourceFailsForWhatItsTenantForbidsAndNamesNoLimit() {
         hub.createNamespace("doors-dry");
         hub.operator.run("set", "tenant", "doors-dry", "--clusters", "edge-energy");
         JsonNode resource = document(
-                "doors-dry", "web", "placement: {clusterAffinity: {clusterNames: [fog-cost]}}, " + manifests(SETTINGS));
+                "doors-dry",
+                "web",
+                component("placement: {clusterAffinity: {clusterNames: [fog-cost]}}, " + manifests(SETTINGS)));
         ApiResource dryRun = new ApiResource(ApplicationReader.API_VERSION, "applications?dryRun=All");
         await().atMost(Fleet.PATIENCE)
                 .untilAsserted(() -> assertThatThrownBy(() -> hub.api.create(dryRun, "doors-dry", resource))
@@ -228,8 +325,11 @@ class ChangeDoorsIT {
     }
 
     private static String byKafka(BadChange bad, JsonNode document) {
-        long offset =
-                send(document, ChangeHeaders.NONE.expecting(bad.expectsExisting() ? ExpectedGeneration.ANY : null));
+        return refusalOf(
+                send(document, ChangeHeaders.NONE.expecting(bad.expectsExisting() ? ExpectedGeneration.ANY : null)));
+    }
+
+    private static String refusalOf(long offset) {
         FederationView view = new FederationView();
         try (TopicFollower follower =
                 new TopicFollower(hub.kafka, Topics.deadLetters(Topics.SPECS)::equals, view::accept)) {
@@ -260,8 +360,11 @@ class ChangeDoorsIT {
 
     /** Returns the code of the API's refusal. On a busy machine the API may reply before Intake's verdict, and then has none. */
     private static String byApi(BadChange bad, JsonNode document) {
-        ApiClient client = bad.expectsExisting() ? api.with("If-Match", "*") : api;
-        return client.send("PUT", "/applications/" + bad.namespace() + "/web", document.toString())
+        return codeOf(bad.expectsExisting() ? api.with("If-Match", "*") : api, bad.namespace(), document.toString());
+    }
+
+    private static String codeOf(ApiClient client, String namespace, String text) {
+        return client.send("PUT", "/applications/" + namespace + "/web", text)
                 .json()
                 .at("/findings/0/code")
                 .asText();
@@ -293,14 +396,18 @@ class ChangeDoorsIT {
     }
 
     private static void existing(String namespace, String name, ChangeHeaders headers) {
-        send(document(namespace, name, manifests(SETTINGS)), headers);
+        send(document(namespace, name, component(manifests(SETTINGS))), headers);
     }
 
     private static long send(JsonNode document, ChangeHeaders headers) {
+        String key = document.at("/metadata/namespace").asText() + "/"
+                + document.at("/metadata/name").asText();
+        return send(key, Json.bytes(document), headers);
+    }
+
+    private static long send(String key, byte[] value, ChangeHeaders headers) {
         try (RecordSender sender = new RecordSender(hub.kafka)) {
-            String key = document.at("/metadata/namespace").asText() + "/"
-                    + document.at("/metadata/name").asText();
-            return sender.send(Topics.SPECS, RecordSender.SPEC, key, Json.bytes(document), headers)
+            return sender.send(Topics.SPECS, RecordSender.SPEC, key, value, headers)
                     .offset();
         }
     }
@@ -309,8 +416,8 @@ class ChangeDoorsIT {
         return "manifests: [" + manifest + "]";
     }
 
-    private static JsonNode document(String namespace, String name, String fields) {
+    private static JsonNode document(String namespace, String name, String spec) {
         return TestHub.yaml("{apiVersion: qonnect.io/v1alpha1, kind: Application, metadata: {name: " + name
-                + ", namespace: " + namespace + "}, spec: {components: [{name: web, " + fields + "}]}}");
+                + ", namespace: " + namespace + "}, spec: {" + spec + "}}");
     }
 }
