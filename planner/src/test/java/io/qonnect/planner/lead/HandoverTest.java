@@ -7,10 +7,12 @@ import static io.qonnect.kb.fixture.ShopObjects.service;
 import static io.qonnect.kb.fixture.ShopObjects.spec;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.kb.application.ApplicationSpecHasher;
 import io.qonnect.kb.application.ClusterAffinity;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.decision.ClusterChoice;
 import io.qonnect.kb.decision.CopyState;
@@ -23,6 +25,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests new versions that list objects under other components. The lead must keep those objects running where they are.
@@ -389,5 +393,56 @@ class HandoverTest {
         publish(spec(component("three", claim("data"))), "three b=0.5 a=TierMismatch");
 
         assertThat(lead.decision().homes()).isEqualTo(Map.of("three", "a"));
+    }
+
+    /** Lets shop start in b, and then gives one of its objects to web, which starts in b too. */
+    private void splitStartingCopy(JsonNode given) {
+        JsonNode db = deployment("db");
+        JsonNode cache = deployment("cache");
+        serve(spec(component("shop", db, given), component("web", cache)), "shop a=0.9", "web a=0.9");
+        publish(spec(component("shop", db, given), component("web", cache)), "shop b=0.9 a=TierMismatch", "web a=0.9");
+        publish(
+                spec(component("shop", db), component("web", cache, given)),
+                "shop b=0.9 a=TierMismatch",
+                "web b=0.9 a=TierMismatch");
+        lead.hush("b");
+        lead.pass(lead.lostAfter().multipliedBy(3));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Deployment", "Service"})
+    void keepsAStartingDonorInALostClusterAsLongAsItsRecipient(String kind) {
+        splitStartingCopy(kind.equals("Service") ? service("web") : deployment("web"));
+
+        assertThat(lead.states()).contains("shop@b:Stranded", "web@b:Stranded");
+    }
+
+    @Test
+    void keepsADonorForARecipientThatIsItselfOnlyKept() {
+        JsonNode db = deployment("db");
+        JsonNode cache = deployment("cache");
+        JsonNode web = deployment("web");
+        serve(spec(component("shop", db, web), component("web", cache)), "shop a=0.9", "web a=0.9");
+        publish(spec(component("shop", db, web), component("web", cache)), "shop b=0.9 a=TierMismatch", "web a=0.9");
+        publish(
+                spec(component("shop", db), component("web", cache, web)),
+                "shop b=0.9 a=TierMismatch",
+                "web b=0.9 a=0.1");
+
+        lead.hush("b");
+        lead.pass(lead.lostAfter().multipliedBy(3));
+
+        assertThat(lead.states()).contains("shop@b:Stranded", "web@b:Stranded");
+    }
+
+    @Test
+    void retiresAStartingDonorInALostClusterWithItsRecipient() {
+        splitStartingCopy(deployment("web"));
+
+        lead.declare("b", ClusterRegistration::asForgotten);
+        lead.sheet("shop a=0.9", "web a=0.9");
+        lead.settle();
+
+        assertThat(lead.states()).containsExactly("shop@a:Serving", "web@a:Serving");
     }
 }

@@ -76,6 +76,13 @@ public final class ObjectHandoverCheck {
                                 .anyMatch(copy -> copy != null && !hasBegun(draft, copy)));
     }
 
+    /** Whether a copy in the donor's cluster is to take over one of its objects. */
+    static boolean hasRecipientBeside(DecisionDraft draft, CopyDraft donor) {
+        return draft.objects.objectsToHandOver(draft.objects.of(donor)).stream()
+                .flatMap(id -> draft.objects.recipients(donor.component, id).stream())
+                .anyMatch(recipient -> newestCopy(draft, recipient, donor.cluster) != null);
+    }
+
     static boolean isTaken(DecisionDraft draft, CopyObjects donor, String id) {
         return draft.objects.recipients(donor.component(), id).stream()
                 .map(recipient -> newestCopy(draft, recipient, donor.cluster()))

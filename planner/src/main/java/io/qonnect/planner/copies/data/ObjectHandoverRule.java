@@ -72,9 +72,7 @@ public final class ObjectHandoverRule {
                 draft.objects.put(entry.with(draft.objects.wantedBy(copy.component), entry.held(), inherited));
             }
         }
-        for (CopyDraft copy : draft.all()) {
-            keepDonor(draft, copy);
-        }
+        keepDonors(draft);
         for (CopyDraft copy : draft.all()) {
             if (isOfNewestWish(draft, copy)) {
                 hold(draft, copy, held.getOrDefault(copy, List.of()), heldForOthers.getOrDefault(copy, List.of()));
@@ -128,6 +126,19 @@ public final class ObjectHandoverRule {
         return donor.component() + " has handed over objects in " + donor.cluster();
     }
 
+    /** Keeps every copy that is still needed. A copy that is kept may be the recipient for which another one is needed. */
+    private static void keepDonors(DecisionDraft draft) {
+        long retired;
+        do {
+            retired = countRetired(draft);
+            draft.all().forEach(copy -> keepDonor(draft, copy));
+        } while (countRetired(draft) < retired);
+    }
+
+    private static long countRetired(DecisionDraft draft) {
+        return draft.all().stream().filter(copy -> copy.is(CopyState.Retired)).count();
+    }
+
     private static void keepDonor(DecisionDraft draft, CopyDraft copy) {
         Copy before = copy.before;
         if (before == null || !before.state().runs() || !copy.is(CopyState.Retired)) {
@@ -135,7 +146,8 @@ public final class ObjectHandoverRule {
         }
         boolean lostAtStart = before.state() == CopyState.Preparing
                 && !draft.reachable(copy)
-                && draft.objects.of(copy).inherited().isEmpty();
+                && draft.objects.of(copy).inherited().isEmpty()
+                && !ObjectHandoverCheck.hasRecipientBeside(draft, copy);
         String retired = copy.reason;
         // evaluate the copy in its previous state: a retired copy counts as changed, which would restart its timers
         copy.transitionTo(before.state(), before.reason());
