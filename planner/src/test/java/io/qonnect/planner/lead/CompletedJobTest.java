@@ -193,4 +193,48 @@ class CompletedJobTest {
         assertThat(lead.states()).containsExactly("back@b:Serving", "front@a:Serving");
         assertThat(lead.the("front", "a").stamp()).isEqualTo(stamp);
     }
+
+    /** Runs a changed Job in b, and drains a while the old copy there has its grace. */
+    private void completeOnBDuringDrain() {
+        List<JsonNode> manifests = front().manifests();
+        lead.wish(ShopWishes.wish(
+                new SpecBuilder()
+                        .component(with(manifests.subList(1, manifests.size())))
+                        .only(Objective.energy),
+                2));
+        lead.sheet("front b=0.9 a=0.1");
+        lead.completes("front", "b");
+        lead.pass(lead.steadyFor());
+        lead.declare("a", ClusterRegistration::asDraining);
+    }
+
+    @Test
+    void replacedCopyDrainsForItsGraceAlthoughTheWorkIsDone() {
+        completeOnBDuringDrain();
+        assertThat(lead.states()).containsExactly("front@a:Draining", "front@b:Serving");
+
+        lead.pass(lead.drainGrace().multipliedBy(2));
+
+        assertThat(lead.states()).containsExactly("front@a:Retired", "front@b:Serving");
+    }
+
+    @Test
+    void replacedCopyLeavesWhenItsSuccessorIsDrainedToo() {
+        completeOnBDuringDrain();
+
+        lead.declare("b", ClusterRegistration::asDraining);
+        lead.pass(lead.drainGrace().multipliedBy(2));
+
+        assertThat(lead.states()).containsExactly("front@a:Retired", "front@b:Retired");
+    }
+
+    @Test
+    void replacedCopyLeavesWhenItsSuccessorIsLost() {
+        completeOnBDuringDrain();
+
+        lead.silence("b");
+        lead.pass(Duration.ofSeconds(30));
+
+        assertThat(lead.states()).containsExactly("front@a:Retired", "front@b:Stranded");
+    }
 }

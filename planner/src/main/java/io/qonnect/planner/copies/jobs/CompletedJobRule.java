@@ -19,7 +19,7 @@ import java.util.Map;
  * Keeps completed Jobs from running again. A component whose Jobs are all complete is neither moved to a better cluster
  * nor given new addresses for the components that it calls. If its cluster is Lost, the component waits for the cluster
  * to return, because the results exist nowhere else. If all copies must leave the cluster, the completed copy is
- * removed without a replacement. A copy with volume claims is kept, because the claims may hold the results. Only an
+ * removed without a replacement. A replaced copy drains for its grace as usual. A copy with volume claims is kept, because the claims may hold the results. Only an
  * application spec with other manifests starts the component again.
  */
 public final class CompletedJobRule {
@@ -91,7 +91,7 @@ public final class CompletedJobRule {
                             Map.of(PendingComponent.DATA_KEPT, 1),
                             leaving + "; " + copy.component + " has done its work there, and its claims may hold the"
                                     + " results: it stays until its wish changes or is deleted"));
-        } else if (leaving != null && copy.state.runs()) {
+        } else if (leaving != null && copy.state.runs() && !copy.is(CopyState.Draining)) {
             copy.transitionTo(CopyState.Retired, leaving + ", and its work is done");
             draft.addCause(DecisionCause.ClusterDrained, leaving);
         }
