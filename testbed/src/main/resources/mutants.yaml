@@ -312,8 +312,8 @@
   breaks: 'a paused application moves for a better offer'
   patches:
     - source: io/qonnect/planner/copies/facts/MoveHold.java
-      find: 'serves && !forced ? forPause(draft)'
-      put: 'serves && forced ? forPause(draft)'
+      find: 'staysInPause && !forced ? forPause(draft)'
+      put: 'staysInPause && forced ? forPause(draft)'
 
 - name: gap-ends-a-job
   breaks: 'one report without a run ends the wait for a Job'

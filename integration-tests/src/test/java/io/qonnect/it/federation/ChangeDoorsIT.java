@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.qonnect.client.kafka.RecordSender;
 import io.qonnect.client.kafka.TopicFollower;
 import io.qonnect.client.view.FederationView;
@@ -286,7 +288,7 @@ class ChangeDoorsIT {
             YAML_SYNTAX        | kind:           | kind: [
             YAML_TAG           | name: web,      | name: !!binary web,
             YAML_ALIAS         | name: web,      | name: *web,
-            YAML_MERGE_KEY     | name: web,      | <<: {name: web},
+            YAML_MERGE_KEY     | name: web,      | <<: {}, name: web,
             YAML_KEY           | {name: settings | {labels: {on: a}, name: settings
             YAML_DUPLICATE_KEY | name: web,      | name: web, name: web,
             YAML_VERSION       | apiVersion: q   | %YAML 1.1\\n---\\napiVersion: q
@@ -416,8 +418,14 @@ class ChangeDoorsIT {
         return "manifests: [" + manifest + "]";
     }
 
+    /** Reads with Jackson, because the product's parser refuses some of the documents that are to be sent. */
     private static JsonNode document(String namespace, String name, String spec) {
-        return TestHub.yaml("{apiVersion: qonnect.io/v1alpha1, kind: Application, metadata: {name: " + name
-                + ", namespace: " + namespace + "}, spec: {" + spec + "}}");
+        try {
+            return new YAMLMapper()
+                    .readTree("{apiVersion: qonnect.io/v1alpha1, kind: Application, metadata: {name: " + name
+                            + ", namespace: " + namespace + "}, spec: {" + spec + "}}");
+        } catch (JsonProcessingException malformed) {
+            throw new IllegalArgumentException(malformed);
+        }
     }
 }
