@@ -1,4 +1,4 @@
-# Builds the images from a built checkout, on a base image of your choice (docs/releasing.md):
+# Builds the images from a built checkout, on a base image of your choice (docs/development/releasing.md):
 #   docker build --target agent -t REGISTRY/qonnect-agent:VERSION .
 # Each chart has its own image, so that edge clusters do not pull the libraries of leads and Streams.
 

@@ -10,6 +10,8 @@
 
   <modules>
     <module>kb-topics</module>
+    <module>connections</module>
+    <module>admission</module>
     <module>qos</module>
     <module>planner</module>
     <module>telemetry</module>
@@ -38,6 +40,7 @@
     <string.concatenation>-XDstringConcat=inline</string.concatenation>
     <kafka.version>4.3.1</kafka.version>
     <errorprone.version>2.42.0</errorprone.version>
+    <immutables.version>2.12.2</immutables.version>
     <nullaway.version>0.14.3</nullaway.version>
   </properties>
 
@@ -60,6 +63,9 @@
       <!-- modules of this project -->
       <dependency><groupId>io.qonnect</groupId><artifactId>kb-topics</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.qonnect</groupId><artifactId>kb-topics</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>io.qonnect</groupId><artifactId>connections</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.qonnect</groupId><artifactId>admission</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.qonnect</groupId><artifactId>admission</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.qonnect</groupId><artifactId>qos</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.qonnect</groupId><artifactId>planner</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.qonnect</groupId><artifactId>planner</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
@@ -159,6 +165,8 @@
       <dependency><groupId>org.yaml</groupId><artifactId>snakeyaml</artifactId><version>2.6</version></dependency>
       <dependency><groupId>org.scala-lang</groupId><artifactId>scala-library</artifactId><version>2.13.18</version></dependency>
       <dependency><groupId>org.scala-lang</groupId><artifactId>scala-reflect</artifactId><version>2.13.18</version></dependency>
+      <dependency><groupId>org.immutables</groupId><artifactId>value-annotations</artifactId><version>${immutables.version}</version><scope>provided</scope></dependency>
+      <dependency><groupId>com.github.seancfoley</groupId><artifactId>ipaddress</artifactId><version>5.6.2</version></dependency>
     </dependencies>
   </dependencyManagement>
 
@@ -178,7 +186,9 @@
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-install-plugin</artifactId><version>3.1.4</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-deploy-plugin</artifactId><version>3.1.4</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-site-plugin</artifactId><version>3.21.0</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId><version>3.5.0</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId><version>3.5.0</version>
+          <!-- a build that compiles no tests still needs the test jars that other modules declare, if only empty ones -->
+          <configuration><skip>false</skip></configuration></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-antrun-plugin</artifactId><version>3.2.0</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId><version>3.5.4</version>
           <!-- without nodelay, the JDK's HTTP server in tests delays each response by 40 ms -->
@@ -222,6 +232,7 @@
           <annotationProcessorPaths>
             <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>
             <path><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${nullaway.version}</version></path>
+            <path><groupId>org.immutables</groupId><artifactId>value</artifactId><version>${immutables.version}</version></path>
           </annotationProcessorPaths>
         </configuration>
       </plugin>
@@ -240,7 +251,7 @@
               <ignoreAllNonTestScoped>true</ignoreAllNonTestScoped>
               <!-- found at run time, so no class names them -->
               <ignoredUnusedDeclaredDependencies>
-                <dependency>org.junit.jupiter:*</dependency>
+                <dependency>org.junit.jupiter:*</dependency><dependency>org.immutables:value-annotations</dependency>
                 <dependency>com.tngtech.archunit:archunit-junit6</dependency>
                 <dependency>ch.qos.logback:logback-classic</dependency>
                 <dependency>org.apache.camel:*</dependency>
@@ -266,15 +277,17 @@
   </build>
 
   <profiles>
-    <!-- also runs the tests that are tagged slow, see docs/verification.md -->
+    <!-- also runs the tests that are tagged slow, see docs/development/verification.md -->
     <profile><id>slow</id><properties><slow.tests /></properties></profile>
     <!-- a build to run, as `./qonnect` and releases make it: without tests and checks, which take most of the time -->
     <profile><id>quick</id>
-      <properties><skipTests>true</skipTests><spotless.check.skip>true</spotless.check.skip></properties>
+      <properties><skipTests>true</skipTests><spotless.check.skip>true</spotless.check.skip><enforcer.skip>true</enforcer.skip></properties>
       <build><plugins>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-compiler-plugin</artifactId>
           <configuration><compilerArgs combine.self="override"><arg>${string.concatenation}</arg></compilerArgs>
-            <annotationProcessorPaths combine.self="override" /><proc>none</proc></configuration></plugin>
+            <annotationProcessorPaths combine.self="override">
+              <path><groupId>org.immutables</groupId><artifactId>value</artifactId><version>${immutables.version}</version></path>
+            </annotationProcessorPaths></configuration></plugin>
       </plugins></build>
     </profile>
     <!-- line and branch coverage of each module by its own tests: target/site/jacoco; `.ci/coverage` prints the table -->

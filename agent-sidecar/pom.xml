@@ -8,6 +8,8 @@
   <properties><libraries.phase>package</libraries.phase></properties>
 
   <dependencies>
+    <dependency><groupId>io.qonnect</groupId><artifactId>connections</artifactId></dependency>
+    <dependency><groupId>org.immutables</groupId><artifactId>value-annotations</artifactId></dependency>
     <dependency><groupId>io.qonnect</groupId><artifactId>kb-topics</artifactId></dependency>
     <dependency><groupId>io.qonnect</groupId><artifactId>telemetry</artifactId></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId></dependency>

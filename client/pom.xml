@@ -6,6 +6,11 @@
   <name>QONNECT client: reads a federation and publishes to it</name>
 
   <dependencies>
+    <dependency><groupId>io.qonnect</groupId><artifactId>planner</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>io.qonnect</groupId><artifactId>admission</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>io.qonnect</groupId><artifactId>connections</artifactId></dependency>
+    <dependency><groupId>io.qonnect</groupId><artifactId>admission</artifactId></dependency>
+    <dependency><groupId>org.immutables</groupId><artifactId>value-annotations</artifactId></dependency>
     <dependency><groupId>io.qonnect</groupId><artifactId>kb-topics</artifactId></dependency>
     <dependency><groupId>io.qonnect</groupId><artifactId>qos</artifactId></dependency>
     <!-- for the first span of a trace; a client has no metrics -->

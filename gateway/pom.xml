@@ -8,6 +8,8 @@
   <properties><libraries.phase>package</libraries.phase></properties>
 
   <dependencies>
+    <dependency><groupId>io.qonnect</groupId><artifactId>admission</artifactId></dependency>
+    <dependency><groupId>io.qonnect</groupId><artifactId>connections</artifactId></dependency>
     <dependency><groupId>io.qonnect</groupId><artifactId>client</artifactId></dependency>
     <dependency><groupId>io.qonnect</groupId><artifactId>telemetry</artifactId></dependency>
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-web</artifactId></dependency>

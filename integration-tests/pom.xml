@@ -11,6 +11,8 @@
   </properties>
 
   <dependencies>
+    <dependency><groupId>io.qonnect</groupId><artifactId>connections</artifactId></dependency>
+    <dependency><groupId>io.qonnect</groupId><artifactId>admission</artifactId></dependency>
     <dependency><groupId>io.qonnect</groupId><artifactId>kb-topics</artifactId></dependency>
     <dependency><groupId>io.qonnect</groupId><artifactId>streams</artifactId></dependency>
     <dependency><groupId>io.qonnect</groupId><artifactId>routes</artifactId></dependency>

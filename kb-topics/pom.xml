@@ -6,22 +6,18 @@
   <name>QONNECT knowledge base: the contract</name>
 
   <dependencies>
+    <dependency><groupId>org.immutables</groupId><artifactId>value-annotations</artifactId></dependency>
+    <dependency><groupId>com.github.seancfoley</groupId><artifactId>ipaddress</artifactId></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId></dependency>
-    <!-- Kafka's clients need this library for OAuth but do not declare it -->
-    <dependency><groupId>org.bitbucket.b_c</groupId><artifactId>jose4j</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.datatype</groupId><artifactId>jackson-datatype-jsr310</artifactId></dependency>
     <dependency><groupId>org.snakeyaml</groupId><artifactId>snakeyaml-engine</artifactId></dependency>
-    <!-- references for tests: the client's models give Kubernetes' schema, and snakeyaml reads YAML 1.1 -->
+    <!-- a reference for tests: snakeyaml reads YAML 1.1 -->
     <dependency><groupId>org.yaml</groupId><artifactId>snakeyaml</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit6</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-annotations</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
-    <dependency><groupId>com.google.code.gson</groupId><artifactId>gson</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>io.kubernetes</groupId><artifactId>client-java-api</artifactId><scope>test</scope></dependency>
   </dependencies>
 
   <build>
@@ -29,37 +25,17 @@
       <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId>
         <configuration><archive><manifest><addDefaultImplementationEntries>true</addDefaultImplementationEntries></manifest></archive></configuration>
         <executions><execution><id>test-jar</id><goals><goal>test-jar</goal></goals>
-          <configuration><excludes><exclude>logback-test.xml</exclude></excludes></configuration></execution></executions></plugin>
+          </execution></executions></plugin>
     </plugins>
   </build>
 
   <profiles>
-    <!-- coverage-guided fuzzing of every decoder: takes minutes; logs and findings are in target/fuzz -->
-    <profile><id>fuzz</id>
-      <dependencies>
-        <dependency><groupId>com.code-intelligence</groupId><artifactId>jazzer</artifactId><scope>test</scope></dependency>
-      </dependencies>
-      <build><plugins>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId>
-          <configuration>
-            <includes><include>**/FuzzRun.java</include></includes>
-            <properties><configurationParameters>junit.jupiter.execution.parallel.enabled=true</configurationParameters></properties>
-          </configuration></plugin>
-      </plugins></build>
-    </profile>
-    <!-- a few seconds of fuzzing for each decoder after the tests -->
-    <profile><id>slow</id>
-      <dependencies>
-        <dependency><groupId>com.code-intelligence</groupId><artifactId>jazzer</artifactId><scope>test</scope></dependency>
-      </dependencies>
-      <build><plugins>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId>
-          <executions><execution><id>fuzz</id><goals><goal>test</goal></goals><configuration>
-            <includes><include>**/FuzzRun.java</include></includes>
-            <systemPropertyVariables><qonnect.fuzz.seconds>5</qonnect.fuzz.seconds></systemPropertyVariables>
-            <properties><configurationParameters>junit.jupiter.execution.parallel.enabled=true</configurationParameters></properties>
-          </configuration></execution></executions></plugin>
-      </plugins></build>
+    <!-- The simulation uses three of the tests' fixtures, so a build that compiles no tests still compiles these. -->
+    <profile><id>fixtures</id><activation><property><name>maven.test.skip</name></property></activation>
+      <build><plugins><plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-compiler-plugin</artifactId>
+        <executions><execution><id>default-testCompile</id><configuration><skip>false</skip><testIncludes>
+          <include>**/fixture/Bookinfo.java</include><include>**/fixture/PaperTestbed.java</include><include>**/fixture/SpecBuilder.java</include>
+        </testIncludes></configuration></execution></executions></plugin></plugins></build>
     </profile>
   </profiles>
 </project>

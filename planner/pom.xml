@@ -6,6 +6,9 @@
   <name>QONNECT planner: the rules of the lead</name>
 
   <dependencies>
+    <dependency><groupId>io.qonnect</groupId><artifactId>admission</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.qonnect</groupId><artifactId>admission</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>org.immutables</groupId><artifactId>value-annotations</artifactId></dependency>
     <dependency><groupId>io.qonnect</groupId><artifactId>kb-topics</artifactId></dependency>
     <dependency><groupId>io.qonnect</groupId><artifactId>qos</artifactId></dependency>
     <dependency><groupId>io.qonnect</groupId><artifactId>kb-topics</artifactId><type>test-jar</type><scope>test</scope></dependency>

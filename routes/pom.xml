@@ -8,6 +8,7 @@
   <properties><libraries.phase>package</libraries.phase></properties>
 
   <dependencies>
+    <dependency><groupId>io.qonnect</groupId><artifactId>connections</artifactId></dependency>
     <dependency><groupId>io.qonnect</groupId><artifactId>kb-topics</artifactId></dependency>
     <dependency><groupId>io.qonnect</groupId><artifactId>telemetry</artifactId></dependency>
     <dependency><groupId>io.qonnect</groupId><artifactId>planner</artifactId></dependency>

@@ -8,6 +8,9 @@
   <properties><libraries.phase>package</libraries.phase></properties>
 
   <dependencies>
+    <dependency><groupId>io.qonnect</groupId><artifactId>admission</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>io.qonnect</groupId><artifactId>admission</artifactId></dependency>
+    <dependency><groupId>io.qonnect</groupId><artifactId>connections</artifactId></dependency>
     <dependency><groupId>io.qonnect</groupId><artifactId>kb-topics</artifactId></dependency>
     <dependency><groupId>io.qonnect</groupId><artifactId>telemetry</artifactId></dependency>
     <dependency><groupId>io.qonnect</groupId><artifactId>qos</artifactId></dependency>

@@ -8,6 +8,8 @@
   <properties><libraries.phase>package</libraries.phase></properties>
 
   <dependencies>
+    <dependency><groupId>io.qonnect</groupId><artifactId>admission</artifactId></dependency>
+    <dependency><groupId>io.qonnect</groupId><artifactId>connections</artifactId></dependency>
     <dependency><groupId>io.qonnect</groupId><artifactId>kb-topics</artifactId></dependency>
     <dependency><groupId>io.qonnect</groupId><artifactId>qos</artifactId></dependency>
     <dependency><groupId>io.qonnect</groupId><artifactId>cli</artifactId></dependency>

@@ -1,4 +1,4 @@
-# Tests, builds and publishes a release when a tag such as v1.2.3 is pushed: docs/releasing.md.
+# Tests, builds and publishes a release when a tag such as v1.2.3 is pushed: docs/development/releasing.md.
 name: release
 on:
   push:

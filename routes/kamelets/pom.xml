@@ -13,6 +13,7 @@
   </dependencyManagement>
 
   <dependencies>
+    <dependency><groupId>io.qonnect</groupId><artifactId>admission</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.qonnect</groupId><artifactId>kb-topics</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.qonnect</groupId><artifactId>testbed</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.apache.camel</groupId><artifactId>camel-main</artifactId><scope>test</scope></dependency>

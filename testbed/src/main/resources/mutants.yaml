@@ -1,4 +1,4 @@
-# Planted bugs, each a patch of the source. The text to find must occur exactly once. See docs/verification.md.
+# Planted bugs, each a patch of the source. The text to find must occur exactly once. See docs/development/verification.md.
 
 # The fold: which records of the log count
 
@@ -72,28 +72,28 @@
 - name: evicts-without-a-target
   breaks: 'an old copy is removed though no replacement serves'
   patches:
-    - source: io/qonnect/planner/copies/lifecycle/ReplacedCopyDrainRule.java
-      find: "                && target.is(CopyState.Serving)\n                && draft.confirmed(target)\n                && draft.reachable(target);"
-      put: '                && target.state.runs();'
+    - source: io/qonnect/planner/copies/rules/lifecycle/ReplacedCopyDrainRule.java
+      find: "                && target.is(CopyState.Serving)\n                && draft.isConfirmed(target)\n                && draft.isReachable(target);"
+      put: '                && target.state().runs();'
 
 - name: target-not-confirmed
   breaks: 'an old copy is removed before its replacement is confirmed at its newest stamp'
   patches:
-    - source: io/qonnect/planner/copies/lifecycle/ReplacedCopyDrainRule.java
-      find: "                && draft.confirmed(target)\n"
+    - source: io/qonnect/planner/copies/rules/lifecycle/ReplacedCopyDrainRule.java
+      find: "                && draft.isConfirmed(target)\n"
       put: ''
 
 - name: drains-while-in-use
   breaks: 'a copy drains though consumers have not reported their new binding'
   patches:
-    - source: io/qonnect/planner/copies/lifecycle/ReplacedCopyDrainRule.java
+    - source: io/qonnect/planner/copies/rules/lifecycle/ReplacedCopyDrainRule.java
       find: '} else if (copy.is(CopyState.Serving) && !used.contains(copy)) {'
       put: '} else if (copy.is(CopyState.Serving)) {'
 
 - name: stale-report-counts
   breaks: 'a report below the copy''s stamp counts'
   patches:
-    - source: io/qonnect/planner/copies/draft/PlanningInput.java
+    - source: io/qonnect/planner/copies/input/PlanningInput.java
       find: 'return observed == null || observed.stamp().isBelow(copy.stamp()) ? null : observed;'
       put: 'return observed;'
 
@@ -114,7 +114,7 @@
 - name: forgets-before-gone
   breaks: 'a retired copy is forgotten before its cluster says that it is gone'
   patches:
-    - source: io/qonnect/planner/copies/lifecycle/CopyStateUpdateRule.java
+    - source: io/qonnect/planner/copies/rules/lifecycle/CopyStateUpdateRule.java
       find: '} else if (copy.before != null && draft.input.gone(copy.before)) {'
       put: '} else if (copy.before != null && copy.before.state() == CopyState.Retired) {'
 
@@ -141,9 +141,9 @@
 - name: exclusive-starts-unasked
   breaks: 'an exclusive copy starts though the one before it may still run'
   patches:
-    - source: io/qonnect/planner/copies/exclusive/ExclusiveComponentRule.java
-      find: 'return copy.state.runs() || !isCertainlyStopped(draft, copy);'
-      put: 'return copy.state.runs();'
+    - source: io/qonnect/planner/copies/facts/Fences.java
+      find: 'return copy.state().runs() || !isCertainlyStopped(draft, copy);'
+      put: 'return copy.state().runs();'
 
 - name: fence-too-short
   breaks: 'an exclusive copy starts elsewhere before the watchdog has stopped the old one'
@@ -173,44 +173,47 @@
 - name: donor-goes-at-once
   breaks: 'a copy is retired while another component still waits for its objects'
   patches:
-    - source: io/qonnect/planner/copies/data/ObjectHandoverCheck.java
+    - source: io/qonnect/planner/copies/facts/ObjectHandovers.java
       find: '|| (!draft.input.facts().forgotten(donor.cluster)'
       put: '|| (donor.cluster.isEmpty()'
 
 - name: agent-prunes-what-is-held
   breaks: 'an agent deletes objects that it must keep for another component'
   patches:
-    - source: io/qonnect/agent/reconcile/ObsoleteObjectFinder.java
+    - source: io/qonnect/agent/reconcile/prune/ObsoleteObjectFinder.java
       find: '&& !command.keep().contains(ref.id()))'
       put: ')'
 
 - name: leaves-inherited-data
   breaks: 'a component that is handed a claim starts away from its data'
   patches:
-    - source: io/qonnect/planner/copies/data/HandoverPlacementRule.java
-      find: 'if (!rule.donors.isEmpty()) {'
-      put: 'if (rule.donors.isEmpty()) {'
+    - source: io/qonnect/planner/copies/rules/data/HandoverPlacementRule.java
+      find: '!rule.donors.isEmpty()'
+      put: 'rule.donors.isEmpty()'
+    - source: io/qonnect/planner/copies/rules/data/VolumeHandoverRule.java
+      find: 'ObjectHandovers.donors(draft)'
+      put: 'List.of()'
 
 # CronJobs in a move
 
 - name: cron-job-never-suspended
   breaks: 'a CronJob is active in the old and the new copy'
   patches:
-    - source: io/qonnect/planner/copies/jobs/CronJobRule.java
+    - source: io/qonnect/planner/copies/rules/jobs/CronJobRule.java
       find: 'if (copy != ownerCopy && cronJob.isActiveIn(copy)) {'
       put: 'if (copy != ownerCopy && cronJob.isActiveIn(copy) && !isNew(copy)) {'
 
 - name: last-run-forgotten
   breaks: 'a CronJob continues without the time of its last run'
   patches:
-    - source: io/qonnect/planner/copies/jobs/CronJobRule.java
+    - source: io/qonnect/planner/copies/rules/jobs/CronJobRule.java
       find: 'ownerCopy.resume(cronJob.name, cronJob.lastRun(ownerCopy));'
       put: 'ownerCopy.resume(cronJob.name, null);'
 
 - name: runs-not-awaited
   breaks: 'an old copy is stopped while a run of its CronJob goes on'
   patches:
-    - source: io/qonnect/planner/copies/jobs/CronJobRule.java
+    - source: io/qonnect/planner/copies/facts/UnfinishedWork.java
       find: '? !replaced.contains(run.cronJob())'
       put: '? replaced.contains(run.cronJob())'
 
@@ -219,14 +222,14 @@
 - name: takes-over-without-a-way
   breaks: 'a new copy takes over before it can reach what it calls'
   patches:
-    - source: io/qonnect/planner/copies/lifecycle/CopyPromotionRule.java
-      find: '&& CallReadinessRule.mayTakeOver(draft, copy)'
+    - source: io/qonnect/planner/copies/facts/TakeoverReadiness.java
+      find: '&& CallReadiness.mayTakeOver(draft, copy)'
       put: ''
 
 - name: drains-while-called
   breaks: 'an old copy drains while a cluster still sends calls to it'
   patches:
-    - source: io/qonnect/planner/copies/lifecycle/ReplacedCopyDrainRule.java
+    - source: io/qonnect/planner/copies/rules/lifecycle/ReplacedCopyDrainRule.java
       find: 'uses.addAll(calledFrom.computeIfAbsent(consumer.cluster, this::calledFrom));'
       put: ''
 
@@ -257,8 +260,8 @@
   breaks: 'no component follows its readings'
   patches:
     - source: io/qonnect/qos/sheet/MoveTargetEvaluator.java
-      find: 'gains.values().removeIf(gain -> gain < minImprovement || gain <= 0);'
-      put: 'gains.values().removeIf(gain -> live || gain < minImprovement || gain <= 0);'
+      find: 'gains.values().removeIf(gain -> !minimum.isReachedBy(gain) || gain <= 0);'
+      put: 'gains.values().removeIf(gain -> live || !minimum.isReachedBy(gain) || gain <= 0);'
 
 # Claims in use
 
@@ -272,7 +275,7 @@
 - name: reported-claim-ignored
   breaks: 'a component moves away from the claim that an operator has made for it'
   patches:
-    - source: io/qonnect/planner/copies/data/ClaimUseRule.java
+    - source: io/qonnect/planner/copies/rules/data/ClaimUseRule.java
       find: 'new TreeSet<>(RecentState.claims(draft, copy));'
       put: 'new TreeSet<>();'
 

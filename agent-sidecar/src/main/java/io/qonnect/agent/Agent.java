@@ -4,6 +4,7 @@ import io.qonnect.agent.inventory.AppInventory;
 import io.qonnect.agent.kafka.CommandReader;
 import io.qonnect.agent.kafka.CommandTracer;
 import io.qonnect.agent.kafka.ReportProducer;
+import io.qonnect.agent.kinds.OperatorDiscovery;
 import io.qonnect.agent.kubernetes.ApiDiscovery;
 import io.qonnect.agent.kubernetes.KubeMemberClusterApi;
 import io.qonnect.agent.kubernetes.client.KubeClients;
@@ -15,7 +16,6 @@ import io.qonnect.agent.link.ClusterLinkController;
 import io.qonnect.agent.link.ProbeServer;
 import io.qonnect.agent.loop.AgentLoop;
 import io.qonnect.agent.loop.ThreadedAgentTaskExecutor;
-import io.qonnect.agent.operators.OperatorDiscovery;
 import io.qonnect.agent.reconcile.ComponentReconciler;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
@@ -141,7 +141,7 @@ final class Agent implements AutoCloseable {
         this.commands = new CommandReader(
                 settings.kafka(),
                 settings.cluster(),
-                command -> threads.runInLoop(() -> loop.command(command)),
+                command -> threads.runInLoop(() -> loop.onCommand(command)),
                 links,
                 this::takeOver,
                 // the callback is queued in the event loop's thread behind the reports of all nodes, so that the first
@@ -253,7 +253,7 @@ final class Agent implements AutoCloseable {
             watchdog.end();
             threads.runInLoop(() -> {
                 loop.remember(stored);
-                loop.listed();
+                loop.onListed();
             });
             monitor.start();
             LOG.info("this agent acts now cluster={} applications={}", settings.cluster(), stored.size());
@@ -268,7 +268,7 @@ final class Agent implements AutoCloseable {
     private void startLatencyProbe() {
         InetSocketAddress to = settings.latencyTo();
         if (to != null) {
-            LatencyProbe latency = new LatencyProbe(to, millis -> threads.runInLoop(() -> loop.latency(millis)));
+            LatencyProbe latency = new LatencyProbe(to, millis -> threads.runInLoop(() -> loop.onLatency(millis)));
             repeat("latency", LatencyProbe.INTERVAL_MILLIS, latency);
         }
     }
@@ -277,7 +277,7 @@ final class Agent implements AutoCloseable {
     private void searchMissingKinds() {
         try {
             if (api.findMissingKinds()) {
-                threads.runInLoop(loop::kindFound);
+                threads.runInLoop(loop::onKindFound);
             }
         } catch (ApiFailure failure) {
             LOG.debug("the search for missing kinds failed why={}", failure.getMessage());

@@ -1,8 +1,8 @@
 package io.qonnect.agent;
 
-import io.qonnect.kb.access.EnvironmentReader;
-import io.qonnect.kb.access.TimeoutProfile;
-import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
+import io.qonnect.connections.EnvironmentReader;
+import io.qonnect.connections.TimeoutProfile;
+import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import io.qonnect.kb.name.DnsLabel;
 import io.qonnect.kb.quantity.DurationParser;
 import java.net.InetSocketAddress;
@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  * @param systemId name of the QONNECT installation ({@code QONNECT_SYSTEM_ID}, default {@code qonnect})
  * @param namespaceStays how long an empty namespace is kept after its components moved away, as they may come back: 60
  *     s ({@code QONNECT_NAMESPACE_STAYS_SECONDS})
- * @param claimRetention how long a volume claim with data is kept instead of being deleted; zero = not at all ({@code QONNECT_CLAIM_RETENTION})
+ * @param claimRetention how long a volume claim with data is kept instead of being deleted; zero = not at all
+ *     ({@code QONNECT_CLAIM_RETENTION})
  * @param latencyTo unresolved address near the users of the cluster, to which latency is measured; null = no
  *     measurement ({@code QONNECT_LATENCY_TO})
  * @param probeAddress unresolved address at which the agents of other clusters test their connection to this cluster;

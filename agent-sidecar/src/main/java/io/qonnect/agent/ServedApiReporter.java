@@ -1,7 +1,7 @@
 package io.qonnect.agent;
 
+import io.qonnect.agent.kinds.OperatorDiscovery;
 import io.qonnect.agent.kubernetes.ApiDiscovery;
-import io.qonnect.agent.operators.OperatorDiscovery;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.kb.cluster.ServedApi;
 import java.util.function.Consumer;

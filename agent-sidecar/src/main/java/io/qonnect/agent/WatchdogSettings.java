@@ -1,7 +1,7 @@
 package io.qonnect.agent;
 
-import io.qonnect.kb.access.EnvironmentReader;
-import io.qonnect.kb.access.TimeoutProfile;
+import io.qonnect.connections.EnvironmentReader;
+import io.qonnect.connections.TimeoutProfile;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;

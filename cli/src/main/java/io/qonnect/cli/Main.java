@@ -2,6 +2,12 @@ package io.qonnect.cli;
 
 import io.qonnect.cli.command.RootCommand;
 import io.qonnect.cli.command.TestbedCommand;
+import io.qonnect.cli.console.Console;
+import io.qonnect.cli.console.ExitCode;
+import io.qonnect.cli.console.KubectlHints;
+import io.qonnect.cli.console.LocalErrorHints;
+import io.qonnect.cli.console.OutputClosedException;
+import io.qonnect.cli.console.StandardOutput;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.SuggestedCommandFormatter;
 import java.io.OutputStreamWriter;
@@ -20,7 +26,7 @@ import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** Entry point of {@code qonnect}. */
+/** Entry of {@code qonnect}. */
 public final class Main {
     private Main() {}
 

@@ -2,6 +2,7 @@ package io.qonnect.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.qonnect.cli.console.ExitCode;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -1,6 +1,7 @@
 package io.qonnect.gateway;
 
 import io.qonnect.client.view.TenantLimitPredictor;
+import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import io.qonnect.gateway.api.OperationDispatcher;
 import io.qonnect.gateway.hub.HubSettings;
 import io.qonnect.gateway.hub.kubernetes.HubController;
@@ -10,7 +11,6 @@ import io.qonnect.gateway.model.GatewayModels;
 import io.qonnect.gateway.vertx.GatewayServer;
 import io.qonnect.gateway.vertx.WebhookServer;
 import io.qonnect.gateway.vertx.login.LoginFactory;
-import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;

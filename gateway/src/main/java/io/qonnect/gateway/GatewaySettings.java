@@ -1,7 +1,7 @@
 package io.qonnect.gateway;
 
+import io.qonnect.connections.EnvironmentReader;
 import io.qonnect.gateway.vertx.GatewayLimits;
-import io.qonnect.kb.access.EnvironmentReader;
 import io.qonnect.telemetry.ListenAddress;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -3,8 +3,8 @@ package io.qonnect.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import io.qonnect.gateway.fixture.ApiClient;
-import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -1,6 +1,6 @@
 /**
- * The knowledge base, which is the state kept in Kafka: types and readers for the records of every topic. This module
- * has no behaviour of its own.
+ * The contract of the knowledge base: the topics, their records and schemas, and what every reader must derive from a
+ * record in the same way. Nothing here opens a connection.
  */
 @NullMarked
 package io.qonnect.kb;

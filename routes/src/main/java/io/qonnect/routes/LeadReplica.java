@@ -1,11 +1,11 @@
 package io.qonnect.routes;
 
-import io.qonnect.kb.access.LogThrottle;
+import io.qonnect.connections.LogThrottle;
+import io.qonnect.connections.kafka.topics.TopicAdmin;
 import io.qonnect.kb.event.Event;
 import io.qonnect.kb.event.EventReasons;
 import io.qonnect.kb.topic.TopicMisconfigurationLogger;
 import io.qonnect.kb.topic.Topics;
-import io.qonnect.kb.topic.kafka.TopicAdmin;
 import io.qonnect.planner.lead.LeadInput;
 import io.qonnect.routes.camel.CamelRuntime;
 import io.qonnect.routes.config.ReplicaConfig;

@@ -1,6 +1,6 @@
 package io.qonnect.routes;
 
-import io.qonnect.kb.access.kafka.AuthFailureExplainer;
+import io.qonnect.connections.kafka.AuthFailureExplainer;
 import io.qonnect.kb.record.ProductVersion;
 import io.qonnect.routes.config.ReplicaConfig;
 import io.qonnect.routes.config.ReplicaConfigReader;

@@ -1,6 +1,6 @@
 package io.qonnect.signals;
 
-import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
+import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import io.qonnect.kb.reader.ReadResult;
 import io.qonnect.kb.record.ProductVersion;
 import io.qonnect.signals.camel.MetricSourceRunner;

@@ -1,9 +1,9 @@
 package io.qonnect.streams;
 
-import io.qonnect.kb.access.kafka.AuthFailureExplainer;
+import io.qonnect.connections.kafka.AuthFailureExplainer;
 import io.qonnect.kb.record.ProductVersion;
-import io.qonnect.streams.kafka.StreamsProcess;
 import io.qonnect.streams.kafka.StreamsSettings;
+import io.qonnect.streams.process.kafka.StreamsProcess;
 import io.qonnect.telemetry.Health;
 import io.qonnect.telemetry.Telemetry;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.qonnect.agent.camel;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.qonnect.agent.operators.OperatorDiscovery;
 import io.qonnect.agent.reconcile.api.ApiFailure;
+import io.qonnect.agent.reconcile.api.KubeObjects;
 import io.qonnect.agent.reconcile.api.MemberClusterApi;
 import io.qonnect.kb.cluster.ServedApi;
 import java.util.List;
@@ -42,7 +42,7 @@ public record CamelInstallation(List<JsonNode> operators, List<JsonNode> platfor
      * so platforms are considered only if no operator Deployment is found.
      */
     public boolean hasRunningOperator() {
-        return operators.isEmpty() ? !platforms.isEmpty() : operators.stream().anyMatch(OperatorDiscovery::isReady);
+        return operators.isEmpty() ? !platforms.isEmpty() : operators.stream().anyMatch(KubeObjects::hasReadyPod);
     }
 
     /** Returns whether an image is in the registry and organization to which this cluster pushes its builds. */

@@ -9,7 +9,7 @@ import io.qonnect.agent.observe.ObjectView.Health;
  * its condition Stalled or Failed is True. The object is InProgress if Ready (or Available, if there is no Ready) is
  * not True, or if Reconciling is True. Otherwise the object is Current.
  */
-final class DefaultHealthRule implements HealthRule {
+public final class DefaultHealthRule implements HealthRule {
     @Override
     public boolean isFor(ObjectRef ref) {
         return true;

@@ -2,6 +2,7 @@ package io.qonnect.agent.health;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.agent.inventory.ObjectRef;
+import io.qonnect.agent.kinds.HealthRules;
 import io.qonnect.agent.observe.HealthIssue;
 import io.qonnect.agent.observe.ObjectView.Health;
 

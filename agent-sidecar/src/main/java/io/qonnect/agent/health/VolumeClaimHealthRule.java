@@ -5,7 +5,7 @@ import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.observe.ObjectView.Health;
 
 /** Health of a PersistentVolumeClaim, which is Current when it is bound. */
-final class VolumeClaimHealthRule implements HealthRule {
+public final class VolumeClaimHealthRule implements HealthRule {
     @Override
     public boolean isFor(ObjectRef ref) {
         return ref.kind().equals("PersistentVolumeClaim");

@@ -1,6 +1,7 @@
 package io.qonnect.agent.inventory;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.qonnect.kb.builder.RecordStyle;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.report.ObjectNote;
 import java.util.Collection;
@@ -13,10 +14,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.immutables.value.Value;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The facts about a component's objects that must outlast the agent's process. Objects are named as by {@code ObjectIds}.
+ * The facts about a component's objects that must outlast the agent's process. Objects are named as by
+ * {@code ObjectIds}.
  *
  * @param digests a hash of each object of the command, which shows a paused agent what the next command changes
  * @param due the objects that a paused command has changed and that are not applied yet
@@ -24,9 +27,12 @@ import org.jspecify.annotations.Nullable;
  * @param handedOver the objects that another application has taken during this generation
  * @param operatorClaims the claims that no manifest names, by name
  * @param boundClaims the claims that the component lists or that its StatefulSets create, by name
- * @param notes the notes that only requests to the API server reveal. A restarted agent reports them from its first report on
+ * @param notes the notes that only requests to the API server reveal. A restarted agent reports them from its first
+ *     report on
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
+@Value.Builder
+@RecordStyle
 public record EntryDetails(
         Map<String, String> digests,
         Set<String> due,
@@ -34,7 +40,8 @@ public record EntryDetails(
         Set<String> handedOver,
         Map<String, OperatorClaim> operatorClaims,
         Map<String, BoundClaim> boundClaims,
-        List<ObjectNote> notes) {
+        List<ObjectNote> notes)
+        implements WithEntryDetails {
     public static final EntryDetails NONE =
             new EntryDetails(Map.of(), Set.of(), Map.of(), Set.of(), Map.of(), Map.of(), List.of());
 
@@ -60,35 +67,11 @@ public record EntryDetails(
         return set == null ? Set.of() : Collections.unmodifiableSet(new TreeSet<>(set));
     }
 
-    public EntryDetails withDigests(Map<String, String> others) {
-        return new EntryDetails(others, due, entriesSince, handedOver, operatorClaims, boundClaims, notes);
-    }
-
-    public EntryDetails withDue(Set<String> others) {
-        return new EntryDetails(digests, others, entriesSince, handedOver, operatorClaims, boundClaims, notes);
-    }
-
-    public EntryDetails withEntriesSince(Map<String, Stamp> others) {
-        return new EntryDetails(digests, due, others, handedOver, operatorClaims, boundClaims, notes);
-    }
-
-    public EntryDetails withHandedOver(Set<String> others) {
-        return new EntryDetails(digests, due, entriesSince, others, operatorClaims, boundClaims, notes);
-    }
-
-    public EntryDetails withOperatorClaims(Map<String, OperatorClaim> others) {
-        return new EntryDetails(digests, due, entriesSince, handedOver, others, boundClaims, notes);
-    }
-
-    public EntryDetails withBoundClaims(Map<String, BoundClaim> others) {
-        return new EntryDetails(digests, due, entriesSince, handedOver, operatorClaims, others, notes);
-    }
-
     /** Returns a copy in which the given notes replace all notes of their kind. */
     public EntryDetails withNotes(ObjectNote.Kind kind, List<ObjectNote> ofKind) {
         List<ObjectNote> others = Stream.concat(notes.stream().filter(note -> note.kind() != kind), ofKind.stream())
                 .toList();
-        return new EntryDetails(digests, due, entriesSince, handedOver, operatorClaims, boundClaims, others);
+        return withNotes(others);
     }
 
     /** Returns the objects that the newest version dropped and that still stay. */

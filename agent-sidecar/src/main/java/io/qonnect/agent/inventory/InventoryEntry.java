@@ -1,6 +1,7 @@
 package io.qonnect.agent.inventory;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.qonnect.kb.builder.RecordStyle;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.name.Stamp;
 import java.time.Instant;
@@ -13,6 +14,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.immutables.value.Value;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +37,8 @@ import org.jspecify.annotations.Nullable;
  *     available here yet
  * @param details further facts about the objects; an earlier release of the agent drops them
  */
+@Value.Builder
+@RecordStyle
 public record InventoryEntry(
         Stamp stamp,
         long generation,
@@ -46,7 +50,8 @@ public record InventoryEntry(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ObjectRef> givenUp,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean orphaned,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean unproven,
-        EntryDetails details) {
+        EntryDetails details)
+        implements WithInventoryEntry {
     public InventoryEntry {
         objects = objects.stream().sorted().distinct().toList();
         details = details == null ? EntryDetails.NONE : details;
@@ -106,24 +111,6 @@ public record InventoryEntry(
         return ref.kind().equals("Job") && ref.group().equals("batch") && jobs.containsKey(ref.name());
     }
 
-    /** Returns a copy of the inventory entry with the given Jobs. */
-    public InventoryEntry withJobs(Map<String, CreatedJob> others) {
-        return new InventoryEntry(
-                stamp, generation, action, objects, goneSince, others, claimed, givenUp, orphaned, unproven, details);
-    }
-
-    /** Returns a copy of the inventory entry with the given objects. */
-    public InventoryEntry withObjects(List<ObjectRef> others) {
-        return new InventoryEntry(
-                stamp, generation, action, others, goneSince, jobs, claimed, givenUp, orphaned, unproven, details);
-    }
-
-    /** Returns a copy of the inventory entry with the given name prefixes of volume claims. */
-    public InventoryEntry withClaimed(Set<String> others) {
-        return new InventoryEntry(
-                stamp, generation, action, objects, goneSince, jobs, others, givenUp, orphaned, unproven, details);
-    }
-
     /** Returns whether this inventory entry lists the object, in any API version. */
     public boolean has(ObjectRef ref) {
         return objects.stream().anyMatch(ref::isSameObjectAs);
@@ -139,18 +126,13 @@ public record InventoryEntry(
                 .toList();
         Map<String, CreatedJob> leftJobs = new TreeMap<>(jobs);
         refs.stream().filter(this::hasCreatedJob).forEach(job -> leftJobs.remove(job.name()));
-        return new InventoryEntry(
-                stamp,
-                generation,
-                action,
-                left,
-                goneSince,
-                leftJobs,
-                claimed,
-                Stream.concat(givenUp.stream(), refs.stream()).toList(),
-                orphaned,
-                unproven,
-                details.withoutClaimsOf(refs));
+        return new InventoryEntryBuilder()
+                .from(this)
+                .objects(left)
+                .jobs(leftJobs)
+                .givenUp(Stream.concat(givenUp.stream(), refs.stream()).toList())
+                .details(details.withoutClaimsOf(refs))
+                .build();
     }
 
     /**
@@ -163,18 +145,13 @@ public record InventoryEntry(
 
     /** Returns the inventory entry for a component that is gone and has left only the given volume claims. */
     public InventoryEntry gone(Instant since, List<ObjectRef> claims) {
-        return new InventoryEntry(
-                stamp,
-                generation,
-                action,
-                claims,
-                goneSince == null ? since : goneSince,
-                Map.of(),
-                claims.isEmpty() ? Set.of() : claimed,
-                givenUp,
-                orphaned,
-                unproven,
-                details);
+        return new InventoryEntryBuilder()
+                .from(this)
+                .objects(claims)
+                .goneSince(goneSince == null ? since : goneSince)
+                .jobs(Map.of())
+                .claimed(claims.isEmpty() ? Set.of() : claimed)
+                .build();
     }
 
     /** Returns the volume claims that were kept when the component was removed. */
@@ -187,22 +164,10 @@ public record InventoryEntry(
      * component may be scaled to zero.
      */
     public InventoryEntry withStartupVerified() {
-        return new InventoryEntry(
-                stamp, generation, action, objects, goneSince, jobs, claimed, givenUp, orphaned, false, details);
+        return withUnproven(false);
     }
 
     public InventoryEntry withDetails(UnaryOperator<EntryDetails> change) {
-        return new InventoryEntry(
-                stamp,
-                generation,
-                action,
-                objects,
-                goneSince,
-                jobs,
-                claimed,
-                givenUp,
-                orphaned,
-                unproven,
-                change.apply(details));
+        return withDetails(change.apply(details));
     }
 }

@@ -1,6 +1,6 @@
 package io.qonnect.agent.kafka;
 
-import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
+import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import java.util.HashMap;
 import java.util.Map;
 

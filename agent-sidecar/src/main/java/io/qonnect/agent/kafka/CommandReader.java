@@ -2,9 +2,9 @@ package io.qonnect.agent.kafka;
 
 import io.qonnect.agent.link.ClusterLinkListener;
 import io.qonnect.agent.reconcile.PendingCommands;
-import io.qonnect.kb.access.LogThrottle;
-import io.qonnect.kb.access.kafka.AuthFailureExplainer;
-import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
+import io.qonnect.connections.LogThrottle;
+import io.qonnect.connections.kafka.AuthFailureExplainer;
+import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.link.Links;
 import io.qonnect.kb.link.ProbePeers;

@@ -1,9 +1,9 @@
 package io.qonnect.agent.kafka;
 
 import io.qonnect.agent.loop.ReportSink;
-import io.qonnect.kb.access.LogThrottle;
-import io.qonnect.kb.access.kafka.AuthFailureExplainer;
-import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
+import io.qonnect.connections.LogThrottle;
+import io.qonnect.connections.kafka.AuthFailureExplainer;
+import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import io.qonnect.kb.cluster.ServedApi;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;

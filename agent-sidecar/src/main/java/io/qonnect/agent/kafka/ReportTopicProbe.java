@@ -1,7 +1,7 @@
 package io.qonnect.agent.kafka;
 
-import io.qonnect.kb.access.LogThrottle;
-import io.qonnect.kb.access.kafka.AuthFailureExplainer;
+import io.qonnect.connections.LogThrottle;
+import io.qonnect.connections.kafka.AuthFailureExplainer;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.producer.Producer;

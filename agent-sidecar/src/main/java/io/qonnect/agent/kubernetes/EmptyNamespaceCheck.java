@@ -140,7 +140,7 @@ final class EmptyNamespaceCheck {
             throws ApiFailure {
         Map<String, String> pattern = new HashMap<>();
         each(
-                path.replace("/namespaces/" + namespace + "/", "/namespaces/" + KubeMemberClusterApi.NAMESPACE + "/"),
+                path.replace("/namespaces/" + namespace + "/", "/namespaces/" + KubeHttpClient.AGENT_NAMESPACE + "/"),
                 item -> {
                     if (unknown.containsKey(name(item))) {
                         pattern.put(name(item), created(item));

@@ -34,8 +34,6 @@ import org.slf4j.LoggerFactory;
 
 /** {@link MemberClusterApi} of a real API server. */
 public final class KubeMemberClusterApi implements MemberClusterApi {
-    /** Namespace in which the agent keeps its own state, such as each {@link AppInventory}. */
-    public static final String NAMESPACE = "qonnect-system";
 
     private static final Logger LOG = LoggerFactory.getLogger(KubeMemberClusterApi.class);
     private static final String MANAGER = AgentOwnedFields.MANAGER;
@@ -287,7 +285,7 @@ public final class KubeMemberClusterApi implements MemberClusterApi {
             if (!failure.isNotFound()) {
                 throw failure;
             }
-            createNamespace(NAMESPACE);
+            createNamespace(KubeHttpClient.AGENT_NAMESPACE);
             return inventoryStore.write(inventory.withVersion(null));
         }
     }
@@ -323,8 +321,8 @@ public final class KubeMemberClusterApi implements MemberClusterApi {
 
     @Override
     public List<AppInventory> inventories() throws ApiFailure {
-        if (namespace(NAMESPACE).isEmpty()) {
-            createNamespace(NAMESPACE);
+        if (namespace(KubeHttpClient.AGENT_NAMESPACE).isEmpty()) {
+            createNamespace(KubeHttpClient.AGENT_NAMESPACE);
         }
         return inventoryStore.list();
     }

@@ -4,17 +4,17 @@ import io.qonnect.agent.drift.ObjectFingerprint;
 import io.qonnect.agent.inventory.AppInventory;
 import io.qonnect.agent.inventory.InventoryEntry;
 import io.qonnect.agent.inventory.ObjectRef;
+import io.qonnect.agent.kinds.OperatorManagedKinds;
 import io.qonnect.agent.observe.BatchJobFinder;
 import io.qonnect.agent.observe.NodeView;
 import io.qonnect.agent.observe.ObjectOwner;
 import io.qonnect.agent.observe.ObservedCluster;
-import io.qonnect.agent.operators.OperatorManagedKinds;
-import io.qonnect.agent.reconcile.CommandOutcome;
-import io.qonnect.agent.reconcile.CommandOutcome.Phase;
 import io.qonnect.agent.reconcile.ComponentReconciler;
-import io.qonnect.agent.reconcile.ReconcileContext;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
+import io.qonnect.agent.reconcile.command.CommandOutcome;
+import io.qonnect.agent.reconcile.command.CommandOutcome.Phase;
+import io.qonnect.agent.reconcile.command.ReconcileContext;
 import io.qonnect.agent.reconcile.handover.HandoverPartners;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.name.AppKey;
@@ -89,7 +89,7 @@ public final class AgentLoop {
         this.observed = new ObservedCluster(clock);
         this.nodes = new NodeReporter(observed, taskExecutor, reports, clock);
         this.namespaces = new NamespaceCleanup(reconciler, taskExecutor, namespaceLocks, inventories, namespaceStays);
-        this.inventoryCleanup = new InventoryCleanup(reconciler, taskExecutor, clock, inventories, this::forgotten);
+        this.inventoryCleanup = new InventoryCleanup(reconciler, taskExecutor, clock, inventories, this::onForgotten);
         this.reporter = new ComponentReporter(taskExecutor, clock, reports, nodes, this::reportIfChanged);
         this.jobResults = new JobResultRecorder(reconciler, taskExecutor, observed, inventories);
         this.drift = new DriftCorrector(observed, taskExecutor, clock, this::correctDrift, this::reportIfChanged);
@@ -172,10 +172,10 @@ public final class AgentLoop {
      * Starts reporting and cleaning up, once every watch has received its initial list. Only from then on can the agent
      * conclude that an object it has not seen does not exist.
      */
-    public void listed() {
+    public void onListed() {
         listed = true;
         components.keySet().forEach(this::reportIfChanged);
-        nodes.listed();
+        nodes.onListed();
         Set<String> known = new TreeSet<>();
         inventories.keySet().forEach(application -> known.add(application.namespace()));
         known.forEach(namespace -> namespaces.left(namespace, false));
@@ -184,13 +184,13 @@ public final class AgentLoop {
         if (components.values().stream().anyMatch(state -> state.inherited)) {
             taskExecutor.later(LISTING_MILLIS, () -> {
                 listingOverdue = true;
-                kindListed();
+                onKindListed();
             });
         }
     }
 
     /** Reports the components that have waited for the first list of a kind. */
-    public void kindListed() {
+    public void onKindListed() {
         components.entrySet().stream()
                 .filter(each -> each.getValue().inherited)
                 .map(Map.Entry::getKey)
@@ -217,7 +217,7 @@ public final class AgentLoop {
      * Schedules a command for execution by a worker. A command older than the newest known one is not executed, only
      * reported as stale.
      */
-    public void command(Command command) {
+    public void onCommand(Command command) {
         ComponentState state = state(command.component());
         Command newest = state.command;
         if (newest != null && command.stamp().isBelow(newest.stamp())) {
@@ -272,7 +272,7 @@ public final class AgentLoop {
 
         taskExecutor.work(key.application(), () -> {
             CommandOutcome outcome = reconcile(command, state);
-            taskExecutor.runInLoop(() -> reconciled(key, command, outcome));
+            taskExecutor.runInLoop(() -> onReconciled(key, command, outcome));
         });
     }
 
@@ -295,7 +295,7 @@ public final class AgentLoop {
         }
     }
 
-    private void reconciled(ComponentKey key, Command command, CommandOutcome result) {
+    private void onReconciled(ComponentKey key, Command command, CommandOutcome result) {
         ComponentState state = state(key);
         CommandOutcome outcome = state.phaseTimeout.evaluate(result, clock.millis());
         inventories.put(key.application(), outcome.inventory());
@@ -357,7 +357,7 @@ public final class AgentLoop {
      * Retries at once the components that failed because their kind was not served. Called when the API server serves a
      * new kind.
      */
-    public void kindFound() {
+    public void onKindFound() {
         components.forEach((key, state) -> {
             if (state.outcome != null && ApiFailure.NOT_SERVED.equals(state.outcome.reason())) {
                 retry(key, state.workRound);
@@ -388,7 +388,7 @@ public final class AgentLoop {
     }
 
     /** Re-evaluates the component that owns a changed Kubernetes object, and reports its state if that has changed. */
-    public void changed(ObjectOwner owner) {
+    public void onChanged(ObjectOwner owner) {
         if (!listed || owner.isNobody()) {
             return;
         }
@@ -479,7 +479,7 @@ public final class AgentLoop {
         state.working = false;
         reportIfChanged(key);
         listener.onReconciled(key.application());
-        namespaces.left(key.application().namespace(), state.command != null && state.command.forGood());
+        namespaces.left(key.application().namespace(), state.command != null && state.command.permanent());
         InventoryEntry entry = inventory.components().get(key.component());
         if (entry != null && !entry.givenUp().isEmpty()) {
             // run the application's commands again, so that another component takes over the objects that it shared
@@ -506,7 +506,7 @@ public final class AgentLoop {
     }
 
     /** Drops the state of a component that was removed long ago, unless a command for it is being executed. */
-    private void forgotten(ComponentKey key) {
+    private void onForgotten(ComponentKey key) {
         ComponentState state = components.get(key);
         if (state != null && !state.working) {
             components.remove(key);
@@ -524,20 +524,20 @@ public final class AgentLoop {
     }
 
     /** Records the latency to the users of the cluster in milliseconds; empty = unknown. */
-    public void latency(OptionalDouble millis) {
-        nodes.latency(millis);
+    public void onLatency(OptionalDouble millis) {
+        nodes.onLatency(millis);
     }
 
-    public void node(NodeView seen) {
-        nodes.seen(seen);
+    public void onNode(NodeView seen) {
+        nodes.onSeen(seen);
     }
 
-    public void nodeGone(String name) {
-        nodes.gone(name);
+    public void onNodeGone(String name) {
+        nodes.onGone(name);
     }
 
     /** Schedules a check of the resources requested on a node, after one of its pods has changed. */
-    public void nodeChanged(String name) {
-        nodes.changed(name);
+    public void onNodeChanged(String name) {
+        nodes.onChanged(name);
     }
 }

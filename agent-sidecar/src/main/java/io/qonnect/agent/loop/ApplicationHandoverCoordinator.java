@@ -4,6 +4,7 @@ import io.qonnect.agent.inventory.AppInventory;
 import io.qonnect.agent.inventory.InventoryEntry;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.reconcile.ComponentReconciler;
+import io.qonnect.agent.reconcile.api.KubeObjects;
 import io.qonnect.agent.reconcile.handover.ApplicationHandover;
 import io.qonnect.agent.reconcile.handover.HandoverPartners;
 import io.qonnect.kb.command.Command;
@@ -18,7 +19,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
-/** Keeps the application that gives objects away in step with the one that takes them. Used only in the event loop's thread. */
+/**
+ * Keeps the application that gives objects away in step with the one that takes them. Used only in the event loop's
+ * thread.
+ */
 final class ApplicationHandoverCoordinator {
     private final ComponentReconciler reconciler;
     private final AgentTaskExecutor taskExecutor;
@@ -44,14 +48,16 @@ final class ApplicationHandoverCoordinator {
         this.runAgain = runAgain;
     }
 
-    /** Returns the objects that a known command takes from an application, and that the taker has not passed on since. */
+    /**
+     * Returns the objects that a known command takes from an application, and that the taker has not passed on since.
+     */
     Set<String> promisedBy(AppKey giver) {
         Set<String> promised = new TreeSet<>();
         KeyRanges.componentsIn(giver.namespace(), components).forEach((key, state) -> {
             Command command = state.command;
             if (command != null && !command.takeOver().isEmpty()) {
                 InventoryEntry entry = inventory(key.application()).components().get(key.component());
-                ComponentReconciler.refs(command).stream()
+                KubeObjects.refsOf(command).stream()
                         .filter(ref -> ApplicationHandover.takes(command, ref, giver))
                         .map(ObjectRef::id)
                         .filter(id ->

@@ -2,12 +2,12 @@ package io.qonnect.agent.loop;
 
 import io.qonnect.agent.inventory.InventoryEntry;
 import io.qonnect.agent.inventory.ObjectRef;
+import io.qonnect.agent.kinds.OperatorManagedKinds;
 import io.qonnect.agent.observe.HealthIssue;
 import io.qonnect.agent.observe.ImageBuildResult;
 import io.qonnect.agent.observe.ObservedCluster;
 import io.qonnect.agent.observe.OperatorManagedObjectEvaluator;
 import io.qonnect.agent.operators.OperatorManagedKind;
-import io.qonnect.agent.operators.OperatorManagedKinds;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.agent.reconcile.api.MemberClusterApi;
 import io.qonnect.kb.command.Command;

@@ -1,7 +1,7 @@
 package io.qonnect.agent.loop;
 
-import io.qonnect.agent.reconcile.CommandOutcome;
-import io.qonnect.agent.reconcile.CommandOutcome.Phase;
+import io.qonnect.agent.reconcile.command.CommandOutcome;
+import io.qonnect.agent.reconcile.command.CommandOutcome.Phase;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,6 +1,6 @@
 package io.qonnect.agent.loop;
 
-import io.qonnect.agent.reconcile.CommandOutcome.Phase;
+import io.qonnect.agent.reconcile.command.CommandOutcome.Phase;
 import java.util.OptionalLong;
 
 /** Chooses the delay before a command is retried, from the outcome of its last attempt. */

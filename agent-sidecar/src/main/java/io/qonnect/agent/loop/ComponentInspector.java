@@ -1,18 +1,18 @@
 package io.qonnect.agent.loop;
 
 import io.qonnect.agent.inventory.InventoryEntry;
+import io.qonnect.agent.kinds.OperatorManagedKinds;
 import io.qonnect.agent.observe.BatchJobFinder;
-import io.qonnect.agent.observe.EntryPointAddressFinder;
+import io.qonnect.agent.observe.EntryAddressFinder;
 import io.qonnect.agent.observe.JobCompletionEvaluator;
 import io.qonnect.agent.observe.ObjectNoteFinder;
 import io.qonnect.agent.observe.ObjectOwner;
 import io.qonnect.agent.observe.ObservedCluster;
 import io.qonnect.agent.observe.PodView;
 import io.qonnect.agent.observe.StabilityPeriod;
-import io.qonnect.agent.operators.OperatorManagedKinds;
-import io.qonnect.agent.reconcile.CommandOutcome;
-import io.qonnect.agent.reconcile.CommandOutcome.Phase;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
+import io.qonnect.agent.reconcile.command.CommandOutcome;
+import io.qonnect.agent.reconcile.command.CommandOutcome.Phase;
 import io.qonnect.agent.reconcile.fields.CronJobSuspension;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.name.ComponentKey;
@@ -122,7 +122,7 @@ final class ComponentInspector {
             blockingPods.replace(key, expected.objects());
         }
         report = JobCompletionEvaluator.withCompletion(report, entry.objects(), expected.objects(), observed)
-                .withEntries(EntryPointAddressFinder.of(expected.objects(), state.command, observed));
+                .withEntries(EntryAddressFinder.of(expected.objects(), state.command, observed));
         return operators.inspect(scaleToZero.evaluate(state, entry, report), entry, state.command);
     }
 

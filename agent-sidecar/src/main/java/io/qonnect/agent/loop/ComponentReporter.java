@@ -1,8 +1,8 @@
 package io.qonnect.agent.loop;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.kb.application.manifest.SecretValueRedactor;
 import io.qonnect.kb.command.Command;
-import io.qonnect.kb.kubernetes.SecretValueRedactor;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;
@@ -69,7 +69,7 @@ final class ComponentReporter {
         boolean newlyScheduled = report.podsScheduled()
                 && (last == null || !last.podsScheduled() || !last.stamp().equals(report.stamp()));
         if (newlyScheduled) {
-            nodes.podsScheduled();
+            nodes.onPodsScheduled();
         }
     }
 

@@ -1,6 +1,6 @@
 package io.qonnect.agent.loop;
 
-import io.qonnect.agent.reconcile.CommandOutcome;
+import io.qonnect.agent.reconcile.command.CommandOutcome;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.report.ComponentReport;
 import java.util.HashMap;

@@ -6,10 +6,10 @@ import io.qonnect.agent.drift.ObjectFingerprint;
 import io.qonnect.agent.inventory.InventoryEntry;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.observe.ObservedCluster;
-import io.qonnect.agent.reconcile.CommandOutcome;
-import io.qonnect.agent.reconcile.ComponentReconciler;
+import io.qonnect.agent.reconcile.api.KubeObjects;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.agent.reconcile.claims.VolumeClaimManager;
+import io.qonnect.agent.reconcile.command.CommandOutcome;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.event.EventReasons;
 import io.qonnect.kb.name.ComponentKey;
@@ -132,7 +132,7 @@ final class DriftCorrector {
 
     /** Starts tracking a command's objects before they are applied, so that no change by others is missed. */
     void onApplyStarted(Command command) {
-        detector.onApplyStarted(command.component(), ComponentReconciler.refs(command));
+        detector.onApplyStarted(command.component(), KubeObjects.refsOf(command));
     }
 
     /**

@@ -52,17 +52,17 @@ final class NodeReporter {
      * the first heartbeat: on that heartbeat, consumers of the report topic forget every node that this agent process
      * has not reported.
      */
-    void listed() {
+    void onListed() {
         listed = true;
         nodes.values().forEach(node -> report(node, false));
     }
 
-    void seen(NodeView node) {
+    void onSeen(NodeView node) {
         nodes.put(node.name(), node);
-        changed(node.name());
+        onChanged(node.name());
     }
 
-    void gone(String name) {
+    void onGone(String name) {
         if (nodes.remove(name) != null) {
             reported.remove(name);
             if (listed) {
@@ -75,7 +75,7 @@ final class NodeReporter {
      * Schedules a report of a node after the node or one of its pods has changed. Changes within 250 ms share one
      * report.
      */
-    void changed(String name) {
+    void onChanged(String name) {
         if (listed && !name.isEmpty() && changed.add(name)) {
             taskExecutor.later(BATCH_MILLIS, () -> {
                 changed.remove(name);
@@ -91,21 +91,21 @@ final class NodeReporter {
      * Forces a node report after a component's pods were scheduled. QONNECT's lead process reserves capacity for these
      * pods until such a report arrives. The nodes with pending changes are reported, or any one node if there are none.
      */
-    void podsScheduled() {
+    void onPodsScheduled() {
         List<String> waiting = changed.stream().filter(nodes::containsKey).toList();
         force(waiting.isEmpty() ? nodes.keySet().stream().limit(1).toList() : waiting);
     }
 
     private void force(Collection<String> names) {
         forced.addAll(names);
-        names.forEach(this::changed);
+        names.forEach(this::onChanged);
     }
 
     /**
      * Records a latency measurement. An unchanged latency is reported again periodically, because readers treat a
      * measurement as valid for only a few minutes.
      */
-    void latency(OptionalDouble millis) {
+    void onLatency(OptionalDouble millis) {
         Instant now = clock.instant();
         boolean isOld = millis.isPresent() && now.isAfter(latencyReportedAt.plus(LATENCY_REPORT_INTERVAL));
         if (!millis.equals(latency) || isOld) {

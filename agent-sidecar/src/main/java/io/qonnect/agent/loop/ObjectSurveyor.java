@@ -6,11 +6,11 @@ import io.qonnect.agent.inventory.InventoryEntry;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.observe.ObjectOwner;
 import io.qonnect.agent.reconcile.ComponentReconciler;
-import io.qonnect.agent.reconcile.InventoryEditor;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.agent.reconcile.claims.ClaimTracker;
 import io.qonnect.agent.reconcile.claims.VolumeClaimManager;
+import io.qonnect.agent.reconcile.command.InventoryEditor;
 import io.qonnect.agent.reconcile.fields.ChangedFieldFinder;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.name.AppKey;
@@ -29,8 +29,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads what no watch shows about a running component, and stores it in the inventory: the claims of its operators, claims
- * that have lost their data, and ignored fields that others have changed. Used only in the event loop's thread.
+ * Reads what no watch shows about a running component, and stores it in the inventory: the claims of its operators,
+ * claims that have lost their data, and ignored fields that others have changed. Used only in the event loop's thread.
  */
 final class ObjectSurveyor {
     private static final Logger LOG = LoggerFactory.getLogger(ObjectSurveyor.class);
@@ -40,7 +40,9 @@ final class ObjectSurveyor {
 
     private static final long RETRY_MILLIS = 5_000;
 
-    /** Interval of the surveys of a component with custom resources, whose operator may create a claim without a pod. */
+    /**
+     * Interval of the surveys of a component with custom resources, whose operator may create a claim without a pod.
+     */
     private static final long POLL_MILLIS = 60_000;
 
     private final ComponentReconciler reconciler;
@@ -98,7 +100,10 @@ final class ObjectSurveyor {
                 command -> OwnershipLabeler.owner(command.component()).equals(owner) || hasOperators(command));
     }
 
-    /** Surveys the components of a namespace when one of its claims gets its first owner, loses its last, or is deleted with one. */
+    /**
+     * Surveys the components of a namespace when one of its claims gets its first owner, loses its last, or is deleted
+     * with one.
+     */
     void claimOwned(ObjectRef claim, boolean owned) {
         if (owned ? ownedClaims.add(claim) : ownedClaims.remove(claim)) {
             surveyWhere(claim.namespace(), command -> true);

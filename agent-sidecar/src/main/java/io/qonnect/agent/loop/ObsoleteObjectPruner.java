@@ -4,8 +4,8 @@ import io.qonnect.agent.inventory.InventoryEntry;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.observe.ObservedCluster;
 import io.qonnect.agent.observe.PodView;
-import io.qonnect.agent.reconcile.CommandOutcome;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
+import io.qonnect.agent.reconcile.command.CommandOutcome;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.report.BatchJobStatus;
@@ -20,8 +20,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Executes a component's command again when an object that the command no longer lists may have become unnecessary. A worker
- * then decides by {@link DroppedObjectPolicy}; no timer does. Used only in the event loop's thread.
+ * Executes a component's command again when an object that the command no longer lists may have become unnecessary. A
+ * worker then decides by {@link DroppedObjectPolicy}; no timer does. Used only in the event loop's thread.
  */
 final class ObsoleteObjectPruner {
     private static final long CHECK_MILLIS = 5_000;

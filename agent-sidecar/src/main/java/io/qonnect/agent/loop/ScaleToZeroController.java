@@ -2,12 +2,13 @@ package io.qonnect.agent.loop;
 
 import io.qonnect.agent.inventory.AppInventory;
 import io.qonnect.agent.inventory.InventoryEntry;
+import io.qonnect.agent.keda.KedaAutoscalerPauser;
+import io.qonnect.agent.kinds.AutoscalerFinder;
 import io.qonnect.agent.observe.ComponentConditionEvaluator;
 import io.qonnect.agent.observe.ObservedCluster;
 import io.qonnect.agent.reconcile.ComponentReconciler;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.agent.scaling.Autoscaler;
-import io.qonnect.agent.scaling.KedaAutoscalerPauser;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
@@ -88,7 +89,7 @@ final class ScaleToZeroController {
         if (command == null || !command.stamp().equals(entry.stamp())) {
             return entry.unproven() && available ? unproven(seen) : seen;
         }
-        List<Autoscaler> autoscalers = Autoscaler.of(command);
+        List<Autoscaler> autoscalers = AutoscalerFinder.in(command);
         List<Autoscaler> asleep = autoscalers.stream()
                 .filter(autoscaler ->
                         autoscaler.sleeps() && ComponentConditionEvaluator.isAtZero(observed, autoscaler.target()))

@@ -2,7 +2,7 @@ package io.qonnect.agent.observe;
 
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.kb.application.ObjectIds;
-import io.qonnect.kb.application.reading.manifest.ManifestKind;
+import io.qonnect.kb.application.manifest.ManifestKind;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.report.CopyCondition;
 import java.util.Collection;

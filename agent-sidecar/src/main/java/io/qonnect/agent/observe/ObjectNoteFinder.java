@@ -24,7 +24,7 @@ public final class ObjectNoteFinder {
             ObservedCluster observed, ObjectOwner owner, InventoryEntry entry, List<ObjectRef> objects) {
         List<ObjectNote> notes = new ArrayList<>(BatchJobFinder.blockedRuns(observed, owner, objects));
         for (ObjectRef ref : objects) {
-            ObjectView object = EntryPointAddressFinder.KINDS.contains(ref.kind()) ? observed.object(ref) : null;
+            ObjectView object = EntryAddressFinder.KINDS.contains(ref.kind()) ? observed.object(ref) : null;
             if (object != null && object.awaitsAddress()) {
                 notes.add(new ObjectNote(
                         ObjectNote.Kind.NoAddress,

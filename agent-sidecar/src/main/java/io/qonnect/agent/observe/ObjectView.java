@@ -1,7 +1,7 @@
 package io.qonnect.agent.observe;
 
 import io.qonnect.agent.inventory.ObjectRef;
-import io.qonnect.kb.application.reading.manifest.ManifestKind;
+import io.qonnect.kb.application.manifest.ManifestKind;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;

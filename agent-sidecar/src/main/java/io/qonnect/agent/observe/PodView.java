@@ -1,10 +1,12 @@
 package io.qonnect.agent.observe;
 
 import io.qonnect.agent.inventory.ObjectRef;
+import io.qonnect.kb.builder.RecordStyle;
 import io.qonnect.kb.cluster.Resources;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import org.immutables.value.Value;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  * @param end its result; null = it has not ended
  * @param claims names of the volume claims that it mounts
  */
+@Value.Builder
+@RecordStyle
 public record PodView(
         ObjectOwner owner,
         String name,
@@ -38,7 +42,8 @@ public record PodView(
         @Nullable HealthIssue issue,
         List<StabilityPeriod> trials,
         @Nullable PodTermination end,
-        List<String> claims) {
+        List<String> claims)
+        implements WithPodView {
     /** Creates a pod without container details. */
     public PodView(
             ObjectOwner owner,
@@ -92,24 +97,6 @@ public record PodView(
                                 trial.death() != null && trial.endsAt(least).isAfter(now));
     }
 
-    /** Returns the pod with another owner. */
-    PodView withOwner(ObjectOwner other) {
-        return new PodView(
-                other,
-                name,
-                node,
-                controller,
-                revision,
-                requests,
-                finished,
-                deleting,
-                ready,
-                issue,
-                trials,
-                end,
-                claims);
-    }
-
     /** Returns the workload that controls the pod, derived from the naming rules for pods and their revisions. */
     public ObjectRef workload() {
         String namespace = owner.namespace();
@@ -128,20 +115,7 @@ public record PodView(
      * Returns a copy of the pod whose containers count as running without failure from {@code then} at the earliest.
      */
     PodView withStableSince(Instant then) {
-        return new PodView(
-                owner,
-                name,
-                node,
-                controller,
-                revision,
-                requests,
-                finished,
-                deleting,
-                ready,
-                issue,
-                trials.stream().map(trial -> trial.notBefore(then)).toList(),
-                end,
-                claims);
+        return withTrials(trials.stream().map(trial -> trial.notBefore(then)).toList());
     }
 
     /** Returns whether any of its containers is running. */

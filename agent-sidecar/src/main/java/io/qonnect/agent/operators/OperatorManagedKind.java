@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.agent.health.HealthRule;
 import io.qonnect.agent.inventory.ObjectRef;
+import io.qonnect.agent.kinds.OperatorManagedKinds;
 import io.qonnect.agent.observe.HealthIssue;
 import io.qonnect.agent.observe.ImageBuildResult;
 import io.qonnect.agent.observe.OperatorManagedPods;

@@ -3,10 +3,13 @@ package io.qonnect.agent.reconcile;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.agent.inventory.AppInventory;
 import io.qonnect.agent.inventory.ObjectRef;
-import io.qonnect.agent.reconcile.CommandOutcome.Phase;
 import io.qonnect.agent.reconcile.api.ApiFailure;
+import io.qonnect.agent.reconcile.api.KubeObjects;
 import io.qonnect.agent.reconcile.api.MemberClusterApi;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
+import io.qonnect.agent.reconcile.command.CommandOutcome;
+import io.qonnect.agent.reconcile.command.CommandOutcome.Phase;
+import io.qonnect.agent.reconcile.command.DefaultServiceAccount;
 import io.qonnect.agent.reconcile.handover.ApplicationHandover;
 import io.qonnect.agent.reconcile.handover.ObjectAdopter;
 import io.qonnect.kb.command.Command;
@@ -48,7 +51,7 @@ final class CommandConflictChecker {
 
     private Optional<CommandOutcome> of(Command command, AppInventory inventory, ObjectRef ref, JsonNode live)
             throws ApiFailure {
-        if (ComponentReconciler.isDeleted(live)) {
+        if (KubeObjects.isBeingDeleted(live)) {
             throw ApiFailure.stillTerminating(ref.text());
         }
         AppKey application = command.component().application();

@@ -8,10 +8,17 @@ import io.qonnect.agent.inventory.InventoryEntry;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.agent.reconcile.api.FencedWorkloadMarker;
+import io.qonnect.agent.reconcile.api.KubeObjects;
 import io.qonnect.agent.reconcile.api.MemberClusterApi;
 import io.qonnect.agent.reconcile.api.ObjectUpdateApi;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
+import io.qonnect.agent.reconcile.claims.ObjectDeleter;
 import io.qonnect.agent.reconcile.claims.VolumeClaimManager;
+import io.qonnect.agent.reconcile.command.CommandOutcome;
+import io.qonnect.agent.reconcile.command.InventoryEditor;
+import io.qonnect.agent.reconcile.command.JobRunPolicy;
+import io.qonnect.agent.reconcile.exclusive.ExclusiveComponentWriteGuard;
+import io.qonnect.agent.reconcile.exclusive.ExclusiveWorkloadStartGuard;
 import io.qonnect.agent.reconcile.fields.IgnoredFieldPreserver;
 import io.qonnect.agent.reconcile.fields.PausedObjectFilter;
 import io.qonnect.agent.reconcile.handover.AdoptedPodTemplatePreserver;
@@ -21,11 +28,11 @@ import io.qonnect.agent.reconcile.handover.ObjectAdopter;
 import io.qonnect.agent.reconcile.handover.ObjectOwnershipTransfer;
 import io.qonnect.agent.reconcile.handover.OperatorServiceAdopter;
 import io.qonnect.agent.reconcile.jobs.JobApplier;
-import io.qonnect.agent.reconcile.jobs.JobRunPolicy;
 import io.qonnect.agent.reconcile.links.HostAliasInjector;
 import io.qonnect.agent.reconcile.links.StandInServiceRegistry;
 import io.qonnect.agent.reconcile.replace.ComponentUpdatePreparer;
 import io.qonnect.agent.reconcile.replace.ObjectReplacer;
+import io.qonnect.agent.reconcile.replace.ReplicaCountPreserver;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.name.ComponentKey;
 import java.util.ArrayList;
@@ -259,7 +266,7 @@ final class ComponentApplier {
         private Map<ObjectRef, Optional<JsonNode>> readObjects() throws ApiFailure {
             Map<ObjectRef, Optional<JsonNode>> live = new LinkedHashMap<>();
             ApiFailure notServed = null;
-            for (ObjectRef ref : ComponentReconciler.refs(command)) {
+            for (ObjectRef ref : KubeObjects.refsOf(command)) {
                 if (linked.has(command.component().application(), ref)) {
                     continue;
                 }
@@ -343,7 +350,7 @@ final class ComponentApplier {
             }
             live.ifPresent(existing -> expect(marked, existing));
             new HostAliasInjector(api, objectLabels, linked, command).addHostAliases(marked, live);
-            if (live.isPresent() && command.heard() == null) {
+            if (live.isPresent() && command.lastReport() == null) {
                 InheritedPodTemplatePreserver.keep(marked, live.get(), api.changes());
             }
             if (FencedWorkloadMarker.isExclusive(object)) {
@@ -376,10 +383,10 @@ final class ComponentApplier {
         /**
          * Makes the live object's version a precondition of the apply. If the workload was adopted from others, its
          * unchanged pod template stays without QONNECT's labels, so that its pods do not restart. A component that must
-         * never run in two clusters ({@code command.heard()} is set) always gets the labels.
+         * never run in two clusters ({@code command.lastReport()} is set) always gets the labels.
          */
         private void expect(ObjectNode marked, JsonNode live) {
-            if (command.heard() == null) {
+            if (command.lastReport() == null) {
                 AdoptedPodTemplatePreserver.keep(marked, live);
             }
             OwnershipLabeler.expect(marked, live);

@@ -5,12 +5,18 @@ import io.qonnect.agent.inventory.EntryDetails;
 import io.qonnect.agent.inventory.InventoryEntry;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.reconcile.api.ApiFailure;
+import io.qonnect.agent.reconcile.api.KubeObjects;
 import io.qonnect.agent.reconcile.api.MemberClusterApi;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
+import io.qonnect.agent.reconcile.claims.ObjectDeleter;
 import io.qonnect.agent.reconcile.claims.VolumeClaimManager;
+import io.qonnect.agent.reconcile.command.CommandOutcome;
+import io.qonnect.agent.reconcile.command.InventoryEditor;
+import io.qonnect.agent.reconcile.command.JobRunPolicy;
+import io.qonnect.agent.reconcile.command.ReconcileContext;
 import io.qonnect.agent.reconcile.handover.ObjectOwnershipTransfer;
-import io.qonnect.agent.reconcile.jobs.JobRunPolicy;
 import io.qonnect.agent.reconcile.prune.DroppedObjectInspector;
+import io.qonnect.agent.reconcile.prune.ObsoleteObjectFinder;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.report.ObjectNote;
 import java.util.ArrayList;
@@ -20,7 +26,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Removes the objects that one command no longer wants, and updates the inventory: some after a new version, all after a stop. */
+/**
+ * Removes the objects that one command no longer wants, and updates the inventory: some after a new version, all after
+ * a stop.
+ */
 final class ComponentObjectRemover {
     private final MemberClusterApi api;
     private final OwnershipLabeler objectLabels;
@@ -66,7 +75,7 @@ final class ComponentObjectRemover {
         notes.forEach(note -> staying.add(note.object()));
         remover.remove(
                 dropped.stream().filter(ref -> !staying.contains(ref.id())).toList());
-        List<ObjectRef> there = new ArrayList<>(ComponentReconciler.refs(command));
+        List<ObjectRef> there = new ArrayList<>(KubeObjects.refsOf(command));
         entry.objects().stream()
                 .filter(ref -> staying.contains(ref.id())
                         && (dropped.contains(ref) || command.keep().contains(ref.id())))
@@ -83,7 +92,9 @@ final class ComponentObjectRemover {
                 .withDetails(details -> details.withDue(Set.of()).withNotes(ObjectNote.Kind.StillInUse, notes)));
     }
 
-    /** Whether the fate of a dropped object is this component's to decide, because nobody else has or awaits the object. */
+    /**
+     * Whether the fate of a dropped object is this component's to decide, because nobody else has or awaits the object.
+     */
     private boolean isOnlyOwn(ObjectRef ref) {
         return !context.wantedElsewhere().contains(ref.id())
                 && !command.skipped().contains(ref.id())
@@ -102,7 +113,7 @@ final class ComponentObjectRemover {
         }
         // when a component is stopped for good, the inventory no longer tracks its remaining volume claims, which are
         // left to the cluster's administrators
-        boolean last = command.forGood() || editor.entry().orphaned();
+        boolean last = command.permanent() || editor.entry().orphaned();
         editor.update(entry -> {
             InventoryEntry rest = entry.givingUp(remover.givenUp());
             return last ? rest.withClaimed(Set.of()).withDetails(details -> EntryDetails.NONE) : rest;

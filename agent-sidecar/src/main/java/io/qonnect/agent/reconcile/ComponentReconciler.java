@@ -5,20 +5,27 @@ import io.qonnect.agent.inventory.AppInventory;
 import io.qonnect.agent.inventory.EntryDetails;
 import io.qonnect.agent.inventory.InventoryEntry;
 import io.qonnect.agent.inventory.ObjectRef;
+import io.qonnect.agent.kinds.OperatorManagedKinds;
 import io.qonnect.agent.operators.OperatorManagedKind;
-import io.qonnect.agent.operators.OperatorManagedKinds;
-import io.qonnect.agent.reconcile.ApplicationNamespaceManager.NamespaceState;
-import io.qonnect.agent.reconcile.CommandOutcome.Phase;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.agent.reconcile.api.MemberClusterApi;
 import io.qonnect.agent.reconcile.api.MemberClusterApi.WriteResult;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.agent.reconcile.claims.ClaimRetention;
+import io.qonnect.agent.reconcile.claims.ObjectDeleter;
 import io.qonnect.agent.reconcile.claims.VolumeClaimManager;
+import io.qonnect.agent.reconcile.command.ActionLog;
+import io.qonnect.agent.reconcile.command.CommandOutcome;
+import io.qonnect.agent.reconcile.command.CommandOutcome.Phase;
+import io.qonnect.agent.reconcile.command.InventoryEditor;
+import io.qonnect.agent.reconcile.command.ReconcileContext;
+import io.qonnect.agent.reconcile.exclusive.ExclusiveComponentWriteGuard;
 import io.qonnect.agent.reconcile.fields.CommandChangeTracker;
 import io.qonnect.agent.reconcile.fields.IgnoredFieldPreserver;
 import io.qonnect.agent.reconcile.handover.ObjectOwnershipTransfer;
 import io.qonnect.agent.reconcile.links.StandInServiceRegistry;
+import io.qonnect.agent.reconcile.namespace.ApplicationNamespaceManager;
+import io.qonnect.agent.reconcile.namespace.ApplicationNamespaceManager.NamespaceState;
 import io.qonnect.agent.reconcile.prune.DroppedObjectInspector;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.name.AppKey;
@@ -31,7 +38,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -229,19 +235,6 @@ public final class ComponentReconciler {
         } catch (ApiFailure unanswered) {
             return otherwise;
         }
-    }
-
-    /** Returns whether the object is being deleted. */
-    public static boolean isDeleted(JsonNode object) {
-        return object.path("metadata").has("deletionTimestamp");
-    }
-
-    /** Returns the command's own and shared objects. */
-    public static List<ObjectRef> refs(Command command) {
-        return Stream.concat(command.objects().stream(), command.shared().stream())
-                .map(ObjectRef::of)
-                .distinct()
-                .toList();
     }
 
     private static CommandOutcome run(

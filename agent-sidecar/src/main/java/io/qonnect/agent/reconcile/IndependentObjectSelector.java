@@ -2,6 +2,7 @@ package io.qonnect.agent.reconcile;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.agent.inventory.ObjectRef;
+import io.qonnect.agent.reconcile.command.DefaultServiceAccount;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -5,7 +5,9 @@ import io.qonnect.agent.inventory.CreatedJob;
 import io.qonnect.agent.inventory.EntryDetails;
 import io.qonnect.agent.inventory.InventoryEntry;
 import io.qonnect.agent.inventory.ObjectRef;
+import io.qonnect.agent.kinds.AutoscalerFinder;
 import io.qonnect.agent.reconcile.api.ApiFailure;
+import io.qonnect.agent.reconcile.api.KubeObjects;
 import io.qonnect.agent.reconcile.api.MemberClusterApi;
 import io.qonnect.agent.reconcile.api.MemberClusterApi.WriteResult;
 import io.qonnect.agent.reconcile.claims.VolumeClaimManager;
@@ -44,7 +46,7 @@ final class InventoryWriter {
             EntryDetails details)
             throws ApiFailure {
         boolean runs = command.action() == Command.Action.Run;
-        Set<ObjectRef> mayExist = new TreeSet<>(ComponentReconciler.refs(command));
+        Set<ObjectRef> mayExist = new TreeSet<>(KubeObjects.refsOf(command));
         if (before != null) {
             mayExist.addAll(before.objects());
         }
@@ -54,7 +56,7 @@ final class InventoryWriter {
         }
         boolean stays = before != null && !runs && before.stamp().equals(command.stamp());
         boolean keepsRunning = before != null && runs && before.action() == Command.Action.Run;
-        List<ObjectRef> refs = ComponentReconciler.refs(command);
+        List<ObjectRef> refs = KubeObjects.refsOf(command);
         InventoryEntry entry = new InventoryEntry(
                 command.stamp(),
                 command.generation(),
@@ -84,8 +86,8 @@ final class InventoryWriter {
     }
 
     /**
-     * Returns the records of Jobs that stay valid. A component that starts again runs its Jobs again. One that stops keeps the
-     * records of its complete Jobs until it is gone, because another owner may still take these Jobs over.
+     * Returns the records of Jobs that stay valid. A component that starts again runs its Jobs again. One that stops
+     * keeps the records of its complete Jobs until it is gone, because another owner may still take these Jobs over.
      */
     private static Map<String, CreatedJob> jobsAhead(@Nullable InventoryEntry before, boolean runs) {
         if (before == null || (runs && before.action() != Command.Action.Run)) {
@@ -104,6 +106,6 @@ final class InventoryWriter {
     private static boolean isUnproven(Command command, @Nullable InventoryEntry before) {
         boolean isNew = before == null || before.generation() != command.generation();
         return (before != null && before.unproven())
-                || (isNew && Autoscaler.of(command).stream().anyMatch(Autoscaler::needsStartupVerification));
+                || (isNew && AutoscalerFinder.in(command).stream().anyMatch(Autoscaler::needsStartupVerification));
     }
 }

@@ -3,15 +3,16 @@ package io.qonnect.agent.reconcile;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.agent.inventory.ObjectRef;
-import io.qonnect.agent.operators.OperatorManagedKinds;
+import io.qonnect.agent.kinds.OperatorManagedKinds;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.agent.reconcile.api.MemberClusterApi;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
+import io.qonnect.agent.reconcile.claims.ObjectDeleter;
 import io.qonnect.agent.reconcile.claims.VolumeClaimApplier;
 import io.qonnect.agent.reconcile.claims.VolumeClaimManager;
+import io.qonnect.agent.reconcile.command.JobRunPolicy;
 import io.qonnect.agent.reconcile.handover.ObjectAdopter;
 import io.qonnect.agent.reconcile.jobs.JobApplier;
-import io.qonnect.agent.reconcile.jobs.JobRunPolicy;
 import io.qonnect.agent.reconcile.replace.ComponentUpdatePreparer;
 import io.qonnect.agent.reconcile.replace.ObjectReplacer;
 import io.qonnect.agent.reconcile.replace.StaleServerDefaultsRemover;
@@ -115,7 +116,10 @@ final class KubeObjectWriter {
         }
     }
 
-    /** Returns an object without what changes when the agent only becomes a second owner of a field that others have set. */
+    /**
+     * Returns an object without what changes when the agent only becomes a second owner of a field that others have
+     * set.
+     */
     private static JsonNode content(JsonNode object) {
         ObjectNode content = object.deepCopy();
         content.withObject("/metadata").remove(List.of("managedFields", "resourceVersion"));

@@ -4,9 +4,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.agent.inventory.InventoryEntry;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.reconcile.api.ApiFailure;
+import io.qonnect.agent.reconcile.api.KubeObjects;
 import io.qonnect.agent.reconcile.api.MemberClusterApi;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
+import io.qonnect.agent.reconcile.claims.ObjectDeleter;
 import io.qonnect.agent.reconcile.claims.VolumeClaimManager;
+import io.qonnect.agent.reconcile.command.DefaultServiceAccount;
+import io.qonnect.agent.reconcile.command.InventoryEditor;
+import io.qonnect.agent.reconcile.command.ReconcileContext;
 import io.qonnect.agent.reconcile.handover.ObjectOwnershipTransfer;
 import io.qonnect.kb.application.manifest.ToolMarks;
 import io.qonnect.kb.command.Command;
@@ -72,7 +77,7 @@ final class ObjectRemover {
                 ? claims.removeCreated(
                         command.component(),
                         editor.entry().withDetails(details -> details.withoutClaimsOf(givenUp)),
-                        command.forGood(),
+                        command.permanent(),
                         deleter)
                 : left;
     }
@@ -127,7 +132,7 @@ final class ObjectRemover {
         if (!objectLabels.belongsToAnyComponent(live, application) || isOfNewerCommand(live)) {
             return false;
         }
-        if (ComponentReconciler.isDeleted(live) || promised.contains(ref.id())) {
+        if (KubeObjects.isBeingDeleted(live) || promised.contains(ref.id())) {
             return true;
         }
         if (command.action() == Command.Action.Release
@@ -164,6 +169,6 @@ final class ObjectRemover {
 
     /** Returns whether the component only stops in this cluster, while the application still lists its objects. */
     private boolean movesAway() {
-        return command.action() == Command.Action.Stop && !command.forGood();
+        return command.action() == Command.Action.Stop && !command.permanent();
     }
 }

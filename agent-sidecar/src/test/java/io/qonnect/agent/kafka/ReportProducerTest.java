@@ -2,7 +2,7 @@ package io.qonnect.agent.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
+import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import io.qonnect.kb.cluster.ServedApi;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;

@@ -14,13 +14,13 @@ public final class WatchFeed {
     public static void pod(AgentLoop loop, JsonNode object, boolean deleted) {
         PodView pod = KubeObjectViewMapper.pod(object);
         var unused = deleted ? loop.watched().podGone(pod.id()) : loop.watched().pod(pod);
-        loop.changed(pod.owner());
+        loop.onChanged(pod.owner());
     }
 
     public static void object(AgentLoop loop, JsonNode object) {
         ObjectView view = NonWorkloadViewMapper.view(
                 object, object.path("apiVersion").asText(), object.path("kind").asText());
         loop.watched().object(view);
-        loop.changed(view.owner());
+        loop.onChanged(view.owner());
     }
 }

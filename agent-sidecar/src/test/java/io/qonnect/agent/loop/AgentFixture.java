@@ -23,7 +23,7 @@ final class AgentFixture {
     static AgentLoop started(InMemoryMemberApi api, SimulatedThreads threads, RecordedReports reports) {
         AgentLoop loop = of(api, threads, reports);
         loop.remember(api.inventories());
-        loop.listed();
+        loop.onListed();
         return loop;
     }
 }

@@ -40,19 +40,19 @@ class AgentLoopTest {
 
     @BeforeEach
     void listed() {
-        loop.listed();
+        loop.onListed();
     }
 
     @Test
     void removesANamespaceWithItsLastApplication() throws Exception {
-        loop.command(command(FIRST, 1, Command.Action.Run));
-        loop.command(command(SECOND, 2, Command.Action.Run));
+        loop.onCommand(command(FIRST, 1, Command.Action.Run));
+        loop.onCommand(command(SECOND, 2, Command.Action.Run));
 
-        loop.command(command(FIRST, 3, Command.Action.Stop));
+        loop.onCommand(command(FIRST, 3, Command.Action.Stop));
         threads.pass(60_000);
         assertThat(api.namespace("shared")).isPresent();
 
-        loop.command(command(SECOND, 4, Command.Action.Stop));
+        loop.onCommand(command(SECOND, 4, Command.Action.Stop));
         threads.pass(60_000);
         assertThat(api.namespace("shared")).isEmpty();
         assertThat(reports.get(reports.size() - 1).condition()).isEqualTo(CopyCondition.Gone);
@@ -64,11 +64,11 @@ class AgentLoopTest {
         ObjectNode policy = run.objects().get(0).deepCopy();
         policy.put("apiVersion", "networking.k8s.io/v1").put("kind", "NetworkPolicy");
         api.removed.add("NetworkPolicy");
-        loop.command(run.withObjects(List.of(policy), run.shared(), run.keep()));
+        loop.onCommand(run.withObjects(List.of(policy), run.shared(), run.keep()));
         assertThat(reports.get(reports.size() - 1).reason()).isEqualTo("KindNotServed");
 
         api.removed.clear();
-        loop.kindFound();
+        loop.onKindFound();
 
         assertThat(reports.get(reports.size() - 1).condition()).isEqualTo(CopyCondition.Available);
     }
@@ -79,11 +79,11 @@ class AgentLoopTest {
      */
     @Test
     void keepsANamespaceForAMinuteAfterAMove() throws Exception {
-        loop.command(command(FIRST, 1, Command.Action.Run));
-        loop.command(moveAway(FIRST, 2));
+        loop.onCommand(command(FIRST, 1, Command.Action.Run));
+        loop.onCommand(moveAway(FIRST, 2));
         threads.pass(40_000);
-        loop.command(command(FIRST, 3, Command.Action.Run));
-        loop.command(moveAway(FIRST, 4));
+        loop.onCommand(command(FIRST, 3, Command.Action.Run));
+        loop.onCommand(moveAway(FIRST, 4));
         threads.pass(59_000);
         assertThat(api.namespace("shared")).isPresent();
 
@@ -94,9 +94,9 @@ class AgentLoopTest {
     @Test
     void forgetsComponentsThirtyDaysAfterTheyStopped() throws Exception {
         AgentLoop aging = AgentFixture.of(api, threads, recorded);
-        aging.listed();
-        aging.command(command(FIRST, 1, Command.Action.Run));
-        aging.command(command(FIRST, 2, Command.Action.Stop));
+        aging.onListed();
+        aging.onCommand(command(FIRST, 1, Command.Action.Run));
+        aging.onCommand(command(FIRST, 2, Command.Action.Stop));
         threads.pass(Duration.ofDays(30).toMillis());
         assertThat(api.inventories()).hasSize(1);
 
@@ -109,8 +109,8 @@ class AgentLoopTest {
 
     @Test
     void forgetsComponentsDespiteAnInventoryConflict() throws Exception {
-        loop.command(command(FIRST, 1, Command.Action.Run));
-        loop.command(command(FIRST, 2, Command.Action.Stop));
+        loop.onCommand(command(FIRST, 1, Command.Action.Run));
+        loop.onCommand(command(FIRST, 2, Command.Action.Stop));
         threads.pass(60_000);
         api.write(api.inventory(FIRST.application()));
 
@@ -122,12 +122,12 @@ class AgentLoopTest {
 
     @Test
     void retriesTheRemovalOfANamespace() throws Exception {
-        loop.command(command(FIRST, 1, Command.Action.Run));
+        loop.onCommand(command(FIRST, 1, Command.Action.Run));
         // fail the fourth write; the writes are the inventory, the object's deletion, the record that the component is
         // Gone, and the namespace's deletion
         api.failWrite(4);
 
-        loop.command(command(FIRST, 2, Command.Action.Stop));
+        loop.onCommand(command(FIRST, 2, Command.Action.Stop));
         threads.pass(100);
         assertThat(api.namespace("shared")).isPresent();
 
@@ -142,8 +142,8 @@ class AgentLoopTest {
     @Test
     void backsOffIfANamespaceCannotBeListed() throws Exception {
         api.blind(true);
-        loop.command(command(FIRST, 1, Command.Action.Run));
-        loop.command(command(FIRST, 2, Command.Action.Stop));
+        loop.onCommand(command(FIRST, 1, Command.Action.Run));
+        loop.onCommand(command(FIRST, 2, Command.Action.Stop));
         threads.pass(3_600_000);
         assertThat(api.looks()).isBetween(10, 25);
 
@@ -154,17 +154,17 @@ class AgentLoopTest {
 
     @Test
     void retriesASharedNamespaceNoMoreOften() throws Exception {
-        loop.command(command(FIRST, 1, Command.Action.Run));
+        loop.onCommand(command(FIRST, 1, Command.Action.Run));
         api.deleteNamespace(api.namespace("shared").orElseThrow());
         AgentLoop next = AgentFixture.of(api, threads, recorded);
         next.remember(api.inventories());
-        next.listed();
-        next.command(command(SECOND, 2, Command.Action.Run));
+        next.onListed();
+        next.onCommand(command(SECOND, 2, Command.Action.Run));
         assertThat(api.inventories()).hasSize(2).allMatch(AppInventory::namespaceCreated);
 
         api.blind(true);
-        next.command(command(FIRST, 3, Command.Action.Stop));
-        next.command(command(SECOND, 4, Command.Action.Stop));
+        next.onCommand(command(FIRST, 3, Command.Action.Stop));
+        next.onCommand(command(SECOND, 4, Command.Action.Stop));
         threads.pass(50_000);
 
         assertThat(api.looks()).isBetween(10, 20);
@@ -172,9 +172,9 @@ class AgentLoopTest {
 
     @Test
     void removesANamespaceLeftByAnEarlierAgent() throws Exception {
-        loop.command(command(FIRST, 1, Command.Action.Run));
+        loop.onCommand(command(FIRST, 1, Command.Action.Run));
         api.failWrite(4);
-        loop.command(command(FIRST, 2, Command.Action.Stop));
+        loop.onCommand(command(FIRST, 2, Command.Action.Stop));
         threads.pass(100);
         assertThat(api.namespace("shared")).isPresent();
         AgentLoop next = new AgentLoop(
@@ -185,7 +185,7 @@ class AgentLoopTest {
                 Duration.ofMinutes(1));
         next.remember(api.inventories());
 
-        next.listed();
+        next.onListed();
         threads.pass(60_000);
 
         assertThat(api.namespace("shared")).isEmpty();
@@ -193,11 +193,11 @@ class AgentLoopTest {
 
     @Test
     void keepsANamespaceWithObjectsOfOthers() throws Exception {
-        loop.command(command(FIRST, 1, Command.Action.Run));
+        loop.onCommand(command(FIRST, 1, Command.Action.Run));
         ObjectNode foreign = config("of-somebody-else");
         api.apply(foreign, true);
 
-        loop.command(command(FIRST, 2, Command.Action.Stop));
+        loop.onCommand(command(FIRST, 2, Command.Action.Stop));
         threads.pass(60_000);
 
         assertThat(api.namespace("shared")).isPresent();
@@ -209,7 +209,7 @@ class AgentLoopTest {
         String words = "configmaps is forbidden: User \"agent\" cannot patch resource \"configmaps\"";
         api.refuse(new ApiFailure(403, "Forbidden", words));
 
-        loop.command(command(FIRST, 1, Command.Action.Run));
+        loop.onCommand(command(FIRST, 1, Command.Action.Run));
         threads.pass(10_000);
         assertThat(reports).isEmpty();
         threads.pass(5_000);
@@ -241,10 +241,10 @@ class AgentLoopTest {
      */
     @Test
     void toleratesAShortDenial() {
-        loop.command(command(FIRST, 1, Command.Action.Run));
+        loop.onCommand(command(FIRST, 1, Command.Action.Run));
         reports.clear();
         api.refuseAfter(1, new ApiFailure(403, "Forbidden", "status unknown for quota"));
-        loop.command(command(FIRST, 2, Command.Action.Run));
+        loop.onCommand(command(FIRST, 2, Command.Action.Run));
         threads.pass(1_000);
         assertThat(reports).hasSize(1);
         assertThat(reports.get(0).condition()).isEqualTo(CopyCondition.Progressing);
@@ -261,12 +261,12 @@ class AgentLoopTest {
     @Test
     void restartsTheDenialTimeoutForANewCommand() {
         api.refuse(new ApiFailure(403, "Forbidden", "exceeded quota"));
-        loop.command(command(FIRST, 1, Command.Action.Run));
+        loop.onCommand(command(FIRST, 1, Command.Action.Run));
         threads.pass(20_000);
         assertThat(reports.get(reports.size() - 1).condition()).isEqualTo(CopyCondition.Failed);
         reports.clear();
 
-        loop.command(command(FIRST, 2, Command.Action.Run));
+        loop.onCommand(command(FIRST, 2, Command.Action.Run));
         threads.pass(5_000);
         assertThat(reports).extracting(ComponentReport::condition).doesNotContain(CopyCondition.Failed);
 
@@ -278,7 +278,7 @@ class AgentLoopTest {
     @Test
     void retriesRejectedCredentialsAfterFiveSeconds() {
         api.refuse(new ApiFailure(500, "InternalError", "etcd is slow"));
-        loop.command(command(FIRST, 1, Command.Action.Run));
+        loop.onCommand(command(FIRST, 1, Command.Action.Run));
         threads.pass(60_000);
         api.refuse(new ApiFailure(401, "Unauthorized", "Unauthorized"));
         threads.pass(15_000);
@@ -295,7 +295,7 @@ class AgentLoopTest {
     void retriesAnInvalidObjectEveryFiveMinutes() {
         api.refuse(new ApiFailure(422, "Invalid", "spec.selector: field is immutable"));
 
-        loop.command(command(FIRST, 1, Command.Action.Run));
+        loop.onCommand(command(FIRST, 1, Command.Action.Run));
         threads.pass(299_999);
         assertThat(api.refused()).isEqualTo(1);
         threads.pass(300_001);
@@ -313,27 +313,27 @@ class AgentLoopTest {
     @ValueSource(ints = {1, 2, 3})
     void executesLaterCommandsAfterAnInternalError(int write) {
         api.throwAt(write);
-        loop.command(command(FIRST, 1, Command.Action.Run));
+        loop.onCommand(command(FIRST, 1, Command.Action.Run));
         assertThat(reports).hasSize(1);
         assertThat(reports.get(0).condition()).isEqualTo(CopyCondition.Failed);
         assertThat(reports.get(0).reason()).isEqualTo("AgentFault");
 
-        loop.command(command(FIRST, 2, Command.Action.Run));
+        loop.onCommand(command(FIRST, 2, Command.Action.Run));
         threads.pass(1_000);
         assertThat(api.find(ObjectRef.of(config("first")))).isPresent();
         assertThat(reports.get(reports.size() - 1).condition()).isEqualTo(CopyCondition.Available);
 
-        loop.command(command(FIRST, 3, Command.Action.Stop));
+        loop.onCommand(command(FIRST, 3, Command.Action.Stop));
         assertThat(api.find(ObjectRef.of(config("first")))).isEmpty();
     }
 
     @Test
     void reportsGoneDespiteAnInternalError() {
-        loop.command(command(FIRST, 1, Command.Action.Run));
+        loop.onCommand(command(FIRST, 1, Command.Action.Run));
         // let the third write throw; the writes are the inventory, the object's deletion, and the record that the
         // component is Gone
         api.throwAt(3);
-        loop.command(command(FIRST, 2, Command.Action.Stop));
+        loop.onCommand(command(FIRST, 2, Command.Action.Stop));
         threads.pass(301_000);
 
         assertThat(reports.get(reports.size() - 1).condition()).isEqualTo(CopyCondition.Gone);
@@ -343,7 +343,7 @@ class AgentLoopTest {
     void respectsRetryAfter() {
         api.refuse(new ApiFailure(429, "TooManyRequests", "please come again later", 7_000));
 
-        loop.command(command(FIRST, 1, Command.Action.Run));
+        loop.onCommand(command(FIRST, 1, Command.Action.Run));
         threads.pass(6_999);
         assertThat(api.refused()).isEqualTo(1);
 
@@ -355,7 +355,7 @@ class AgentLoopTest {
     void doesNotMultiplyRetriesOfARepeatedCommand() {
         api.refuse(new ApiFailure(422, "Invalid", "spec.selector: field is immutable"));
         for (int i = 0; i < 10; i++) {
-            loop.command(command(FIRST, 1, Command.Action.Run));
+            loop.onCommand(command(FIRST, 1, Command.Action.Run));
         }
 
         threads.pass(300_000);
@@ -365,13 +365,13 @@ class AgentLoopTest {
 
     @Test
     void backsOffIfGoneCannotBeRecorded() {
-        loop.command(command(FIRST, 1, Command.Action.Run));
-        loop.command(command(FIRST, 2, Command.Action.Stop));
-        loop.command(command(FIRST, 3, Command.Action.Run));
+        loop.onCommand(command(FIRST, 1, Command.Action.Run));
+        loop.onCommand(command(FIRST, 2, Command.Action.Stop));
+        loop.onCommand(command(FIRST, 3, Command.Action.Run));
         // let the first two writes succeed (the inventory and the object's deletion), and refuse all later writes
         api.refuseAfter(2, new ApiFailure(403, "Forbidden", "configmaps is forbidden"));
 
-        loop.command(command(FIRST, 4, Command.Action.Stop));
+        loop.onCommand(command(FIRST, 4, Command.Action.Stop));
         threads.pass(600_000);
 
         assertThat(api.refused()).isBetween(3, 10);
@@ -379,9 +379,9 @@ class AgentLoopTest {
 
     @Test
     void blocksASecondOwnerOfAnObjectAfterAMinute() {
-        loop.command(command(FIRST, 1, Command.Action.Run));
+        loop.onCommand(command(FIRST, 1, Command.Action.Run));
         Command first = command(FIRST, 2, Command.Action.Run);
-        loop.command(new Command(
+        loop.onCommand(new Command(
                 ComponentKey.parse("shared/other/frontend"),
                 first.stamp(),
                 first.generation(),
@@ -404,15 +404,15 @@ class AgentLoopTest {
      */
     @Test
     void reportsGoneDespiteAnInventoryConflict() throws Exception {
-        loop.command(command(FIRST, 1, Command.Action.Run));
+        loop.onCommand(command(FIRST, 1, Command.Action.Run));
         PodView pod = new PodView(
                 OwnershipLabeler.owner(FIRST), "web-1", "n", "web", "", Resources.ZERO, false, true, true, null);
         loop.watched().pod(pod);
-        loop.command(command(FIRST, 2, Command.Action.Stop));
+        loop.onCommand(command(FIRST, 2, Command.Action.Stop));
         api.write(api.inventory(FIRST.application()));
 
         loop.watched().podGone(pod.id());
-        loop.changed(pod.owner());
+        loop.onChanged(pod.owner());
         threads.pass(70_000);
 
         assertThat(reports.get(reports.size() - 1).condition()).isEqualTo(CopyCondition.Gone);
@@ -426,11 +426,11 @@ class AgentLoopTest {
     @ParameterizedTest
     @EnumSource(names = {"Run", "Stop"})
     void reportsAnUnrecordedCommandAtItsOwnStamp(Command.Action before) {
-        loop.command(command(FIRST, 1, Command.Action.Run));
-        loop.command(command(FIRST, 2, before));
+        loop.onCommand(command(FIRST, 1, Command.Action.Run));
+        loop.onCommand(command(FIRST, 2, before));
         api.refuse(new ApiFailure(403, "Forbidden", "configmaps is forbidden"));
 
-        loop.command(command(FIRST, 3, Command.Action.Run));
+        loop.onCommand(command(FIRST, 3, Command.Action.Run));
         threads.pass(20_000);
 
         ComponentReport last = reports.get(reports.size() - 1);
@@ -449,7 +449,7 @@ class AgentLoopTest {
         AppInventory strange = api.write(new AppInventory(FIRST.application(), null, true, Map.of(), "it is strange"));
         AgentLoop next = AgentFixture.of(api, threads, recorded);
         next.remember(api.inventories());
-        next.listed();
+        next.onListed();
         threads.pass(120_000);
 
         assertThat(api.inventory(FIRST.application())).isEqualTo(strange);

@@ -34,9 +34,9 @@ class BlockingPodRemoverTest {
 
     @BeforeEach
     void applyTheCorrectedWish() {
-        loop.listed();
+        loop.onListed();
         Stamp stamp = new Stamp(7, 2);
-        loop.command(new Command(DB, stamp, 2, Command.Action.Run, 1, List.of(object(SET))));
+        loop.onCommand(new Command(DB, stamp, 2, Command.Action.Run, 1, List.of(object(SET))));
         loop.watched()
                 .workload(new WorkloadView(
                         SET, OWNER, stamp.text(), false, true, 1, 1, 0, 0, 0, false, "db-new", true, null));
@@ -72,7 +72,7 @@ class BlockingPodRemoverTest {
 
     private void see(String revision, boolean ready) {
         loop.watched().pod(new PodView(OWNER, "db-0", "n1", "db", revision, Resources.ZERO, false, false, ready, null));
-        loop.changed(OWNER);
+        loop.onChanged(OWNER);
         threads.pass(1_000);
     }
 

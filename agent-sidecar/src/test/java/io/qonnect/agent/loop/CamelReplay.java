@@ -69,7 +69,7 @@ final class CamelReplay {
     CamelReplay run(String spec, BuiltImage... images) {
         JsonNode object = yaml("{apiVersion: %s, kind: %s, metadata: {name: %3$s, namespace: %3$s}, spec: {%4$s}}"
                 .formatted(CAMEL, ref.kind(), ref.name(), spec));
-        loop.command(new Command(
+        loop.onCommand(new Command(
                 key,
                 new Stamp(1, 1),
                 1,

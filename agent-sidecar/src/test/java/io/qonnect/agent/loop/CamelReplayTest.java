@@ -143,7 +143,7 @@ class CamelReplayTest {
         CamelReplay cluster = new CamelReplay("sleeper", "Integration", "idle").run(SLEEPS);
         cluster.until(29.5);
 
-        cluster.loop.command(new Command(cluster.key, new Stamp(1, 2), 1, Command.Action.Stop, 0, List.of()));
+        cluster.loop.onCommand(new Command(cluster.key, new Stamp(1, 2), 1, Command.Action.Stop, 0, List.of()));
 
         assertThat(cluster.until(33).condition()).isEqualTo(Progressing);
         assertThat(cluster.until(34).condition()).isEqualTo(CopyCondition.Gone);

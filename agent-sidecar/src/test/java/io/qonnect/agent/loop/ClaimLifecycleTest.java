@@ -32,13 +32,13 @@ class ClaimLifecycleTest {
 
     @BeforeEach
     void createComponentWithData() {
-        loop.command(run(1, object(DATA, "volume-1")));
+        loop.onCommand(run(1, object(DATA, "volume-1")));
         api.make(object(MADE, "volume-2"));
     }
 
     @Test
     void keepsClaimsWhenTheComponentMovesAway() throws Exception {
-        loop.command(stop(2, false));
+        loop.onCommand(stop(2, false));
         threads.pass(60_000);
 
         assertThat(api.find(ref("StatefulSet", "db"))).isEmpty();
@@ -54,11 +54,11 @@ class ClaimLifecycleTest {
      */
     @Test
     void deletesOldClaimsWithTheComponent() throws Exception {
-        loop.command(stop(2, false));
+        loop.onCommand(stop(2, false));
         threads.pass(Duration.ofDays(40).toMillis());
         loop = AgentFixture.started(api, threads, reports);
 
-        loop.command(stop(3, true));
+        loop.onCommand(stop(3, true));
         threads.pass(60_000);
 
         assertThat(api.find(DATA)).isEmpty();
@@ -71,11 +71,11 @@ class ClaimLifecycleTest {
 
     @Test
     void reusesClaimsWhenTheComponentReturns() throws Exception {
-        loop.command(stop(2, false));
+        loop.onCommand(stop(2, false));
         threads.pass(60_000);
         String uid = uid(DATA);
 
-        loop.command(run(3, object(DATA, "volume-1")));
+        loop.onCommand(run(3, object(DATA, "volume-1")));
         threads.pass(60_000);
 
         assertThat(uid(DATA)).isEqualTo(uid);
@@ -84,7 +84,7 @@ class ClaimLifecycleTest {
 
     @Test
     void deletesClaimsWithARunningComponent() throws Exception {
-        loop.command(stop(2, true));
+        loop.onCommand(stop(2, true));
         threads.pass(60_000);
 
         assertThat(api.find(DATA)).isEmpty();
@@ -94,9 +94,9 @@ class ClaimLifecycleTest {
     @Test
     void deletesUnboundClaimsAtOnce() throws Exception {
         ObjectRef unbound = claim("unbound");
-        loop.command(run(2, object(DATA, "volume-1"), object(unbound, "")));
+        loop.onCommand(run(2, object(DATA, "volume-1"), object(unbound, "")));
 
-        loop.command(stop(3, false));
+        loop.onCommand(stop(3, false));
         threads.pass(60_000);
 
         assertThat(api.find(unbound)).isEmpty();
@@ -112,7 +112,7 @@ class ClaimLifecycleTest {
         ObjectRef other = claim("log-db-backup-0");
         api.make(object(other, "volume-3"));
 
-        loop.command(stop(2, true));
+        loop.onCommand(stop(2, true));
         threads.pass(60_000);
 
         assertThat(api.find(other)).isPresent();
@@ -125,8 +125,8 @@ class ClaimLifecycleTest {
     @Test
     void keepsClaimsTakenOverByARenamedComponent() throws Exception {
         ComponentKey database = ComponentKey.parse("shop/shop/database");
-        loop.command(stop(2, true));
-        loop.command(run(database, 3));
+        loop.onCommand(stop(2, true));
+        loop.onCommand(run(database, 3));
         threads.pass(60_000);
 
         assertThat(owner("db")).isEqualTo("database");
@@ -135,7 +135,7 @@ class ClaimLifecycleTest {
         assertThat(last(STORE).condition()).isEqualTo(CopyCondition.Gone);
         assertThat(last(STORE).kept()).isNull();
 
-        loop.command(new Command(database, new Stamp(7, 4), 3, Command.Action.Stop, 0, null, List.of(), true));
+        loop.onCommand(new Command(database, new Stamp(7, 4), 3, Command.Action.Stop, 0, null, List.of(), true));
         threads.pass(60_000);
         assertThat(api.find(MADE)).isEmpty();
     }
@@ -150,10 +150,10 @@ class ClaimLifecycleTest {
         api.make(set("my-own-db", "log"));
         api.make(object(theirs, "volume-3"));
         ComponentKey late = ComponentKey.parse("shop/other/late");
-        loop.command(new Command(late, new Stamp(7, 2), 3, Command.Action.Run, 1, List.of(set("my-own-db", "log"))));
+        loop.onCommand(new Command(late, new Stamp(7, 2), 3, Command.Action.Run, 1, List.of(set("my-own-db", "log"))));
         assertThat(last(late).condition()).isEqualTo(CopyCondition.Blocked);
 
-        loop.command(new Command(late, new Stamp(7, 3), 3, Command.Action.Stop, 0, null, List.of(), true));
+        loop.onCommand(new Command(late, new Stamp(7, 3), 3, Command.Action.Stop, 0, null, List.of(), true));
         threads.pass(60_000);
 
         assertThat(last(late).condition()).isEqualTo(CopyCondition.Gone);

@@ -50,7 +50,7 @@ class ClusterLinkControllerTest {
 
     @BeforeEach
     void frontCallsBackInAnotherCluster() {
-        loop.listed();
+        loop.onListed();
         controller.listed(application -> Map.of());
         links("far", link(SLICE), link(BACK));
         command("front", Command.Action.Run, object(new ObjectRef("v1", "ConfigMap", "shop", "front")));
@@ -78,7 +78,7 @@ class ClusterLinkControllerTest {
     }
 
     private void command(String component, Command.Action action, JsonNode... objects) {
-        loop.command(new Command(
+        loop.onCommand(new Command(
                 SHOP.component(component), new Stamp(1, ++seq), 1, action, 1, null, List.of(objects), true));
         threads.pass(1_000);
     }

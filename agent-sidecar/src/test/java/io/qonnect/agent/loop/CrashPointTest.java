@@ -12,8 +12,9 @@ import io.qonnect.agent.observe.WorkloadView;
 import io.qonnect.agent.reconcile.ComponentReconciler;
 import io.qonnect.agent.reconcile.InMemoryMemberApi;
 import io.qonnect.agent.reconcile.InMemoryMemberApi.Died;
-import io.qonnect.agent.reconcile.ObsoleteObjectFinder;
+import io.qonnect.agent.reconcile.api.KubeObjects;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
+import io.qonnect.agent.reconcile.prune.ObsoleteObjectFinder;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
@@ -120,9 +121,9 @@ class CrashPointTest {
                 threads.clock(),
                 Duration.ofMinutes(1));
         loop.remember(api.inventories());
-        loop.listed();
+        loop.onListed();
         for (Command command : commands) {
-            loop.command(command);
+            loop.onCommand(command);
             becomeAvailable(loop, command);
             threads.pass(60_000);
         }
@@ -131,7 +132,7 @@ class CrashPointTest {
 
     private static void becomeAvailable(AgentLoop loop, Command command) {
         ObjectOwner owner = OwnershipLabeler.owner(command.component());
-        ComponentReconciler.refs(command).stream()
+        KubeObjects.refsOf(command).stream()
                 .filter(ObsoleteObjectFinder::isWorkload)
                 .forEach(ref -> loop.watched()
                         .workload(new WorkloadView(
@@ -149,7 +150,7 @@ class CrashPointTest {
                                 "1",
                                 false,
                                 null)));
-        loop.changed(owner);
+        loop.onChanged(owner);
     }
 
     /** Returns what compaction leaves in a topic: the last command of each component. */

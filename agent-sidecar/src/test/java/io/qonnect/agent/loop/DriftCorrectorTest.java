@@ -34,8 +34,8 @@ class DriftCorrectorTest {
 
     @BeforeEach
     void applied() {
-        loop.listed();
-        loop.command(command(1, Command.Action.Run));
+        loop.onListed();
+        loop.onCommand(command(1, Command.Action.Run));
         see();
         reports.clear();
         api.writes().clear();
@@ -82,7 +82,7 @@ class DriftCorrectorTest {
     void ignoresObjectsReplacedByANewerCommand() {
         api.deletedByOthers(CONFIG);
 
-        loop.command(command(2, Command.Action.Run));
+        loop.onCommand(command(2, Command.Action.Run));
         threads.pass(1_000);
 
         assertThat(api.find(CONFIG)).isPresent();
@@ -100,7 +100,7 @@ class DriftCorrectorTest {
             loop.onObserved(second, ObjectFingerprint.of(api.changedByOthers(second, "operator", patch)));
         };
 
-        loop.command(command(2, Command.Action.Run, object(second), object(CONFIG)));
+        loop.onCommand(command(2, Command.Action.Run, object(second), object(CONFIG)));
         threads.pass(1_000);
 
         assertThat(api.find(second).orElseThrow().at("/data/value").asText()).isEqualTo("1");
@@ -119,7 +119,7 @@ class DriftCorrectorTest {
 
     @Test
     void ignoresRequestedDeletions() {
-        loop.command(command(2, Command.Action.Stop));
+        loop.onCommand(command(2, Command.Action.Stop));
         loop.onDeleted(CONFIG, Long.MAX_VALUE);
         threads.pass(600_000);
 
@@ -163,9 +163,9 @@ class DriftCorrectorTest {
         api.refuse(new ApiFailure(403, "Forbidden", "the policy denied the request"));
         AgentLoop next = AgentFixture.of(api, threads, recorded);
         next.remember(api.inventories());
-        next.listed();
+        next.onListed();
 
-        next.command(command(1, Command.Action.Run));
+        next.onCommand(command(1, Command.Action.Run));
         threads.pass(60_000);
 
         assertThat(reports).isNotEmpty().allMatch(r -> r.condition() != CopyCondition.Failed);
@@ -185,9 +185,9 @@ class DriftCorrectorTest {
         api.refuse(new ApiFailure(500, "InternalError", "failed calling webhook"));
         AgentLoop next = AgentFixture.of(api, threads, recorded);
         next.remember(api.inventories());
-        next.listed();
+        next.onListed();
 
-        next.command(command(1, Command.Action.Run));
+        next.onCommand(command(1, Command.Action.Run));
         threads.pass(3_600_000);
 
         assertThat(reports).isNotEmpty().allMatch(r -> r.condition() == CopyCondition.Available);
@@ -205,7 +205,7 @@ class DriftCorrectorTest {
     @Test
     void staysAvailableWhenAKindIsUninstalled() {
         ObjectRef monitor = new ObjectRef("monitoring.coreos.com/v1", "ServiceMonitor", "shop", "web");
-        loop.command(command(2, Command.Action.Run, object(CONFIG), object(monitor)));
+        loop.onCommand(command(2, Command.Action.Run, object(CONFIG), object(monitor)));
         loop.watched()
                 .object(new ObjectView(
                         monitor,
@@ -218,7 +218,7 @@ class DriftCorrectorTest {
                         null,
                         false,
                         null));
-        loop.changed(OwnershipLabeler.owner(WEB));
+        loop.onChanged(OwnershipLabeler.owner(WEB));
         threads.pass(1_000);
         assertThat(last().condition()).isEqualTo(CopyCondition.Available);
 
@@ -233,8 +233,8 @@ class DriftCorrectorTest {
 
         AgentLoop next = AgentFixture.of(api, threads, recorded);
         next.remember(api.inventories());
-        next.listed();
-        next.command(command(2, Command.Action.Run, object(CONFIG), object(monitor)));
+        next.onListed();
+        next.onCommand(command(2, Command.Action.Run, object(CONFIG), object(monitor)));
         assertThat(last().condition()).isEqualTo(CopyCondition.Available);
         assertThat(reports).extracting(ComponentReport::condition).doesNotContain(CopyCondition.Failed);
 
@@ -287,9 +287,9 @@ class DriftCorrectorTest {
         List<ComponentReport> before = List.copyOf(reports);
         AgentLoop next = AgentFixture.of(api, threads, recorded);
         next.remember(api.inventories());
-        next.listed();
+        next.onListed();
 
-        next.command(command(1, Command.Action.Run));
+        next.onCommand(command(1, Command.Action.Run));
 
         assertThat(live().at("/data/value").asText()).isEqualTo("1");
         assertThat(reports.subList(before.size(), reports.size())).anyMatch(r -> "DriftCorrected".equals(r.reason()));

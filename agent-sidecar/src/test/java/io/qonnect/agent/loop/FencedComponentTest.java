@@ -32,8 +32,8 @@ class FencedComponentTest {
 
     @Test
     void staysStoppedUntilTheNextCommand() {
-        loop.listed();
-        loop.command(command(1));
+        loop.onListed();
+        loop.onCommand(command(1));
         ObjectNode patch = FencedWorkloadMarker.stop(api.find(REF).orElseThrow(), "agent/7")
                 .orElseThrow();
         patch.withObject("/metadata").remove("resourceVersion");
@@ -45,7 +45,7 @@ class FencedComponentTest {
         assertThat(last().stamp()).isEqualTo(new Stamp(7, 1));
         assertThat(last().message()).startsWith("Deployment shop/web was stopped by the watchdog");
 
-        loop.command(command(2));
+        loop.onCommand(command(2));
         assertThat(replicas()).isEqualTo(2);
         assertThat(last().condition()).isNotEqualTo(CopyCondition.Fenced);
     }

@@ -33,14 +33,14 @@ class FinalizerTest {
 
     @BeforeEach
     void runs() {
-        loop.listed();
-        loop.command(command(1, Command.Action.Run));
+        loop.onListed();
+        loop.onCommand(command(1, Command.Action.Run));
         api.holdDeleted(HELD);
     }
 
     @Test
     void waitsWithoutWritesAndWithFewReads() {
-        loop.command(command(2, Command.Action.Run));
+        loop.onCommand(command(2, Command.Action.Run));
         api.writes().clear();
         threads.pass(10_000);
         assertThat(api.reads()).as("reads in ten seconds").isLessThan(120);
@@ -54,7 +54,7 @@ class FinalizerTest {
 
     @Test
     void reportsABlockedDeletionAfterAMinute() {
-        loop.command(command(2, Command.Action.Run));
+        loop.onCommand(command(2, Command.Action.Run));
         threads.pass(55_000);
         assertThat(last().condition()).isEqualTo(CopyCondition.Progressing);
 
@@ -72,7 +72,7 @@ class FinalizerTest {
 
     @Test
     void reportsABlockedDeletionOfAStoppedComponent() {
-        loop.command(command(2, Command.Action.Stop));
+        loop.onCommand(command(2, Command.Action.Stop));
         threads.pass(55_000);
         assertThat(last().reason()).isNull();
 
@@ -94,7 +94,7 @@ class FinalizerTest {
     void checksForUnseenPodsBeforeReportingGone() {
         api.deletedByOthers(HELD);
         api.pods.add(WEB);
-        loop.command(command(2, Command.Action.Stop));
+        loop.onCommand(command(2, Command.Action.Stop));
         threads.pass(30_000);
         assertThat(last().condition()).isEqualTo(CopyCondition.Progressing);
 
@@ -110,7 +110,7 @@ class FinalizerTest {
         PodView pod = new PodView(
                 OwnershipLabeler.owner(WEB), "web-1", "n1", "web", "", Resources.ZERO, false, true, true, null);
         loop.watched().pod(pod);
-        loop.command(command(2, Command.Action.Stop));
+        loop.onCommand(command(2, Command.Action.Stop));
         threads.pass(55_000);
         assertThat(last().reason()).isNull();
 
@@ -120,7 +120,7 @@ class FinalizerTest {
         assertThat(last().message()).isEqualTo("Pod shop/web-1 on node n1 is still there after more than a minute");
 
         loop.watched().podGone(pod.id());
-        loop.changed(pod.owner());
+        loop.onChanged(pod.owner());
         assertThat(last().condition()).isEqualTo(CopyCondition.Gone);
         assertThat(last().reason()).isNull();
     }

@@ -35,7 +35,7 @@ class FinishedJobTest {
 
     @BeforeEach
     void createTheJob() {
-        loop.command(run(1, 1, "v1"));
+        loop.onCommand(run(1, 1, "v1"));
         assertThat(last().condition()).as("not seen yet").isEqualTo(CopyCondition.Progressing);
     }
 
@@ -55,7 +55,7 @@ class FinishedJobTest {
         loop = AgentFixture.started(api, threads, reports);
         assertThat(last().condition()).isEqualTo(CopyCondition.Available);
         assertThat(last().completed()).isTrue();
-        loop.command(run(1, 1, "v1"));
+        loop.onCommand(run(1, 1, "v1"));
         threads.pass(60_000);
 
         assertThat(api.find(JOB)).isEmpty();
@@ -79,11 +79,11 @@ class FinishedJobTest {
     @Test
     void runsAgainOnlyIfAWishChangesIt() {
         taken();
-        loop.command(run(2, 1, "v1 at another address"));
-        loop.command(run(3, 2, "v1 at another address"));
+        loop.onCommand(run(2, 1, "v1 at another address"));
+        loop.onCommand(run(3, 2, "v1 at another address"));
         assertThat(api.find(JOB)).isEmpty();
 
-        loop.command(run(4, 3, "v2"));
+        loop.onCommand(run(4, 3, "v2"));
         assertThat(api.find(JOB)).isPresent();
         assertThat(last().condition()).isEqualTo(CopyCondition.Progressing);
     }
@@ -94,11 +94,11 @@ class FinishedJobTest {
      */
     @Test
     void keepsItsPodsWhenOnlyAddressesChange() {
-        loop.command(template(2, 2, "v1", "db.a"));
+        loop.onCommand(template(2, 2, "v1", "db.a"));
         threads.pass(1_000);
-        loop.command(template(3, 2, "v1", "db.b"));
-        loop.command(template(4, 3, "v1", "db.c"));
-        loop.command(template(4, 3, "v1", "db.c"));
+        loop.onCommand(template(3, 2, "v1", "db.b"));
+        loop.onCommand(template(4, 3, "v1", "db.c"));
+        loop.onCommand(template(4, 3, "v1", "db.c"));
 
         JsonNode job = api.find(JOB).orElseThrow();
         assertThat(job.at("/spec/template/text").asText()).isEqualTo("db.a");
@@ -110,11 +110,11 @@ class FinishedJobTest {
 
     @Test
     void isRecreatedWhenAWishChangesIt() {
-        loop.command(template(2, 2, "v1", "db.a"));
+        loop.onCommand(template(2, 2, "v1", "db.a"));
         threads.pass(1_000);
         String before = api.find(JOB).orElseThrow().at("/metadata/uid").asText();
 
-        loop.command(template(3, 3, "v2", "db.a v2"));
+        loop.onCommand(template(3, 3, "v2", "db.a v2"));
         threads.pass(1_000);
 
         JsonNode job = api.find(JOB).orElseThrow();
@@ -125,7 +125,7 @@ class FinishedJobTest {
     /** A running Job may have worked for hours, so it must not be deleted for a new version that the server refuses. */
     @Test
     void isNotDeletedForAnInvalidSuccessor() {
-        loop.command(template(2, 2, "v1", "db.a"));
+        loop.onCommand(template(2, 2, "v1", "db.a"));
         threads.pass(1_000);
         JsonNode before = api.find(JOB).orElseThrow();
 
@@ -133,7 +133,7 @@ class FinishedJobTest {
         ((ObjectNode) misspelt.objects().get(0).at("/spec/template"))
                 .putObject("spec")
                 .put("restartPolicy", "Always");
-        loop.command(misspelt);
+        loop.onCommand(misspelt);
         threads.pass(1_000);
 
         assertThat(api.find(JOB)).hasValue(before);
@@ -157,7 +157,7 @@ class FinishedJobTest {
         taken();
         loop = AgentFixture.started(api, threads, reports);
 
-        loop.command(run(2, 2, "v1"));
+        loop.onCommand(run(2, 2, "v1"));
         threads.pass(1_000);
         assertThat(last().stamp()).isEqualTo(new Stamp(7, 2));
         assertThat(last().completed()).isTrue();
@@ -170,7 +170,7 @@ class FinishedJobTest {
     @Test
     void losesItsResultWhenAWishChangesIt() {
         taken();
-        loop.command(run(2, 2, "v2"));
+        loop.onCommand(run(2, 2, "v2"));
         threads.pass(1_000);
 
         loop = AgentFixture.started(api, threads, reports);
@@ -182,10 +182,10 @@ class FinishedJobTest {
     /** A Job that was stopped must run again, because it may not have completed, and its results may be lost. */
     @Test
     void runsAgainAfterItWasStopped() {
-        loop.command(new Command(MIGRATION, new Stamp(7, 2), 1, Command.Action.Stop, 0, List.of()));
+        loop.onCommand(new Command(MIGRATION, new Stamp(7, 2), 1, Command.Action.Stop, 0, List.of()));
         assertThat(api.find(JOB)).isEmpty();
 
-        loop.command(run(3, 1, "v1"));
+        loop.onCommand(run(3, 1, "v1"));
 
         assertThat(api.find(JOB)).isPresent();
     }
@@ -198,7 +198,7 @@ class FinishedJobTest {
         gone();
         assertThat(last().condition()).isEqualTo(CopyCondition.Failed);
 
-        loop.command(run(2, 1, "v1 at another address"));
+        loop.onCommand(run(2, 1, "v1 at another address"));
         assertThat(last().stamp()).isEqualTo(new Stamp(7, 2));
         assertThat(last().condition()).isEqualTo(CopyCondition.Failed);
         assertThat(last().reason()).isEqualTo("BackoffLimitExceeded");
@@ -207,7 +207,7 @@ class FinishedJobTest {
         assertThat(last().condition()).as("after a restart").isEqualTo(CopyCondition.Failed);
         assertThat(last().message()).isEqualTo("migrate: it failed");
 
-        loop.command(run(3, 2, "v2"));
+        loop.onCommand(run(3, 2, "v2"));
         assertThat(last().condition()).as("made anew").isEqualTo(CopyCondition.Progressing);
     }
 
@@ -226,7 +226,7 @@ class FinishedJobTest {
         taken();
         loop.onDeleted(CONFIG, api.deletedByOthers(CONFIG));
         threads.pass(10_000);
-        loop.command(run(2, 1, "v1"));
+        loop.onCommand(run(2, 1, "v1"));
 
         assertThat(last().stamp()).isEqualTo(new Stamp(7, 2));
         assertThat(last().completed()).isTrue();
@@ -258,14 +258,14 @@ class FinishedJobTest {
         loop.watched()
                 .workload(new WorkloadView(
                         JOB, owner, stamp, false, true, wanted, 0, 0, 0, 0, complete, "", false, failure));
-        loop.changed(owner);
+        loop.onChanged(owner);
         threads.pass(1_000);
     }
 
     private void gone() {
         loop.watched().workloadGone(JOB);
         loop.onDeleted(JOB, api.deletedByOthers(JOB));
-        loop.changed(OwnershipLabeler.owner(MIGRATION));
+        loop.onChanged(OwnershipLabeler.owner(MIGRATION));
         threads.pass(1_000);
     }
 

@@ -20,10 +20,10 @@ class NamespaceCleanupTest {
 
     @Test
     void respectsRetryAfter() throws Exception {
-        loop.listed();
-        loop.command(command(1, Command.Action.Run));
+        loop.onListed();
+        loop.onCommand(command(1, Command.Action.Run));
         api.blind(true);
-        loop.command(command(2, Command.Action.Stop));
+        loop.onCommand(command(2, Command.Action.Stop));
         threads.pass(100);
         api.blind(false);
         api.refuse(new ApiFailure(429, "TooManyRequests", "please come again later", 7_000));

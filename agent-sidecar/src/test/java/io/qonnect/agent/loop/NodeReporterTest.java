@@ -16,16 +16,16 @@ class NodeReporterTest {
 
     @Test
     void mergesManyChangesIntoOneReportPerNode() {
-        nodes.seen(node("a"));
-        nodes.seen(node("b"));
-        nodes.listed();
+        nodes.onSeen(node("a"));
+        nodes.onSeen(node("b"));
+        nodes.onListed();
         threads.pass(1_000);
         assertThat(reports.nodes).containsExactly("a", "b");
 
         for (int i = 0; i < 100; i++) {
-            nodes.changed("a");
-            nodes.changed("b");
-            nodes.podsScheduled();
+            nodes.onChanged("a");
+            nodes.onChanged("b");
+            nodes.onPodsScheduled();
             threads.pass(1);
         }
         threads.pass(1_000);
@@ -34,27 +34,27 @@ class NodeReporterTest {
 
     @Test
     void reportsUnchangedNodesOnlyOnRequest() {
-        nodes.seen(node("a"));
-        nodes.listed();
+        nodes.onSeen(node("a"));
+        nodes.onListed();
         threads.pass(1_000);
-        nodes.changed("a");
+        nodes.onChanged("a");
         threads.pass(1_000);
         assertThat(reports.nodes).containsExactly("a");
 
-        nodes.podsScheduled();
+        nodes.onPodsScheduled();
         threads.pass(1_000);
-        nodes.changed("a");
+        nodes.onChanged("a");
         threads.pass(1_000);
         assertThat(reports.nodes).containsExactly("a", "a");
     }
 
     @Test
     void reportsAllNodesOnceTheyAreListed() {
-        nodes.seen(node("a"));
-        nodes.seen(node("b"));
+        nodes.onSeen(node("a"));
+        nodes.onSeen(node("b"));
         assertThat(reports.nodes).isEmpty();
 
-        nodes.listed();
+        nodes.onListed();
         assertThat(reports.nodes).containsExactly("a", "b");
     }
 
@@ -64,33 +64,33 @@ class NodeReporterTest {
      */
     @Test
     void ignoresNodesRemovedBeforeTheTakeover() {
-        nodes.seen(node("a"));
-        nodes.gone("a");
-        nodes.listed();
+        nodes.onSeen(node("a"));
+        nodes.onGone("a");
+        nodes.onListed();
         assertThat(reports.nodes).isEmpty();
     }
 
     @Test
     void reportsLatencyOnChangeAndOnceAMinute() {
-        nodes.seen(node("a"));
-        nodes.listed();
-        nodes.latency(OptionalDouble.empty());
+        nodes.onSeen(node("a"));
+        nodes.onListed();
+        nodes.onLatency(OptionalDouble.empty());
         threads.pass(1_000);
         assertThat(reports.nodes).hasSize(1);
 
         for (int second = 0; second < 50; second += 10) {
-            nodes.latency(OptionalDouble.of(12));
+            nodes.onLatency(OptionalDouble.of(12));
             threads.pass(10_000);
         }
         assertThat(reports.nodes).hasSize(2);
         assertThat(reports.latency).isEqualTo("12.000 ms measured");
 
         threads.pass(11_000);
-        nodes.latency(OptionalDouble.of(12));
+        nodes.onLatency(OptionalDouble.of(12));
         threads.pass(1_000);
         assertThat(reports.nodes).hasSize(3);
 
-        nodes.latency(OptionalDouble.empty());
+        nodes.onLatency(OptionalDouble.empty());
         threads.pass(1_000);
         assertThat(reports.nodes).hasSize(4);
         assertThat(reports.latency).isEmpty();
@@ -99,18 +99,18 @@ class NodeReporterTest {
     @Test
     void reportsOneOfManyNodesForAScheduledPod() {
         for (int i = 0; i < 500; i++) {
-            nodes.seen(node("node-" + i));
+            nodes.onSeen(node("node-" + i));
         }
-        nodes.listed();
+        nodes.onListed();
         reports.nodes.clear();
 
-        nodes.changed("node-7");
-        nodes.podsScheduled();
+        nodes.onChanged("node-7");
+        nodes.onPodsScheduled();
         threads.pass(1_000);
         assertThat(reports.nodes).containsExactly("node-7");
 
-        nodes.changed("removed");
-        nodes.podsScheduled();
+        nodes.onChanged("removed");
+        nodes.onPodsScheduled();
         threads.pass(1_000);
         assertThat(reports.nodes).containsExactly("node-7", "node-0");
     }

@@ -38,14 +38,14 @@ class ObjectOwnershipTransferTest {
     @Test
     void handsObjectsOverWithTheirUidAndPods() {
         Command old = run("old", 1, claim("data"), service("db"), deployment("db"));
-        loop.command(old);
+        loop.onCommand(old);
         JsonNode template = live(deployment("db")).at("/spec/template");
         api.writes().clear();
 
-        loop.command(run("db", 2, claim("data"), service("db"), deployment("db")));
+        loop.onCommand(run("db", 2, claim("data"), service("db"), deployment("db")));
         loop = AgentFixture.started(api, threads, reports);
-        loop.command(old);
-        loop.command(stop("old", 3, Command.Action.Stop, true));
+        loop.onCommand(old);
+        loop.onCommand(stop("old", 3, Command.Action.Stop, true));
         threads.pass(60_000);
 
         assertThat(api.writes()).noneMatch(write -> write.startsWith("delete"));
@@ -60,10 +60,10 @@ class ObjectOwnershipTransferTest {
      */
     @Test
     void takesNothingBackForALaterStampOfTheOldGeneration() {
-        loop.command(run("old", 1, service("db")));
-        loop.command(run("db", 2, service("db")));
+        loop.onCommand(run("old", 1, service("db")));
+        loop.onCommand(run("db", 2, service("db")));
 
-        loop.command(
+        loop.onCommand(
                 new Command(SHOP.component("old"), new Stamp(7, 3), 1, Command.Action.Run, 1, List.of(service("db"))));
 
         assertThat(OwnershipLabeler.ownerOf(live(service("db"))).component()).isEqualTo("db");
@@ -75,10 +75,10 @@ class ObjectOwnershipTransferTest {
      */
     @Test
     void takesNothingBackForALaterStampOfASkippedGeneration() {
-        loop.command(run("old", 1, service("db")));
-        loop.command(run("db", 3, service("db")));
+        loop.onCommand(run("old", 1, service("db")));
+        loop.onCommand(run("db", 3, service("db")));
 
-        loop.command(
+        loop.onCommand(
                 new Command(SHOP.component("old"), new Stamp(7, 4), 2, Command.Action.Run, 1, List.of(service("db"))));
 
         assertThat(OwnershipLabeler.ownerOf(live(service("db"))).component()).isEqualTo("db");
@@ -86,13 +86,13 @@ class ObjectOwnershipTransferTest {
 
     @Test
     void createsWhatAComponentOnceGaveUpWhenItReturnsToTheCluster() {
-        loop.command(run("old", 1, service("db")));
-        loop.command(run("db", 2, service("db")));
-        loop.command(stop("db", 3, Command.Action.Stop, true));
-        loop.command(stop("old", 4, Command.Action.Stop, false));
+        loop.onCommand(run("old", 1, service("db")));
+        loop.onCommand(run("db", 2, service("db")));
+        loop.onCommand(stop("db", 3, Command.Action.Stop, true));
+        loop.onCommand(stop("old", 4, Command.Action.Stop, false));
         threads.pass(5_000);
 
-        loop.command(
+        loop.onCommand(
                 new Command(SHOP.component("old"), new Stamp(7, 5), 4, Command.Action.Run, 1, List.of(service("db"))));
 
         assertThat(exists(service("db"))).isTrue();
@@ -106,21 +106,21 @@ class ObjectOwnershipTransferTest {
     void changesAKeptObjectOnlyUntilItsNewComponentHasIt() {
         ObjectNode changed = service("db");
         changed.withObject("/metadata/annotations").put("changed", "true");
-        loop.command(run("old", 1, service("db")));
-        loop.command(run("old", 2).withObjects(List.of(changed), List.of(), List.of("Service/db")));
+        loop.onCommand(run("old", 1, service("db")));
+        loop.onCommand(run("old", 2).withObjects(List.of(changed), List.of(), List.of("Service/db")));
         assertThat(live(changed).at("/metadata/annotations").has("changed")).isTrue();
 
-        loop.command(run("db", 3, service("db")));
-        loop.command(run("old", 4).withObjects(List.of(changed), List.of(), List.of("Service/db")));
+        loop.onCommand(run("db", 3, service("db")));
+        loop.onCommand(run("old", 4).withObjects(List.of(changed), List.of(), List.of("Service/db")));
 
         assertThat(OwnershipLabeler.ownerOf(live(changed)).component()).isEqualTo("db");
     }
 
     @Test
     void namesTheNewComponentInThePodsOnceTheyChangeAnyway() {
-        loop.command(run("old", 1, deployment("db")));
+        loop.onCommand(run("old", 1, deployment("db")));
 
-        loop.command(run("db", 2, deployment("db", "settings")));
+        loop.onCommand(run("db", 2, deployment("db", "settings")));
 
         assertThat(live(deployment("db"))
                         .at("/spec/template/metadata/labels")
@@ -131,7 +131,7 @@ class ObjectOwnershipTransferTest {
 
     @Test
     void doesNotWaitForThePodsOfAWorkloadThatWasHandedOver() {
-        loop.command(run("old", 1, deployment("db")));
+        loop.onCommand(run("old", 1, deployment("db")));
         ObjectNode pod = ShopObjects.object("v1", "Pod", "db-5d9-x");
         pod.withObject("/metadata")
                 .set(
@@ -147,8 +147,8 @@ class ObjectOwnershipTransferTest {
                 .put("name", "db-5d9");
         api.make(pod);
 
-        loop.command(run("db", 2, deployment("db")));
-        loop.command(stop("old", 3, Command.Action.Stop, true));
+        loop.onCommand(run("db", 2, deployment("db")));
+        loop.onCommand(stop("old", 3, Command.Action.Stop, true));
         threads.pass(5_000);
 
         assertThat(last("old").condition()).isEqualTo(CopyCondition.Gone);
@@ -156,20 +156,20 @@ class ObjectOwnershipTransferTest {
 
     @Test
     void doesNotRunAHandedJobAgain() {
-        loop.command(run("old", 1, job("fill")));
+        loop.onCommand(run("old", 1, job("fill")));
         api.deletedByOthers(ObjectRef.of(job("fill")));
 
-        loop.command(run("db", 2, job("fill")));
+        loop.onCommand(run("db", 2, job("fill")));
 
         assertThat(exists(job("fill"))).isFalse();
     }
 
     @Test
     void keepsWhatACommandHoldsForAnotherComponent() {
-        loop.command(run("shop", 1, configMap("own", "1"), claim("data")));
+        loop.onCommand(run("shop", 1, configMap("own", "1"), claim("data")));
 
         Command holding = run("shop", 2, configMap("own", "1"));
-        loop.command(holding.withObjects(holding.objects(), List.of(), List.of("PersistentVolumeClaim/data")));
+        loop.onCommand(holding.withObjects(holding.objects(), List.of(), List.of("PersistentVolumeClaim/data")));
         threads.pass(700_000);
 
         assertThat(exists(claim("data"))).isTrue();
@@ -177,17 +177,17 @@ class ObjectOwnershipTransferTest {
 
     @Test
     void removesASharedObjectWithItsLastUser() {
-        loop.command(run("web", 1, configMap("settings", "1")));
-        loop.command(sharing("worker", 2, configMap("settings", "2")));
-        loop.command(run("web", 1, configMap("settings", "1")));
+        loop.onCommand(run("web", 1, configMap("settings", "1")));
+        loop.onCommand(sharing("worker", 2, configMap("settings", "2")));
+        loop.onCommand(run("web", 1, configMap("settings", "1")));
         assertThat(live(configMap("settings", "")).at("/data/value").asText()).isEqualTo("2");
 
-        loop.command(stop("worker", 4, Command.Action.Stop, false));
+        loop.onCommand(stop("worker", 4, Command.Action.Stop, false));
         threads.pass(5_000);
         assertThat(OwnershipLabeler.ownerOf(live(configMap("settings", ""))).component())
                 .isEqualTo("web");
 
-        loop.command(stop("web", 3, Command.Action.Stop, false));
+        loop.onCommand(stop("web", 3, Command.Action.Stop, false));
         threads.pass(5_000);
         assertThat(exists(configMap("settings", ""))).isFalse();
     }
@@ -196,7 +196,7 @@ class ObjectOwnershipTransferTest {
     void usesASharedObjectThatTheClusterProvides() {
         api.make(configMap("settings", "theirs"));
 
-        loop.command(sharing("worker", 1, configMap("settings", "ours")));
+        loop.onCommand(sharing("worker", 1, configMap("settings", "ours")));
 
         assertThat(last("worker").condition()).isEqualTo(CopyCondition.Available);
         assertThat(live(configMap("settings", "")).at("/data/value").asText()).isEqualTo("theirs");
@@ -204,39 +204,39 @@ class ObjectOwnershipTransferTest {
 
     @Test
     void leavesWhatHelmsResourcePolicyKeepsAndTakesItBack() {
-        loop.command(run("db", 1, kept(claim("data")), kept(claim("old")), statefulSet("db")));
+        loop.onCommand(run("db", 1, kept(claim("data")), kept(claim("old")), statefulSet("db")));
         api.make(kept(claim("data-db-0")));
         JsonNode uid = live(claim("data")).at("/metadata/uid");
 
-        loop.command(run("db", 2, kept(claim("data")), statefulSet("db")));
-        loop.command(stop("db", 3, Command.Action.Stop, true));
+        loop.onCommand(run("db", 2, kept(claim("data")), statefulSet("db")));
+        loop.onCommand(stop("db", 3, Command.Action.Stop, true));
         threads.pass(60_000);
         assertThat(List.of(claim("data"), claim("old"), claim("data-db-0"))).allMatch(this::exists);
         assertThat(exists(statefulSet("db"))).isFalse();
         assertThat(last("db").condition()).isEqualTo(CopyCondition.Gone);
         assertThat(last("db").kept()).isNull();
 
-        loop.command(run("db", 4, kept(claim("data"))));
+        loop.onCommand(run("db", 4, kept(claim("data"))));
         assertThat(live(claim("data")).at("/metadata/uid")).isEqualTo(uid);
         assertThat(OwnershipLabeler.ownerOf(live(claim("data"))).component()).isEqualTo("db");
     }
 
     @Test
     void removesAKeptWorkloadWhenItsComponentMoves() {
-        loop.command(run("web", 1, kept(deployment("web"))));
+        loop.onCommand(run("web", 1, kept(deployment("web"))));
 
-        loop.command(stop("web", 2, Command.Action.Stop, false));
+        loop.onCommand(stop("web", 2, Command.Action.Stop, false));
 
         assertThat(exists(deployment("web"))).isFalse();
     }
 
     @Test
     void leavesEverythingRunningWhenOrphaned() {
-        loop.command(run("db", 1, claim("data"), statefulSet("db")));
+        loop.onCommand(run("db", 1, claim("data"), statefulSet("db")));
         api.make(claim("data-db-0"));
         api.writes().clear();
 
-        loop.command(stop("db", 2, Command.Action.Release, false));
+        loop.onCommand(stop("db", 2, Command.Action.Release, false));
         threads.pass(120_000);
 
         assertThat(api.writes()).noneMatch(write -> write.startsWith("delete"));
@@ -247,7 +247,7 @@ class ObjectOwnershipTransferTest {
 
     @Test
     void saysThatNothingWasAdopted() {
-        loop.command(new Command(
+        loop.onCommand(new Command(
                 SHOP.component("web"),
                 new Stamp(7, 1),
                 1,

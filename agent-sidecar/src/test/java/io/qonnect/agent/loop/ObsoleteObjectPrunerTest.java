@@ -44,9 +44,9 @@ class ObsoleteObjectPrunerTest {
 
     @BeforeEach
     void renameTheDeployment() {
-        loop.command(run(WEB, 1, OLD, OLD_CONFIG));
+        loop.onCommand(run(WEB, 1, OLD, OLD_CONFIG));
         serves(OLD, 1);
-        loop.command(run(WEB, 2, NEW));
+        loop.onCommand(run(WEB, 2, NEW));
         threads.pass(1_000);
         assertThat(isThere(NEW)).isTrue();
     }
@@ -78,7 +78,7 @@ class ObsoleteObjectPrunerTest {
         loop.watched().workload(workload(NEW, 2, 0));
         loop.watched().replicaSet(new ReplicaSetView("shop", "new-1", "new", "1"));
         loop.watched().pod(new PodView(OWNER, "new-1-a", "", "new-1", "", Resources.ZERO, false, false, false, issue));
-        loop.changed(OWNER);
+        loop.onChanged(OWNER);
         threads.pass(3_600_000);
         assertThat(isThere(OLD)).isTrue();
     }
@@ -86,7 +86,7 @@ class ObsoleteObjectPrunerTest {
     @Test
     void keepsTheServingDeploymentAfterARollback() {
         api.writes().clear();
-        loop.command(run(WEB, 3, OLD, OLD_CONFIG));
+        loop.onCommand(run(WEB, 3, OLD, OLD_CONFIG));
         assertThat(isThere(NEW)).isTrue();
         serves(OLD, 3);
 
@@ -97,7 +97,7 @@ class ObsoleteObjectPrunerTest {
     @Test
     void continuesAfterARestart() {
         loop = AgentFixture.started(api, threads, reports);
-        loop.command(run(WEB, 2, NEW));
+        loop.onCommand(run(WEB, 2, NEW));
         assertThat(isThere(OLD)).isTrue();
 
         serves(NEW, 2);
@@ -106,7 +106,7 @@ class ObsoleteObjectPrunerTest {
 
     @Test
     void removesEverythingWhenStopped() {
-        loop.command(new Command(WEB, new Stamp(7, 3), 3, Command.Action.Stop, 0, List.of()));
+        loop.onCommand(new Command(WEB, new Stamp(7, 3), 3, Command.Action.Stop, 0, List.of()));
 
         assertThat(isThere(OLD)).isFalse();
         assertThat(isThere(NEW)).isFalse();
@@ -119,7 +119,7 @@ class ObsoleteObjectPrunerTest {
      */
     @Test
     void releasesObjectsToAnotherComponent() {
-        loop.command(run(DB, 3, OLD_CONFIG));
+        loop.onCommand(run(DB, 3, OLD_CONFIG));
         threads.pass(10_000);
 
         assertThat(api.find(OLD_CONFIG).map(OwnershipLabeler::ownerOf)).contains(OwnershipLabeler.owner(DB));
@@ -140,7 +140,7 @@ class ObsoleteObjectPrunerTest {
 
     private void serves(ObjectRef ref, long seq) {
         loop.watched().workload(workload(ref, seq, 1));
-        loop.changed(OWNER);
+        loop.onChanged(OWNER);
     }
 
     private static WorkloadView workload(ObjectRef ref, long seq, int ready) {

@@ -47,7 +47,9 @@ class PassingStatesTest {
                         report.completed() || !report.workOrNone().runs().isEmpty());
     }
 
-    /** The steps are those of the kubelet and the Job controller, which counts a success before it sets the condition. */
+    /**
+     * The steps are those of the kubelet and the Job controller, which counts a success before it sets the condition.
+     */
     @Test
     void aJobOfTwoPartsStaysAvailableAndRunsUntilItIsComplete() {
         startJob();
@@ -84,7 +86,7 @@ class PassingStatesTest {
 
     @Test
     void aJobRunsBeforeTheWatchShowsIt() {
-        cluster.loop.command(run(1, JOB));
+        cluster.loop.onCommand(run(1, JOB));
 
         assertThat(cluster.report().workOrNone().runs()).hasSize(1);
     }
@@ -123,7 +125,7 @@ class PassingStatesTest {
         assertThat(cluster.reports.components).isEmpty();
 
         cluster.loop.watched().setListing("v1", "PersistentVolumeClaim", false);
-        cluster.loop.kindListed();
+        cluster.loop.onKindListed();
         assertThat(cluster.report().condition()).isEqualTo(CopyCondition.Available);
     }
 

@@ -30,12 +30,12 @@ class RefusedWishTest {
 
     @Test
     void countsThePodsOfThePreviousWish() {
-        loop.listed();
+        loop.onListed();
         run(1);
         loop.watched()
                 .workload(new WorkloadView(
                         DEPLOYMENT, OWNER, "7.1", false, true, 2, 2, 2, 2, 2, false, "1", false, null));
-        loop.changed(OWNER);
+        loop.onChanged(OWNER);
 
         api.refuse(new ApiFailure(422, "Invalid", "spec.template is wrong"));
         run(2);
@@ -53,6 +53,6 @@ class RefusedWishTest {
         object.put("apiVersion", "apps/v1").put("kind", "Deployment");
         object.putObject("metadata").put("name", "web").put("namespace", "shop");
         object.putObject("spec").put("revisionHistoryLimit", seq);
-        loop.command(new Command(WEB, new Stamp(7, seq), seq, Command.Action.Run, 1, List.of(object)));
+        loop.onCommand(new Command(WEB, new Stamp(7, seq), seq, Command.Action.Run, 1, List.of(object)));
     }
 }

@@ -52,7 +52,7 @@ class ScaleToZeroControllerTest {
 
     private void run(Command next) {
         command = next;
-        loop.command(next);
+        loop.onCommand(next);
         loop.watched()
                 .object(new ObjectView(
                         SCALER,
@@ -84,7 +84,7 @@ class ScaleToZeroControllerTest {
                         "",
                         false,
                         failure));
-        loop.changed(OWNER);
+        loop.onChanged(OWNER);
         threads.pass(3_000);
     }
 

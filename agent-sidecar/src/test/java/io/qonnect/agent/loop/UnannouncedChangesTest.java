@@ -42,7 +42,7 @@ class UnannouncedChangesTest {
                 .put("apiVersion", ref.apiVersion())
                 .put("kind", ref.kind());
         object.putObject("metadata").put("name", ref.name()).put("namespace", ref.namespace());
-        loop.command(new Command(METER, STAMP, 1, Command.Action.Run, 1, List.of(object)));
+        loop.onCommand(new Command(METER, STAMP, 1, Command.Action.Run, 1, List.of(object)));
         ObjectOwner owner = OwnershipLabeler.owner(METER);
         loop.watched()
                 .object(new ObjectView(
@@ -56,7 +56,7 @@ class UnannouncedChangesTest {
                         null,
                         false,
                         cronJob));
-        loop.changed(owner);
+        loop.onChanged(owner);
     }
 
     private void pod(boolean ready) {
@@ -77,7 +77,7 @@ class UnannouncedChangesTest {
                         trials,
                         null,
                         List.of()));
-        loop.changed(OF_PODS);
+        loop.onChanged(OF_PODS);
     }
 
     private ComponentReport last() {

@@ -47,7 +47,7 @@ class UnchangedClusterTest {
         loop.watched()
                 .workload(new WorkloadView(
                         DEPLOYMENT, OWNER, "7.1", deleting, true, 1, 1, 1, 1, 1, false, "", false, issue));
-        loop.changed(OWNER);
+        loop.onChanged(OWNER);
     }
 
     private ComponentReport last() {
@@ -58,7 +58,7 @@ class UnchangedClusterTest {
     @Test
     void becomesAvailableAfterTimeAlone() {
         loop.watched().setMinStability(Duration.ofSeconds(66));
-        loop.command(command(1, Command.Action.Run));
+        loop.onCommand(command(1, Command.Action.Run));
         loop.watched()
                 .pod(new PodView(
                         OWNER,
@@ -89,9 +89,9 @@ class UnchangedClusterTest {
     /** The report names the finalizer at once rather than after a minute. */
     @Test
     void namesTheFinalizerThatBlocksADeletion() {
-        loop.command(command(1, Command.Action.Run));
+        loop.onCommand(command(1, Command.Action.Run));
         api.holdDeleted(DEPLOYMENT);
-        loop.command(command(2, Command.Action.Run));
+        loop.onCommand(command(2, Command.Action.Run));
         HealthIssue held = new HealthIssue("Terminating", "Deployment shop/web is held by example.com/hold", false);
         seen(true, held);
 

@@ -11,9 +11,9 @@ import io.qonnect.agent.observe.ObjectOwner;
 import io.qonnect.agent.observe.ObservedCluster;
 import io.qonnect.agent.observe.PodView;
 import io.qonnect.agent.reconcile.ComponentReconciler;
-import io.qonnect.agent.reconcile.ExclusiveComponentWriteGuard;
 import io.qonnect.agent.reconcile.InMemoryMemberApi;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
+import io.qonnect.agent.reconcile.exclusive.ExclusiveComponentWriteGuard;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.report.ComponentReport;
@@ -30,8 +30,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * An agent with an in-memory cluster. The agent sees the objects through the production mappers, and a garbage collector
- * deletes the objects whose owners are gone.
+ * An agent with an in-memory cluster. The agent sees the objects through the production mappers, and a garbage
+ * collector deletes the objects whose owners are gone.
  */
 final class WatchedCluster {
     static final OwnershipLabeler LABELS = new OwnershipLabeler("qonnect");
@@ -52,7 +52,7 @@ final class WatchedCluster {
     WatchedCluster(Duration claimRetention) {
         this.claimRetention = claimRetention;
         this.loop = newAgent();
-        loop.listed();
+        loop.onListed();
     }
 
     private AgentLoop newAgent() {
@@ -81,12 +81,12 @@ final class WatchedCluster {
         watch();
         beforeFirstReport.accept(loop.watched());
         loop.remember(api.inventories());
-        loop.listed();
+        loop.onListed();
         Stream.of(commands).forEach(this::send);
     }
 
     void send(Command command) {
-        loop.command(command);
+        loop.onCommand(command);
         settle();
     }
 
@@ -217,7 +217,7 @@ final class WatchedCluster {
                 seen(ref, object);
             }
         });
-        before.values().stream().map(OwnershipLabeler::ownerOf).distinct().forEach(loop::changed);
+        before.values().stream().map(OwnershipLabeler::ownerOf).distinct().forEach(loop::onChanged);
     }
 
     private void seen(ObjectRef ref, JsonNode object) {
@@ -233,7 +233,7 @@ final class WatchedCluster {
             loop.watched().object(NonWorkloadViewMapper.view(object, ref.apiVersion(), ref.kind()));
         }
         loop.onObserved(ref, ObjectFingerprint.of(object));
-        loop.changed(owner);
+        loop.onChanged(owner);
     }
 
     private void gone(ObjectRef ref, JsonNode object) {

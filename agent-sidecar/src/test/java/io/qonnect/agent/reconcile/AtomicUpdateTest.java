@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.agent.inventory.ObjectRef;
-import io.qonnect.agent.reconcile.CommandOutcome.Phase;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
+import io.qonnect.agent.reconcile.command.CommandOutcome;
+import io.qonnect.agent.reconcile.command.CommandOutcome.Phase;
+import io.qonnect.agent.reconcile.command.ReconcileContext;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;

@@ -6,11 +6,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.agent.drift.AgentOwnedFields;
 import io.qonnect.agent.inventory.AppInventory;
 import io.qonnect.agent.inventory.ObjectRef;
-import io.qonnect.agent.kubernetes.KubeMemberClusterApi;
+import io.qonnect.agent.kubernetes.client.KubeHttpClient;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.agent.reconcile.api.MemberClusterApi;
 import io.qonnect.agent.reconcile.api.ObjectUpdateApi;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
+import io.qonnect.agent.reconcile.namespace.ApplicationNamespaceManager;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.record.Json;
@@ -626,7 +627,7 @@ public final class InMemoryMemberApi implements MemberClusterApi {
         write("delete Namespace " + name);
         namespaces.remove(name);
         labelled.remove(name);
-        if (name.equals(KubeMemberClusterApi.NAMESPACE)) {
+        if (name.equals(KubeHttpClient.AGENT_NAMESPACE)) {
             inventories.clear();
         }
         done();

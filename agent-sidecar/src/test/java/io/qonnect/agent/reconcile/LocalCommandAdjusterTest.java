@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
+import io.qonnect.agent.reconcile.command.CommandOutcome;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.decision.CronJobHandover;
 import io.qonnect.kb.name.ComponentKey;

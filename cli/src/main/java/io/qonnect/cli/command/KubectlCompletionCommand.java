@@ -1,6 +1,7 @@
 package io.qonnect.cli.command;
 
-import io.qonnect.cli.ExitCode;
+import io.qonnect.cli.command.base.BaseCommand;
+import io.qonnect.cli.console.ExitCode;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.AutoComplete;

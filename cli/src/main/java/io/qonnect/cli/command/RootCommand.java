@@ -1,6 +1,5 @@
 package io.qonnect.cli.command;
 
-import io.qonnect.cli.ExitCode;
 import io.qonnect.cli.command.admin.AclsCommand;
 import io.qonnect.cli.command.admin.AdoptEtcdCommand;
 import io.qonnect.cli.command.admin.BackupCommand;
@@ -14,6 +13,7 @@ import io.qonnect.cli.command.application.PauseCommand;
 import io.qonnect.cli.command.application.PublishCommand;
 import io.qonnect.cli.command.application.RollbackCommand;
 import io.qonnect.cli.command.application.UnpauseCommand;
+import io.qonnect.cli.command.base.BaseCommand;
 import io.qonnect.cli.command.cluster.CordonCommand;
 import io.qonnect.cli.command.cluster.DrainCommand;
 import io.qonnect.cli.command.cluster.JoinCommand;
@@ -30,6 +30,7 @@ import io.qonnect.cli.command.inspect.GetCommand;
 import io.qonnect.cli.command.inspect.LogsCommand;
 import io.qonnect.cli.command.inspect.SavingsReportCommand;
 import io.qonnect.cli.command.inspect.WhatIfCommand;
+import io.qonnect.cli.console.ExitCode;
 import java.util.List;
 import java.util.Set;
 import picocli.CommandLine.Command;

@@ -1,9 +1,10 @@
 package io.qonnect.cli.command;
 
-import io.qonnect.cli.ExitCode;
 import io.qonnect.cli.command.admin.SetTenantCommand;
 import io.qonnect.cli.command.application.SetQosCommand;
+import io.qonnect.cli.command.base.BaseCommand;
 import io.qonnect.cli.command.cluster.SetClusterCommand;
+import io.qonnect.cli.console.ExitCode;
 import picocli.CommandLine.Command;
 
 @Command(

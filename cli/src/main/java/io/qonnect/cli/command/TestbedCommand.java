@@ -1,5 +1,6 @@
 package io.qonnect.cli.command;
 
+import io.qonnect.cli.command.base.BaseCommand;
 import io.qonnect.client.RequestFailed;
 import picocli.CommandLine.Command;
 

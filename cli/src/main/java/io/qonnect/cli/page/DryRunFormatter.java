@@ -1,11 +1,11 @@
 package io.qonnect.cli.page;
 
+import io.qonnect.admission.change.ObjectDeletion;
 import io.qonnect.cli.render.Table;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.AppExplanation.ComponentExplanation;
 import io.qonnect.client.view.DryRunResult;
 import io.qonnect.client.view.DryRunResult.Place;
-import io.qonnect.kb.change.ObjectDeletion;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.score.ComponentScores;
 import java.util.LinkedHashMap;
@@ -49,7 +49,7 @@ public final class DryRunFormatter {
 
     /**
      * Returns the rejected clusters that come closest to fitting the component. The dry run lists these clusters
-     * itself, because {@code explain} only covers published application versions.
+     * itself, because {@code explain} only covers published wishes.
      */
     private static List<String> nearestRejections(ComponentExplanation component) {
         return Optional.ofNullable(component.scores()).map(ComponentScores::rejections).stream()

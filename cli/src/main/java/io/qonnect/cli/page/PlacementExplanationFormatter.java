@@ -1,5 +1,6 @@
 package io.qonnect.cli.page;
 
+import io.qonnect.admission.application.ApplicationReader;
 import io.qonnect.cli.render.LineWrapper;
 import io.qonnect.cli.render.Table;
 import io.qonnect.client.text.DisplayFormatter;
@@ -7,7 +8,6 @@ import io.qonnect.client.view.AppExplanation;
 import io.qonnect.client.view.AppExplanation.ComponentExplanation;
 import io.qonnect.kb.application.FormatConversion;
 import io.qonnect.kb.application.Objective;
-import io.qonnect.kb.application.reading.ApplicationReader;
 import io.qonnect.kb.cluster.FactState;
 import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.kb.score.ClusterRejection;

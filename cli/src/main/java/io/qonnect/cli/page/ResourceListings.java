@@ -3,6 +3,7 @@ package io.qonnect.cli.page;
 import static io.qonnect.cli.page.ResourceListing.column;
 import static io.qonnect.cli.page.ResourceListing.wide;
 
+import io.qonnect.admission.tenant.QuotaUsage;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.AppStatus;
 import io.qonnect.client.view.ClaimStatus;
@@ -15,7 +16,6 @@ import io.qonnect.client.view.QualifiedNames;
 import io.qonnect.client.view.TenantStatus;
 import io.qonnect.kb.cluster.ElasticCapacity;
 import io.qonnect.kb.report.ObjectNote;
-import io.qonnect.kb.tenant.QuotaUsage;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;
@@ -145,9 +145,9 @@ public final class ResourceListings {
     }
 
     /**
-     * Returns the listing of present and former leaders.
+     * Returns the listing of present and former leads.
      *
-     * @param leaseEpoch returns the epoch of the leader that holds the lease, see {@link LeadStatus#all}
+     * @param leaseEpoch returns the epoch of the lead that holds the lease, see {@link LeadStatus#all}
      */
     public static ResourceListing<LeadStatus> leads(Function<FederationView, @Nullable Long> leaseEpoch) {
         return new ResourceListing<>(

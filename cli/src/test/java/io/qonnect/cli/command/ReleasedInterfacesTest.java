@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.admission.application.ApplicationReader;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.ApplicationSpecHasher;
 import io.qonnect.kb.application.Wish;
-import io.qonnect.kb.application.reading.ApplicationReader;
 import io.qonnect.kb.reader.StrictDocumentParser;
 import io.qonnect.kb.record.Json;
 import java.io.IOException;
@@ -20,7 +20,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Checks the HTTP API, the definition of the resource and the resources of a hub against the releases that have them. */
+/**
+ * Checks the HTTP API, the definition of the resource and the resources of a hub against the releases that have them.
+ */
 class ReleasedInterfacesTest {
     private static final Set<String> PROSE = Set.of("description", "summary", "example", "examples");
 

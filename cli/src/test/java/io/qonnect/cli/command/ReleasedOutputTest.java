@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.qonnect.cli.ExitCode;
 import io.qonnect.cli.command.inspect.GetCommand;
 import io.qonnect.cli.command.inspect.GetCommand.ResourceType;
+import io.qonnect.cli.console.ExitCode;
 import io.qonnect.cli.page.ResourceListing;
 import io.qonnect.cli.page.ResourceListings;
 import io.qonnect.client.text.DisplayFormatter;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.admission.application.ApplicationReader;
 import io.qonnect.client.backup.Backup;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ApplicationSpecHasher;
-import io.qonnect.kb.application.reading.ApplicationReader;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.topic.Topics;
@@ -37,8 +37,8 @@ class ReleasedWishesTest {
     void rendersTheObjectsThatTheReleaseSent(Path release) throws IOException {
         FederationView view = view(release);
         OutputReconciler output = new OutputReconciler();
-        view.wishes().values().forEach(output::wish);
-        view.decisionState().decisions().values().forEach(decision -> output.decision(decision, null));
+        view.wishes().values().forEach(output::onWish);
+        view.decisionState().decisions().values().forEach(decision -> output.onDecision(decision, null));
         Map<String, List<JsonNode>> rendered = new TreeMap<>();
         for (ComponentOutputRecord record : output.next(Integer.MAX_VALUE)) {
             String cluster = record.cluster();

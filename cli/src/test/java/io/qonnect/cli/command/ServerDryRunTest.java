@@ -3,6 +3,10 @@ package io.qonnect.cli.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.admission.change.AdmissionResult;
+import io.qonnect.admission.change.ChangeAdmission;
+import io.qonnect.admission.change.ChangeRequest;
+import io.qonnect.admission.change.NamespaceState;
 import io.qonnect.cli.page.DryRunFormatter;
 import io.qonnect.cli.page.PlacementExplanationFormatter;
 import io.qonnect.client.dryrun.DryRunSnapshot;
@@ -17,11 +21,6 @@ import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.Dependency;
 import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.application.Wish;
-import io.qonnect.kb.application.reading.ApplicationReader;
-import io.qonnect.kb.change.AdmissionResult;
-import io.qonnect.kb.change.ChangeAdmission;
-import io.qonnect.kb.change.ChangeRequest;
-import io.qonnect.kb.change.NamespaceState;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.cluster.Tier;
@@ -45,9 +44,6 @@ import io.qonnect.kb.report.NetworkReport;
 import io.qonnect.kb.report.NodeReport;
 import io.qonnect.kb.report.Report;
 import io.qonnect.kb.topic.Topics;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -123,17 +119,6 @@ class ServerDryRunTest {
                 .outlook();
         assertThat(result.places()).containsExactly(new DryRunResult.Place("details", null, "fog-performance"));
         assertThat(result.deletions()).isEmpty();
-    }
-
-    @Test
-    void namesKindsThatItCannotCheck() throws IOException {
-        Path example = Path.of("../examples/camel-k/application.yaml");
-        assertThat(ServerDryRun.uncheckedKinds(ApplicationReader.read(Files.readAllBytes(example))
-                        .orElseThrow()
-                        .spec()))
-                .contains("Not looked at: which clusters serve Integration. Name them under placement.clusterAffinity"
-                        + " where not all do.");
-        assertThat(ServerDryRun.uncheckedKinds(Bookinfo.spec().build())).isEmpty();
     }
 
     @Test
@@ -224,10 +209,12 @@ class ServerDryRunTest {
                 Topics.DECISIONS,
                 "",
                 Decision.change(stamp, "t", "qonnect", Instant.EPOCH, "lead")
-                        .application(Bookinfo.KEY, generation)
+                        .application(Bookinfo.KEY)
+                        .generation(generation)
                         .copies(List.of(Copy.builder("details", cluster, CopyState.Serving, stamp)
                                 .generation(generation)
-                                .size(1, Bookinfo.REQUEST)
+                                .replicas(1)
+                                .request(Bookinfo.REQUEST)
                                 .wasAvailable(true)
                                 .build()))
                         .choices(List.of(new ClusterChoice("details", cluster, null, 1, List.of())))

@@ -2,10 +2,10 @@ package io.qonnect.cli.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.qonnect.admission.application.ApplicationReader;
 import io.qonnect.cli.Main;
 import io.qonnect.client.publish.ApplicationFileReader;
 import io.qonnect.client.publish.ApplicationFileReader.PreparedApplication;
-import io.qonnect.kb.application.reading.ApplicationReader;
 import io.qonnect.kb.reader.ReadResult;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -115,7 +115,8 @@ class AppDescriptionGoldenTest {
                 Map.of("fog-cost", AT));
         put(Topics.DECISIONS, Decision.barrier(new Stamp(5, 0), "t", "s", AT, "lead-1"));
         Decision decision = Decision.change(new Stamp(5, 1), "t", "s", AT, "lead-1")
-                .application(Bookinfo.KEY, 7)
+                .application(Bookinfo.KEY)
+                .generation(7)
                 .copies(List.of(copy("fog-energy", CopyState.Serving)))
                 .choices(List.of(placed("fog-energy")))
                 .moves(Map.of("details", new LastMove(AT, 25L, false)))
@@ -264,9 +265,11 @@ class AppDescriptionGoldenTest {
         put(Topics.APPLICATIONS, one().only(Objective.cost).exclusive());
         Copy copy = Copy.builder("details", "fog-cost", CopyState.Serving, new Stamp(5, 1))
                 .generation(7)
-                .size(1, Resources.ZERO)
+                .replicas(1)
+                .request(Resources.ZERO)
                 .reason("as decided")
-                .exclusive(30, new ReportPosition("i", 1))
+                .graceSeconds(30)
+                .lastReport(new ReportPosition("i", 1))
                 .build();
         decide(0, "WishChanged", placed("fog-cost"), copy);
         assertThat(AppDescriptionFormatter.text(view, Bookinfo.KEY, COMMANDS))
@@ -341,7 +344,8 @@ class AppDescriptionGoldenTest {
         put(
                 Topics.DECISIONS,
                 Decision.change(new Stamp(5, 2), "t", "s", AT, "lead-1")
-                        .application(Bookinfo.KEY, 7)
+                        .application(Bookinfo.KEY)
+                        .generation(7)
                         .copies(List.of(copy("fog-cost", CopyState.Serving)))
                         .pause(new Pause(AT, "ada"))
                         .build());
@@ -375,7 +379,8 @@ class AppDescriptionGoldenTest {
     private static Copy copy(String cluster, CopyState state) {
         return Copy.builder("details", cluster, state, new Stamp(5, 1))
                 .generation(7)
-                .size(1, Resources.ZERO)
+                .replicas(1)
+                .request(Resources.ZERO)
                 .reason("as decided")
                 .build();
     }
@@ -400,7 +405,8 @@ class AppDescriptionGoldenTest {
         put(
                 Topics.DECISIONS,
                 Decision.change(new Stamp(5, ++seq), "t", "s", AT.plusSeconds(second), "lead-1")
-                        .application(Bookinfo.KEY, 7)
+                        .application(Bookinfo.KEY)
+                        .generation(7)
                         .copies(copies)
                         .pending(pending)
                         .trigger(new DecisionTrigger(trigger, "it is so"))

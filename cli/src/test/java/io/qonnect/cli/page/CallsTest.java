@@ -96,7 +96,8 @@ class CallsTest {
         byCluster.forEach((cluster, component) -> {
             copies.add(Copy.builder(component.name(), cluster, CopyState.Serving, stamp)
                     .generation(1)
-                    .size(1, Resources.ZERO)
+                    .replicas(1)
+                    .request(Resources.ZERO)
                     .reason("")
                     .build());
             choices.add(new ClusterChoice(component.name(), cluster, null, 0, List.of()));
@@ -108,7 +109,8 @@ class CallsTest {
                 Topics.DECISIONS,
                 key.toString(),
                 Decision.change(stamp, "t", "s", Instant.EPOCH, "lead-1")
-                        .application(key, 1)
+                        .application(key)
+                        .generation(1)
                         .copies(copies)
                         .choices(choices)
                         .trigger(new DecisionTrigger("WishChanged", "generation 1"))

@@ -55,7 +55,8 @@ class DryRunResultTest {
         Copy old = copy("old", "edge-1");
         Copy ended = Copy.builder("old", "edge-1", CopyState.Retired, old.stamp())
                 .generation(1)
-                .size(1, Resources.ZERO)
+                .replicas(1)
+                .request(Resources.ZERO)
                 .wasAvailable(true)
                 .reason("no wish names it")
                 .build();
@@ -107,7 +108,8 @@ class DryRunResultTest {
 
     private static Decision decision(List<Copy> copies, List<ClusterChoice> choices, List<PendingComponent> pending) {
         return Decision.change(new Stamp(1, 1), "t", "qonnect", Instant.EPOCH, "lead")
-                .application(SHOP, 1)
+                .application(SHOP)
+                .generation(1)
                 .copies(copies)
                 .pending(pending)
                 .choices(choices)
@@ -133,7 +135,8 @@ class DryRunResultTest {
     private static Copy copy(String component, String cluster) {
         return Copy.builder(component, cluster, CopyState.Serving, new Stamp(1, 1))
                 .generation(1)
-                .size(1, Resources.ZERO)
+                .replicas(1)
+                .request(Resources.ZERO)
                 .wasAvailable(true)
                 .build();
     }

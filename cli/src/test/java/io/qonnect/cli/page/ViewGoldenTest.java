@@ -335,7 +335,8 @@ class ViewGoldenTest {
                 Topics.DECISIONS,
                 "bookinfo/bookinfo",
                 Decision.change(new Stamp(5, 1), "t", "s", AT, "lead-1")
-                        .application(Bookinfo.KEY, 9)
+                        .application(Bookinfo.KEY)
+                        .generation(9)
                         .deleted(true)
                         .copies(List.of(copy("details", "fog-cost", CopyState.Retired, 3, 1)))
                         .trigger(new DecisionTrigger("Deleted", "deleted"))
@@ -527,7 +528,8 @@ class ViewGoldenTest {
     private static Decision decision(
             long epoch, long seq, long generation, List<Copy> copies, List<PendingComponent> pending) {
         return Decision.change(new Stamp(epoch, seq), "t", "s", AT, "lead-1")
-                .application(Bookinfo.KEY, generation)
+                .application(Bookinfo.KEY)
+                .generation(generation)
                 .copies(copies)
                 .pending(pending)
                 .trigger(new DecisionTrigger("WishChanged", "generation " + generation))
@@ -540,7 +542,8 @@ class ViewGoldenTest {
     private static Copy copy(String component, String cluster, CopyState state, long generation, long seq) {
         return Copy.builder(component, cluster, state, new Stamp(5, seq))
                 .generation(generation)
-                .size(1, Resources.ZERO)
+                .replicas(1)
+                .request(Resources.ZERO)
                 .reason("as decided")
                 .build();
     }

@@ -1,10 +1,10 @@
 package io.qonnect.client.backtest;
 
+import io.qonnect.admission.application.ApplicationReader;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.Objective;
-import io.qonnect.kb.application.reading.ApplicationReader;
 import io.qonnect.kb.cluster.Capacity;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.Fact;
@@ -13,8 +13,8 @@ import io.qonnect.kb.cluster.Metric;
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.quantity.Amount;
-import io.qonnect.kb.quantity.LenientMetricValueParser;
 import io.qonnect.kb.quantity.ParsedQuantity;
+import io.qonnect.kb.reading.LenientMetricValueParser;
 import io.qonnect.kb.reading.Reading;
 import io.qonnect.kb.reading.ReadingSubject;
 import io.qonnect.kb.score.ScoreSheet;
@@ -22,13 +22,12 @@ import io.qonnect.planner.capacity.FreeCapacity;
 import io.qonnect.planner.selection.ClusterAvailability;
 import io.qonnect.planner.selection.ClusterSelector;
 import io.qonnect.planner.selection.CurrentPlacement;
+import io.qonnect.planner.selection.ExclusionReason;
 import io.qonnect.planner.selection.FailedPlacementAttempts;
 import io.qonnect.planner.selection.RemainingCapacity;
 import io.qonnect.planner.selection.SelectionResult;
 import io.qonnect.qos.reading.ReadingSeries;
-import io.qonnect.qos.sheet.ScoreRequest;
-import io.qonnect.qos.sheet.Scorer;
-import io.qonnect.qos.sheet.ScoringTimeContext;
+import io.qonnect.qos.score.ScoreCore;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -77,6 +76,7 @@ public final class BacktestPlacementSimulator {
     private final String unit;
     private final Duration moveTime;
     private final Application application;
+    private final ScoreCore score = new ScoreCore();
     private final List<ReadingSeries> series = new ArrayList<>();
 
     private BacktestPlacementSimulator(String metric, String unit, Duration moveTime) {
@@ -89,6 +89,7 @@ public final class BacktestPlacementSimulator {
         }
         application = ApplicationReader.read(APPLICATION.formatted(metric).getBytes(StandardCharsets.UTF_8))
                 .orElseThrow();
+        score.putWish(application.wish(1));
     }
 
     /**
@@ -159,15 +160,11 @@ public final class BacktestPlacementSimulator {
         List<ClusterProfile> profiles = IntStream.range(0, series.size())
                 .mapToObj(zone -> profile(zone, now))
                 .toList();
-        ScoreSheet sheet = Scorer.score(new ScoreRequest(
-                application.key(),
-                1,
-                spec,
-                profiles,
-                0,
-                present == null ? Map.of() : Map.of(component.name(), Set.of(present)),
-                Map.of(),
-                new ScoringTimeContext(now, Map.of(component.name(), moveTime), Map.of())));
+        score.advance(now);
+        profiles.forEach(profile -> score.loadProfile(profile, Set.of()));
+        score.place(
+                application.key().component(component.name()), present == null ? Set.of() : Set.of(present), moveTime);
+        ScoreSheet sheet = score.sheetOf(application.key());
         ClusterSelector selector = new ClusterSelector(
                 component,
                 sheet.components().get(0),

@@ -3,13 +3,14 @@ package io.qonnect.client.backup;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.admission.application.ApplicationReader;
+import io.qonnect.admission.tenant.TenantDocumentCodec;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.publish.ApplicationExporter;
 import io.qonnect.client.publish.StoredDocumentUpgrader;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.ApplicationSpec;
-import io.qonnect.kb.application.reading.ApplicationReader;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.reading.ClusterReader;
 import io.qonnect.kb.name.AppKey;
@@ -21,7 +22,6 @@ import io.qonnect.kb.record.ChangeHeaders;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.tenant.ClusterLimit;
 import io.qonnect.kb.tenant.Tenant;
-import io.qonnect.kb.tenant.TenantDocumentCodec;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -40,8 +40,9 @@ import org.jspecify.annotations.Nullable;
  * these topics and from the agents' reports.
  *
  * <p>A backup is a text with one JSON document per line. A header with the number of documents of each kind comes
- * first, then the registrations, then the applications as a user would publish them. Owners, tenants and the clusters to which these have confined applications are stored in
- * the header, so that an older version of QONNECT that does not know them can still restore everything else.
+ * first, then the registrations, then the applications as a user would publish them. Owners, tenants and the clusters
+ * to which these have confined applications are stored in the header, so that an older version of QONNECT that does not
+ * know them can still restore everything else.
  *
  * @param applications documents by application
  * @param owners the owners of those applications that have one

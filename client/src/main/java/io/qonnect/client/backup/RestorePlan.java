@@ -1,14 +1,14 @@
 package io.qonnect.client.backup;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.admission.application.ApplicationReader;
+import io.qonnect.admission.change.ChangeAdmission;
+import io.qonnect.admission.change.ChangeRequest;
+import io.qonnect.admission.change.NamespaceState;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.Wish;
-import io.qonnect.kb.application.reading.ApplicationReader;
-import io.qonnect.kb.change.ChangeAdmission;
-import io.qonnect.kb.change.ChangeRequest;
-import io.qonnect.kb.change.NamespaceState;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.reader.Problem;
 import io.qonnect.kb.reader.ReadResult;

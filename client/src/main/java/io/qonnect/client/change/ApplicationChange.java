@@ -1,14 +1,14 @@
 package io.qonnect.client.change;
 
+import io.qonnect.admission.application.ApplicationReader;
+import io.qonnect.admission.application.OrphanDeletionFormat;
+import io.qonnect.admission.change.ChangeRequest;
+import io.qonnect.admission.change.OwnerRelease;
 import io.qonnect.client.publish.ApplicationExporter;
 import io.qonnect.client.publish.StoredDocumentUpgrader;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.Objective;
-import io.qonnect.kb.application.reading.ApplicationReader;
-import io.qonnect.kb.application.reading.OrphanDeletionFormat;
-import io.qonnect.kb.change.ChangeRequest;
-import io.qonnect.kb.change.OwnerRelease;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.reader.ReadResult;
 import io.qonnect.kb.record.ChangeHeaders;
@@ -30,7 +30,8 @@ public record ApplicationChange(ChangeRequest request, byte @Nullable [] value) 
     }
 
     /**
-     * Returns the change that publishes a stored version again, or the problems of a version that the reader no longer accepts.
+     * Returns the change that publishes a stored version again, or the problems of a version that the reader no longer
+     * accepts.
      *
      * @param stored as {@link ApplicationExporter#written} returns it
      */

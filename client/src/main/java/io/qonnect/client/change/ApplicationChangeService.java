@@ -1,16 +1,16 @@
 package io.qonnect.client.change;
 
+import io.qonnect.admission.change.AdmissionResult;
+import io.qonnect.admission.change.ChangeAdmission;
+import io.qonnect.admission.change.ChangeRequest;
+import io.qonnect.admission.change.CurrentVersion;
+import io.qonnect.admission.change.NamespaceState;
 import io.qonnect.client.dryrun.DryRunSnapshot;
 import io.qonnect.client.dryrun.ServerDryRun;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.TenantLimitPredictor;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.Wish;
-import io.qonnect.kb.change.AdmissionResult;
-import io.qonnect.kb.change.ChangeAdmission;
-import io.qonnect.kb.change.ChangeRequest;
-import io.qonnect.kb.change.CurrentVersion;
-import io.qonnect.kb.change.NamespaceState;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.reader.Problem;
 import io.qonnect.kb.record.ChangeHeaders;
@@ -24,7 +24,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks, previews and sends changes of applications. The checks are those of Intake, which makes them again and may decide otherwise if another change arrives first. {@link SentChange#verdict} says what Intake has decided.
+ * Checks, previews and sends changes of applications. The checks are those of Intake, which makes them again and may
+ * decide otherwise if another change arrives first. {@link SentChange#verdict} says what Intake has decided.
  */
 public final class ApplicationChangeService {
     /** How the service reads a federation and writes to it. */
@@ -33,7 +34,8 @@ public final class ApplicationChangeService {
         <T> T read(Function<FederationView, T> query);
 
         /**
-         * Returns the state of an application's namespace after the records that still wait in {@code specs}; empty = the caller does not read that topic.
+         * Returns the state of an application's namespace after the records that still wait in {@code specs}; empty =
+         * the caller does not read that topic.
          */
         default Optional<NamespaceState> afterPendingRecords(AppKey application) {
             return Optional.empty();
@@ -79,7 +81,10 @@ public final class ApplicationChangeService {
                 : predict(request.withHeaders(request.headers().expecting(null)), Optional.empty());
     }
 
-    /** Whether a generation has been replaced for certain. Any other expectation may only be ahead of the view, and is left to Intake. */
+    /**
+     * Whether a generation has been replaced for certain. Any other expectation may only be ahead of the view, and is
+     * left to Intake.
+     */
     private boolean isOutdated(AppKey key, ExpectedGeneration expected) {
         Optional<Wish> current =
                 federation.read(view -> Optional.ofNullable(view.wishes().get(key)));
@@ -102,7 +107,10 @@ public final class ApplicationChangeService {
         return ChangeAdmission.decide(request, namespace, limits.tenant(), offset, clock.instant());
     }
 
-    /** Predicts what Intake does with a change if the application's owner makes it. Anybody may preview what only the owner may change. */
+    /**
+     * Predicts what Intake does with a change if the application's owner makes it. Anybody may preview what only the
+     * owner may change.
+     */
     public AdmissionResult checkAsOwner(ChangeRequest request) {
         Optional<String> owner =
                 federation.read(view -> Optional.ofNullable(view.wishes().get(request.key()))
@@ -122,7 +130,8 @@ public final class ApplicationChangeService {
     }
 
     /**
-     * Predicts where the components of a version would run. The view must have the topics that {@link DryRunSnapshot#reads} names.
+     * Predicts where the components of a version would run. The view must have the topics that
+     * {@link DryRunSnapshot#reads} names.
      *
      * @param admitted the result of a check that has passed
      */

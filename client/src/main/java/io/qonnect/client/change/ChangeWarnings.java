@@ -1,18 +1,18 @@
 package io.qonnect.client.change;
 
+import io.qonnect.admission.change.AdmissionResult;
+import io.qonnect.admission.change.CurrentVersion;
+import io.qonnect.admission.change.ObjectDeletion;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.PublishWarnings;
+import io.qonnect.client.view.UnroutedCallDetector;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ClusterAffinity;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.SharedObjectFinder;
 import io.qonnect.kb.application.Wish;
-import io.qonnect.kb.change.AdmissionResult;
-import io.qonnect.kb.change.CurrentVersion;
-import io.qonnect.kb.change.ObjectDeletion;
 import io.qonnect.kb.cluster.Resources;
-import io.qonnect.planner.connectivity.UnroutedCallDetector;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +40,10 @@ public final class ChangeWarnings {
         return warnings;
     }
 
-    /** Returns a sentence for each application from which a change takes objects, and for each object that the taker's pods need but leave behind. */
+    /**
+     * Returns a sentence for each application from which a change takes objects, and for each object that the taker's
+     * pods need but leave behind.
+     */
     public static List<String> ofHandovers(AdmissionResult admitted) {
         List<String> sentences = new ArrayList<>();
         Wish taker = admitted.wish();

@@ -1,13 +1,13 @@
 package io.qonnect.client.change;
 
+import io.qonnect.admission.change.ChangeAdmission;
+import io.qonnect.admission.change.ChangeRequest;
 import io.qonnect.client.view.ChangeVerdict;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.TenantLimitPredictor;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.Wish;
-import io.qonnect.kb.change.ChangeAdmission;
-import io.qonnect.kb.change.ChangeRequest;
 import io.qonnect.kb.event.EventReasons;
 import java.time.Duration;
 import java.time.Instant;

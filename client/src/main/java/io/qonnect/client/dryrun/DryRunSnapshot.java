@@ -1,11 +1,11 @@
 package io.qonnect.client.dryrun;
 
 import io.qonnect.client.RequestFailed;
+import io.qonnect.client.dryrun.simulation.ClusterRecords;
+import io.qonnect.client.dryrun.simulation.DryRunInput;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.kb.decision.DecisionLogReducer;
 import io.qonnect.kb.topic.Topics;
-import io.qonnect.planner.dryrun.ClusterRecords;
-import io.qonnect.planner.dryrun.DryRunInput;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;

@@ -1,23 +1,25 @@
 package io.qonnect.client.dryrun;
 
+import io.qonnect.admission.change.ObjectDeletion;
 import io.qonnect.client.RequestFailed;
+import io.qonnect.client.dryrun.simulation.ClusterRecords;
+import io.qonnect.client.dryrun.simulation.DryRunInput;
+import io.qonnect.client.dryrun.simulation.DryRunLead;
 import io.qonnect.client.view.DryRunResult;
 import io.qonnect.client.view.PublishWarnings;
+import io.qonnect.client.view.UnroutedCallDetector;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.ObjectIds;
 import io.qonnect.kb.application.Wish;
-import io.qonnect.kb.change.ObjectDeletion;
-import io.qonnect.kb.change.ObjectReplacement;
+import io.qonnect.kb.application.manifest.ObjectReplacement;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.name.AppKey;
-import io.qonnect.planner.connectivity.UnroutedCallDetector;
-import io.qonnect.planner.dryrun.DryRunInput;
-import io.qonnect.planner.dryrun.DryRunLead;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -26,8 +28,8 @@ import java.util.TreeSet;
 import java.util.function.BiPredicate;
 
 /**
- * Shows what publishing an application would change. Reads the same topics as the leader and decides locally by the
- * same rules; writes nothing and puts no load on the leader.
+ * Shows what publishing an application would change. Reads the same topics as the lead and decides locally by the same
+ * rules; writes nothing and puts no load on the lead.
  */
 public final class ServerDryRun {
     private final DryRunSnapshot state;
@@ -40,8 +42,10 @@ public final class ServerDryRun {
      * @param replacements objects that would be deleted and created again in place, and the consequences; one sentence
      *     each
      * @param unlinked Service calls that QONNECT does not route between clusters; one sentence each
+     * @param uncheckedKinds a sentence on custom kinds of which it is not known where they are served
      */
-    public record Result(DryRunResult outlook, List<String> replacements, List<String> unlinked) {}
+    public record Result(
+            DryRunResult outlook, List<String> replacements, List<String> unlinked, Optional<String> uncheckedKinds) {}
 
     public ServerDryRun(DryRunSnapshot state) {
         this.state = state;
@@ -76,7 +80,8 @@ public final class ServerDryRun {
                 withLosses(
                         inForce.map(spec -> result.withRemovals(spec, wanted)).orElse(result), givers),
                 inForce.map(spec -> replacements(spec, wanted, shareCluster)).orElse(List.of()),
-                UnroutedCallDetector.unlinked(application, wanted, input.wishes()));
+                UnroutedCallDetector.unlinked(application, wanted, input.wishes()),
+                uncheckedKinds(wanted, input.clusters().values()));
     }
 
     /** Adds what the givers lose without handing it over. */
@@ -89,10 +94,15 @@ public final class ServerDryRun {
     }
 
     /**
-     * Returns a note that lists the custom resource kinds in the spec, or empty if it has none. The note warns that a
-     * dry run does not check which clusters have their CRDs.
+     * Returns a note that lists the custom kinds in the spec, if the agent of some cluster does not report which kinds
+     * it serves. The dry run takes such a cluster to serve them.
      */
-    public static Optional<String> uncheckedKinds(ApplicationSpec wanted) {
+    static Optional<String> uncheckedKinds(ApplicationSpec wanted, Collection<ClusterRecords> clusters) {
+        if (clusters.stream()
+                .allMatch(cluster ->
+                        cluster.reports().stream().anyMatch(one -> one.report().api() != null))) {
+            return Optional.empty();
+        }
         Set<String> kinds = new TreeSet<>();
         wanted.components().stream()
                 .flatMap(component -> component.manifests().stream())
@@ -108,8 +118,8 @@ public final class ServerDryRun {
     /**
      * Returns a sentence for each object that would be deleted and created again in place.
      *
-     * @param shareCluster tests whether a component of the new application version would run in a cluster where a
-     *     component of the current version runs now
+     * @param shareCluster tests whether a component of the new wish would run in a cluster where a component of the
+     *     current version runs now
      */
     private static List<String> replacements(
             ApplicationSpec inForce, ApplicationSpec wanted, BiPredicate<ComponentSpec, ComponentSpec> shareCluster) {

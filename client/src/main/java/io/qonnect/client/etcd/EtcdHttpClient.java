@@ -3,7 +3,7 @@ package io.qonnect.client.etcd;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.client.RequestFailed;
-import io.qonnect.kb.access.etcd.EtcdConnectionSettings;
+import io.qonnect.connections.etcd.EtcdConnectionSettings;
 import io.qonnect.kb.record.Json;
 import java.io.IOException;
 import java.net.ConnectException;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.doctor.DiagnosisInput;
-import io.qonnect.kb.access.etcd.LeaderElectionKeys;
+import io.qonnect.connections.etcd.LeaderElectionKeys;
 import io.qonnect.kb.record.Json;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.qonnect.client.kafka;
 
 import io.qonnect.client.RequestFailed;
-import io.qonnect.kb.access.kafka.AuthFailureExplainer;
+import io.qonnect.connections.kafka.AuthFailureExplainer;
 import org.apache.kafka.common.KafkaException;
 
 /** Errors about Kafka brokers that cannot be reached or refuse the client. */

@@ -1,9 +1,9 @@
 package io.qonnect.client.kafka;
 
 import io.qonnect.client.doctor.DiagnosisInput;
-import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
+import io.qonnect.connections.kafka.KafkaConnectionSettings;
+import io.qonnect.connections.kafka.topics.GroupBacklog;
 import io.qonnect.kb.topic.Topics;
-import io.qonnect.kb.topic.kafka.GroupBacklog;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;

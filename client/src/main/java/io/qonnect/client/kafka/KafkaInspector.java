@@ -1,12 +1,12 @@
 package io.qonnect.client.kafka;
 
 import io.qonnect.client.doctor.DiagnosisInput;
-import io.qonnect.kb.access.kafka.AuthFailureExplainer;
-import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
+import io.qonnect.connections.kafka.AuthFailureExplainer;
+import io.qonnect.connections.kafka.KafkaConnectionSettings;
+import io.qonnect.connections.kafka.topics.TopicAdmin;
 import io.qonnect.kb.topic.TopicFinding;
 import io.qonnect.kb.topic.TopicSpec;
 import io.qonnect.kb.topic.Topics;
-import io.qonnect.kb.topic.kafka.TopicAdmin;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -2,10 +2,10 @@ package io.qonnect.client.kafka;
 
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.SuggestedCommandFormatter;
-import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
+import io.qonnect.connections.kafka.KafkaConnectionSettings;
+import io.qonnect.connections.kafka.topics.ProducerOrderingConfig;
 import io.qonnect.kb.record.ChangeHeaders;
 import io.qonnect.kb.record.RecordHeaders;
-import io.qonnect.kb.topic.kafka.ProducerOrderingConfig;
 import io.qonnect.telemetry.Traces;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

@@ -3,7 +3,7 @@ package io.qonnect.client.kafka;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.TopicRecord;
-import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
+import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.reading.ClusterReader;
 import io.qonnect.kb.reader.ReadResult;

@@ -1,13 +1,13 @@
 package io.qonnect.client.kafka;
 
 import io.qonnect.client.RequestFailed;
-import io.qonnect.kb.access.EnvironmentReader;
-import io.qonnect.kb.access.kafka.AuthFailureExplainer;
-import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
-import io.qonnect.kb.topic.ApplicationTopicPartitionCount;
+import io.qonnect.connections.EnvironmentReader;
+import io.qonnect.connections.PartitionCountSetting;
+import io.qonnect.connections.kafka.AuthFailureExplainer;
+import io.qonnect.connections.kafka.KafkaConnectionSettings;
+import io.qonnect.connections.kafka.topics.TopicAdmin;
 import io.qonnect.kb.topic.TopicSpec;
 import io.qonnect.kb.topic.Topics;
-import io.qonnect.kb.topic.kafka.TopicAdmin;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +29,7 @@ public final class RequiredTopicCreator {
      */
     public static List<TopicSpec> sharedTopics(Map<String, String> environment) {
         List<String> problems = new ArrayList<>();
-        int partitions = ApplicationTopicPartitionCount.configured(new EnvironmentReader(environment, problems));
+        int partitions = PartitionCountSetting.read(new EnvironmentReader(environment, problems));
         if (!problems.isEmpty()) {
             throw RequestFailed.usage(String.join(" ", problems));
         }

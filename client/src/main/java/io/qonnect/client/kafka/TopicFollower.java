@@ -2,10 +2,10 @@ package io.qonnect.client.kafka;
 
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.view.TopicRecord;
-import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
+import io.qonnect.connections.kafka.KafkaConnectionSettings;
+import io.qonnect.connections.kafka.topics.PartitionRewinder;
+import io.qonnect.connections.kafka.topics.SizeLimitedConsumer;
 import io.qonnect.kb.record.RecordHeaders;
-import io.qonnect.kb.topic.kafka.PartitionRewinder;
-import io.qonnect.kb.topic.kafka.SizeLimitedConsumer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;

@@ -4,7 +4,7 @@ import io.qonnect.client.RequestFailed;
 import io.qonnect.client.SuggestedCommandFormatter;
 import io.qonnect.client.history.Savings;
 import io.qonnect.client.history.SavingsAggregator;
-import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
+import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.topic.Topics;
 import java.time.Instant;

@@ -2,6 +2,8 @@ package io.qonnect.client.publish;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.admission.application.ApplicationReader;
+import io.qonnect.admission.application.EntryFieldWriter;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.TenantLimitPredictor;
 import io.qonnect.kb.application.ApplicationSpec;
@@ -9,14 +11,12 @@ import io.qonnect.kb.application.ClusterAffinity;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.Constraint;
 import io.qonnect.kb.application.Dependency;
-import io.qonnect.kb.application.EntryPointFieldWriter;
-import io.qonnect.kb.application.EntryPointSplitter;
+import io.qonnect.kb.application.EntrySplitter;
 import io.qonnect.kb.application.IgnoredFields;
 import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.application.QosSpec;
 import io.qonnect.kb.application.ServiceLevel;
 import io.qonnect.kb.application.Wish;
-import io.qonnect.kb.application.reading.ApplicationReader;
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.record.Json;
@@ -27,13 +27,15 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts an accepted application spec to an Application document, without what Intake has derived. Accepting the document under the same tenant gives the same spec, with bit-identical weights.
+ * Converts an accepted wish to an Application document, without what Intake has derived. Accepting the document under
+ * the same tenant gives the same spec, with bit-identical weights.
  */
 public final class ApplicationExporter {
     private ApplicationExporter() {}
 
     /**
-     * Returns the spec of a version that is no deletion, prepared for export. An earlier release did not record which cluster names a tenant's limit had added, and the tenant helps to tell them.
+     * Returns the spec of a version that is no deletion, prepared for export. An earlier release did not record which
+     * cluster names a tenant's limit had added, and the tenant helps to tell them.
      */
     public static ApplicationSpec written(FederationView view, Wish wish) {
         return written(view, wish.application(), wish.wanted().orElseThrow());
@@ -59,18 +61,16 @@ public final class ApplicationExporter {
         ObjectNode document = head(key);
         ObjectNode body = document.putObject("spec");
         ArrayNode components = body.putArray("components");
-        spec.components().stream()
-                .filter(c -> !EntryPointSplitter.isSplitOff(c))
-                .forEach(c -> {
-                    ObjectNode at = components.addObject();
-                    component(at, c);
-                    EntryPointFieldWriter.write(at, spec, c);
-                });
+        spec.components().stream().filter(c -> !EntrySplitter.isSplitOff(c)).forEach(c -> {
+            ObjectNode at = components.addObject();
+            writeComponent(at, c);
+            EntryFieldWriter.write(at, spec, c);
+        });
         if (!spec.claims().isEmpty()) {
             ObjectNode claims = body.putObject("claims");
             spec.claims().forEach((name, policy) -> claims.put(name, policy.name()));
         }
-        qos(body.putObject("qos"), spec.qos(), weights);
+        writeQos(body.putObject("qos"), spec.qos(), weights);
         ObjectNode failover =
                 body.putObject("failover").put("fencing", spec.fencing().name());
         failover.putObject("cluster").put("tolerationSeconds", spec.tolerationSeconds());
@@ -92,16 +92,16 @@ public final class ApplicationExporter {
     }
 
     /** Writes a component. Replicas and requests are not written, since they are part of the workloads. */
-    private static void component(ObjectNode at, ComponentSpec component) {
+    private static void writeComponent(ObjectNode at, ComponentSpec component) {
         at.put("name", component.name());
         if (!component.tiers().isEmpty()) {
-            texts(at, "tier", component.tiers().stream().map(Tier::name).toList());
+            writeTexts(at, "tier", component.tiers().stream().map(Tier::name).toList());
         }
         if (!component.connectivity().isEmpty()
                 || !component.foreignServices().isEmpty()
                 || !component.addresses().isEmpty()) {
             ArrayNode edges = at.putArray("connectivity");
-            component.connectivity().forEach(e -> edge(edges.addObject(), e));
+            component.connectivity().forEach(e -> writeEdge(edges.addObject(), e));
             component
                     .foreignServices()
                     .forEach(service -> edges.addObject()
@@ -113,7 +113,7 @@ public final class ApplicationExporter {
         }
         ClusterAffinity affinity = component.affinity().asWritten();
         if (!affinity.equals(ClusterAffinity.ANY)) {
-            affinity(at.putObject("placement").putObject("clusterAffinity"), affinity);
+            writeAffinity(at.putObject("placement").putObject("clusterAffinity"), affinity);
         }
         if (component.startDeadlineSeconds() != null) {
             at.put("startDeadline", component.startDeadlineSeconds() + "s");
@@ -123,34 +123,34 @@ public final class ApplicationExporter {
         }
         ServiceLevel level = component.serviceLevel();
         if (level != null) {
-            serviceLevel(at.putObject("serviceLevel"), level);
+            writeServiceLevel(at.putObject("serviceLevel"), level);
         }
         component
                 .ignoreDifferences()
                 .forEach(fields ->
-                        ignoredFields(at.withArray("ignoreDifferences").addObject(), fields));
+                        writeIgnoredFields(at.withArray("ignoreDifferences").addObject(), fields));
         at.putArray("manifests").addAll(GeneratedServiceRemover.remove(component.manifests()));
     }
 
-    private static void ignoredFields(ObjectNode at, IgnoredFields fields) {
+    private static void writeIgnoredFields(ObjectNode at, IgnoredFields fields) {
         at.put("kind", fields.kind());
         if (fields.name() != null) {
             at.put("name", fields.name());
         }
-        texts(at, "jsonPointers", fields.jsonPointers());
+        writeTexts(at, "jsonPointers", fields.jsonPointers());
         if (fields.onMove() != IgnoredFields.OnMove.Wait) {
             at.put("onMove", fields.onMove().name());
         }
     }
 
-    private static void serviceLevel(ObjectNode at, ServiceLevel level) {
+    private static void writeServiceLevel(ObjectNode at, ServiceLevel level) {
         level.limits()
                 .forEach((metric, limit) ->
                         at.put(ServiceLevel.FIELDS.get(metric), ServiceLevel.formatExact(metric, limit)));
         at.put("window", level.window());
     }
 
-    private static void edge(ObjectNode at, Dependency dependency) {
+    private static void writeEdge(ObjectNode at, Dependency dependency) {
         limit(
                 at.put("target", dependency.target())
                         .put("service", dependency.service())
@@ -164,29 +164,29 @@ public final class ApplicationExporter {
         }
     }
 
-    private static void affinity(ObjectNode at, ClusterAffinity affinity) {
-        texts(at, "clusterNames", affinity.clusterNames());
+    private static void writeAffinity(ObjectNode at, ClusterAffinity affinity) {
+        writeTexts(at, "clusterNames", affinity.clusterNames());
         if (!affinity.matchLabels().isEmpty()) {
             ObjectNode labels = at.putObject("labelSelector").putObject("matchLabels");
             affinity.matchLabels().forEach(labels::put);
         }
-        texts(at, "exclude", affinity.exclude());
+        writeTexts(at, "exclude", affinity.exclude());
     }
 
-    private static void texts(ObjectNode at, String field, List<String> texts) {
+    private static void writeTexts(ObjectNode at, String field, List<String> texts) {
         if (!texts.isEmpty()) {
             ArrayNode list = at.putArray(field);
             texts.forEach(list::add);
         }
     }
 
-    private static void qos(ObjectNode at, QosSpec qos, Map<Objective, Double> weights) {
+    private static void writeQos(ObjectNode at, QosSpec qos, Map<Objective, Double> weights) {
         ObjectNode all = at.putObject("weights");
         weights.forEach((objective, weight) -> all.put(objective.name(), weight));
         at.put("algorithm", qos.algorithm().name());
         if (!qos.constraints().isEmpty()) {
             ArrayNode constraints = at.putArray("constraints");
-            qos.constraints().forEach(c -> constraint(constraints.addObject(), c));
+            qos.constraints().forEach(c -> writeConstraint(constraints.addObject(), c));
         }
         if (!qos.moreIsBetter().isEmpty()) {
             qos.moreIsBetter().forEach(at.putArray("moreIsBetter")::add);
@@ -194,7 +194,7 @@ public final class ApplicationExporter {
         at.put("whenUnknown", qos.whenUnknown().name());
     }
 
-    private static void constraint(ObjectNode at, Constraint constraint) {
+    private static void writeConstraint(ObjectNode at, Constraint constraint) {
         at.put("metric", constraint.metric())
                 .put("op", constraint.op().name())
                 .put("value", constraint.text())

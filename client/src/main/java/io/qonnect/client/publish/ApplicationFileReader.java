@@ -2,10 +2,10 @@ package io.qonnect.client.publish;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.admission.application.ApplicationReader;
+import io.qonnect.admission.application.ManifestFileInliner;
+import io.qonnect.admission.application.PaperFormatFileInliner;
 import io.qonnect.kb.application.Application;
-import io.qonnect.kb.application.reading.ApplicationReader;
-import io.qonnect.kb.application.reading.ManifestFileInliner;
-import io.qonnect.kb.application.reading.PaperFormatFileInliner;
 import io.qonnect.kb.reader.AmbiguousScalarDetector;
 import io.qonnect.kb.reader.DocumentParseResult;
 import io.qonnect.kb.reader.ErrorCodes;

@@ -1,7 +1,7 @@
 package io.qonnect.client.publish;
 
-import io.qonnect.kb.application.reading.ApplicationReader;
-import io.qonnect.kb.application.reading.PaperFormatConverter;
+import io.qonnect.admission.application.ApplicationReader;
+import io.qonnect.admission.application.PaperFormatConverter;
 import io.qonnect.kb.name.DnsLabel;
 import io.qonnect.kb.reader.LocatedValue;
 import io.qonnect.kb.reader.StrictDocumentParser;

@@ -1,5 +1,6 @@
 package io.qonnect.client.publish;
 
+import io.qonnect.client.publish.rendering.ManifestObjects;
 import io.qonnect.kb.reader.ErrorCodes;
 import io.qonnect.kb.reader.LocatedValue;
 import io.qonnect.kb.reader.Problem;

@@ -2,9 +2,12 @@ package io.qonnect.client.publish;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.admission.application.ManifestFileInliner;
 import io.qonnect.client.publish.ApplicationFileReader.PreparedApplication;
+import io.qonnect.client.publish.helm.HelmHookFilter;
+import io.qonnect.client.publish.rendering.ManifestObjects;
 import io.qonnect.kb.application.Objective;
-import io.qonnect.kb.application.reading.ManifestFileInliner;
+import io.qonnect.kb.builder.RecordStyle;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.reader.DocumentParseResult;
 import io.qonnect.kb.reader.LocatedValue;
@@ -19,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import org.immutables.value.Value;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,8 +35,10 @@ import org.jspecify.annotations.Nullable;
  * @param without kinds of objects to leave out
  * @param hooks what to do with Helm's hooks; null = refuse the hooks that depend on Helm's order of execution
  * @param clusters the only clusters that the application may run in; empty = all
- * @param entry what happens to the application's entry point (such as an Ingress) in a move; null = not specified
+ * @param entry what happens to the application's entry (such as an Ingress) in a move; null = not specified
  */
+@Value.Builder
+@RecordStyle
 public record ManifestApplicationFactory(
         AppKey key,
         List<String> tiers,
@@ -40,7 +46,8 @@ public record ManifestApplicationFactory(
         List<String> without,
         HelmHookFilter.@Nullable HookPolicy hooks,
         List<String> clusters,
-        @Nullable String entry) {
+        @Nullable String entry)
+        implements WithManifestApplicationFactory {
 
     /** Maps paths in the generated document to the command line options that fill them. */
     private static final Map<String, String> OPTIONS = Map.of(
@@ -63,14 +70,6 @@ public record ManifestApplicationFactory(
             List<String> without,
             HelmHookFilter.@Nullable HookPolicy hooks) {
         this(key, tiers, weights, without, hooks, List.of(), null);
-    }
-
-    public ManifestApplicationFactory withClusters(List<String> names) {
-        return new ManifestApplicationFactory(key, tiers, weights, without, hooks, names, entry);
-    }
-
-    public ManifestApplicationFactory withEntry(@Nullable String policy) {
-        return new ManifestApplicationFactory(key, tiers, weights, without, hooks, clusters, policy);
     }
 
     /** Returns the application, or all of its problems. */

@@ -1,9 +1,10 @@
 package io.qonnect.client.publish;
 
-import io.qonnect.client.publish.rendering.Chart;
-import io.qonnect.client.publish.rendering.KustomizationRenderer;
+import io.qonnect.client.publish.helm.Chart;
+import io.qonnect.client.publish.kustomize.KustomizationRenderer;
+import io.qonnect.client.publish.rendering.ManifestObjects;
 import io.qonnect.client.publish.rendering.RenderedManifests;
-import io.qonnect.kb.kubernetes.SecretValueRedactor;
+import io.qonnect.kb.application.manifest.SecretValueRedactor;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.reader.AmbiguousScalarDetector;
 import io.qonnect.kb.reader.LocatedValue;

@@ -1,6 +1,7 @@
 package io.qonnect.client.publish;
 
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.qonnect.client.publish.rendering.ManifestObjects;
 import io.qonnect.kb.reader.LocatedValue;
 import io.qonnect.kb.reader.SafeText;
 import java.util.ArrayList;

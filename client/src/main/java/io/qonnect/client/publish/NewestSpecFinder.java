@@ -1,15 +1,15 @@
 package io.qonnect.client.publish;
 
+import io.qonnect.admission.application.ApplicationReader;
+import io.qonnect.admission.change.ChangeAdmission;
+import io.qonnect.admission.change.ChangeRequest;
+import io.qonnect.admission.change.CurrentVersion;
+import io.qonnect.admission.change.NamespaceState;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.TenantLimitPredictor;
 import io.qonnect.client.view.TopicRecord;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.Wish;
-import io.qonnect.kb.application.reading.ApplicationReader;
-import io.qonnect.kb.change.ChangeAdmission;
-import io.qonnect.kb.change.ChangeRequest;
-import io.qonnect.kb.change.CurrentVersion;
-import io.qonnect.kb.change.NamespaceState;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.DnsLabel;
 import io.qonnect.kb.reader.DocumentParseResult;
@@ -35,7 +35,7 @@ public final class NewestSpecFinder {
     /**
      * Returns the first offset that may have a record of the application that is not accepted yet.
      *
-     * @param view contains the accepted application versions
+     * @param view contains the accepted wishes
      */
     public static long firstPendingOffset(FederationView view, AppKey key) {
         Wish wish = view.wishes().get(key);
@@ -72,7 +72,7 @@ public final class NewestSpecFinder {
     /**
      * Returns the newest version of the application.
      *
-     * @param view contains the accepted application versions, the tenants and the refused records
+     * @param view contains the accepted wishes, the tenants and the refused records
      * @param records records of the {@code specs} topic from {@link #firstPendingOffset} on, oldest first
      */
     public static NewestSpec newest(FederationView view, AppKey key, List<TopicRecord> records) {
@@ -126,7 +126,8 @@ public final class NewestSpecFinder {
     }
 
     /**
-     * Returns what a record asks for; empty = it is invalid, or no change of an application. The record's headers are not known, so it is assumed to have any right that it needs.
+     * Returns what a record asks for; empty = it is invalid, or no change of an application. The record's headers are
+     * not known, so it is assumed to have any right that it needs.
      */
     private static Optional<ChangeRequest> request(TopicRecord entry) {
         ChangeHeaders headers = ChangeHeaders.NONE.takingOver(true);
@@ -146,7 +147,10 @@ public final class NewestSpecFinder {
                 .map(AppKey::parse);
     }
 
-    /** Whether a record may belong to an application of the namespace. A record without a key may belong to any application. */
+    /**
+     * Whether a record may belong to an application of the namespace. A record without a key may belong to any
+     * application.
+     */
     private static boolean mayBeIn(String namespace, TopicRecord entry) {
         String key = entry.key();
         return key == null

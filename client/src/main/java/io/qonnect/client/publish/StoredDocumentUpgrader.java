@@ -3,19 +3,22 @@ package io.qonnect.client.publish;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.qonnect.kb.application.EntryPointSpec;
+import io.qonnect.kb.application.EntrySpec;
 import io.qonnect.kb.application.manifest.ToolMarks;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Prepares the document of a stored version for publishing it again. Earlier releases applied objects that Argo CD or Flux are told to skip, or to run only at a deletion or failure. The reader now leaves such objects out, which would delete a claim or refuse the version.
+ * Prepares the document of a stored version for publishing it again. Earlier releases applied objects that Argo CD or
+ * Flux are told to skip, or to run only at a deletion or failure. The reader now leaves such objects out, which would
+ * delete a claim or refuse the version.
  */
 public final class StoredDocumentUpgrader {
     private StoredDocumentUpgrader() {}
 
     /**
-     * Returns a copy in which such an object has lost its mark, so that it stays in the application. A marked Job is left out instead, because running it again may wipe data.
+     * Returns a copy in which such an object has lost its mark, so that it stays in the application. A marked Job is
+     * left out instead, because running it again may wipe data.
      */
     public static ObjectNode upgrade(ObjectNode stored) {
         ObjectNode document = stored.deepCopy();
@@ -38,7 +41,7 @@ public final class StoredDocumentUpgrader {
         }
         // backups of earlier releases name a tenant's first cluster here, which the reader refuses
         if (component.path("entry") instanceof ObjectNode entry
-                && entry.path("policy").asText().equals(EntryPointSpec.Policy.Follows.name())) {
+                && entry.path("policy").asText().equals(EntrySpec.Policy.Follows.name())) {
             entry.remove("cluster");
         }
     }

@@ -1,6 +1,6 @@
 package io.qonnect.client.rights;
 
-import io.qonnect.kb.application.reading.manifest.AllowedKind;
+import io.qonnect.admission.manifest.AllowedKind;
 import io.qonnect.kb.link.ConnectivityDriverType;
 import io.qonnect.kb.link.LinkObjectKind;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.qonnect.client.versions;
 
+import io.qonnect.admission.change.CompressedWish;
 import io.qonnect.kb.application.Wish;
-import io.qonnect.kb.change.CompressedWish;
 
 /** A version of an application as compressed JSON. A gateway holds ten per application, and rarely reads them. */
 final class CompressedApplicationVersion {
@@ -9,9 +9,9 @@ final class CompressedApplicationVersion {
     private final CompressedWish packed;
 
     /**
-     * Compresses an application version.
+     * Compresses a wish.
      *
-     * @param json the application version as valid JSON
+     * @param json the wish as valid JSON
      */
     CompressedApplicationVersion(ApplicationVersionMetadata version, byte[] json) {
 

@@ -2,9 +2,9 @@ package io.qonnect.client.versions;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.admission.change.SecretValue;
 import io.qonnect.client.publish.ApplicationExporter;
 import io.qonnect.kb.application.ApplicationSpec;
-import io.qonnect.kb.change.SecretValue;
 import io.qonnect.kb.name.AppKey;
 import java.util.HashMap;
 import java.util.Map;

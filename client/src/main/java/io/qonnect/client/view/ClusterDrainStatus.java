@@ -67,15 +67,15 @@ public final class ClusterDrainStatus {
                 .allMatch(e -> isReplaced(e)
                         || isDone(e)
                         || (e.copy.state() == CopyState.Stranded
-                                && (e.copy.heard() != null
+                                && (e.copy.lastReport() != null
                                         || pending(e)
                                                 .filter(PlacementBlockers::isPinnedByData)
                                                 .isPresent())));
     }
 
     /**
-     * Returns whether the component only awaits removal from this cluster. This includes a draining entry point, such
-     * as an Ingress, whose DNS name has already passed to another cluster.
+     * Returns whether the component only awaits removal from this cluster. This includes a draining entry, such as an
+     * Ingress, whose DNS name has already passed to another cluster.
      */
     private static boolean isReplaced(PlacedCopy entry) {
         return entry.copy.state() == CopyState.Retired
@@ -150,7 +150,7 @@ public final class ClusterDrainStatus {
 
     /**
      * Returns a sentence about the running Jobs that keep a component in this cluster, or empty if there are none. The
-     * agent's last report is used even if it predates the leader's latest decision, because the Jobs keep running.
+     * agent's last report is used even if it predates the lead's latest decision, because the Jobs keep running.
      */
     private Optional<String> awaitedJob(PlacedCopy entry) {
         return pending(entry)
@@ -161,7 +161,9 @@ public final class ClusterDrainStatus {
                         .map(DisplayFormatter::plain));
     }
 
-    /** Whether the copy does not leave by itself: no other cluster can take it, or a hold lasts until somebody ends it. */
+    /**
+     * Whether the copy does not leave by itself: no other cluster can take it, or a hold lasts until somebody ends it.
+     */
     private boolean stuck(PlacedCopy entry) {
         return entry.copy.state().runs()
                 && !entry.decision.deleted()

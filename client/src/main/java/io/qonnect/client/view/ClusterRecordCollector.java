@@ -1,9 +1,9 @@
 package io.qonnect.client.view;
 
+import io.qonnect.client.dryrun.simulation.ClusterRecords;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.report.Report;
-import io.qonnect.planner.dryrun.ClusterRecords;
 import io.qonnect.qos.filter.ProfileChange;
 import java.time.Instant;
 import java.util.LinkedHashMap;

@@ -1,31 +1,19 @@
 package io.qonnect.client.view;
 
-import io.qonnect.kb.application.ApplicationSpec;
-import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.RankingAlgorithm;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.cluster.Fact;
 import io.qonnect.kb.decision.ClusterChoice;
-import io.qonnect.kb.decision.Copy;
-import io.qonnect.kb.decision.CopyState;
-import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.kb.score.ScoreSheet;
 import io.qonnect.qos.explain.PlacementExplainer;
-import io.qonnect.qos.sheet.ScoreRequest;
-import io.qonnect.qos.sheet.Scorer;
-import io.qonnect.qos.sheet.ScoringTimeContext;
-import java.time.Duration;
+import io.qonnect.qos.score.ScoreCore;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * Scores clusters for an application with the current metric values, which may have changed since its clusters were
@@ -49,41 +37,28 @@ final class CurrentScoreCalculator {
     static ScoreSheet of(FederationView view, ScoreSheet sheet, Instant now) {
         AppKey key = sheet.application();
         Wish wish = view.wishes().get(key);
-        ApplicationSpec spec = wish == null || wish.generation() != sheet.generation() ? null : wish.spec();
+
         boolean readings = view.profiles().values().stream()
                 .flatMap(profile -> profile.facts().values().stream())
                 .anyMatch(Fact::isReading);
-        if (spec == null || !readings || sheet.components().stream().allMatch(scores -> scores.offers() == null)) {
+        if (wish == null
+                || wish.deleted()
+                || wish.generation() != sheet.generation()
+                || !readings
+                || sheet.components().stream().allMatch(scores -> scores.offers() == null)) {
             return sheet;
         }
-        Map<String, Set<String>> present = new HashMap<>();
-        Map<String, Duration> moveTimes = new HashMap<>();
-        Decision decision = view.decisionState().decision(key).orElse(null);
-        if (decision != null) {
-            for (ComponentSpec component : spec.components()) {
-                present.put(
-                        component.name(),
-                        decision.copiesOf(component.name()).stream()
-                                .filter(copy -> copy.state() != CopyState.Retired)
-                                .map(Copy::cluster)
-                                .collect(Collectors.toSet()));
-                Optional.ofNullable(decision.lastMove(component.name()).seconds())
-                        .ifPresent(seconds -> moveTimes.put(component.name(), Duration.ofSeconds(seconds)));
-            }
-        }
-        return Scorer.score(new ScoreRequest(
-                key,
-                sheet.generation(),
-                spec,
-                view.profiles().values(),
-                sheet.profileOffset(),
-                present,
-                Map.of(),
-                new ScoringTimeContext(now, moveTimes, Map.of())));
+        ScoreCore core = new ScoreCore();
+        core.advanceProfileOffset(sheet.profileOffset());
+        core.advance(now);
+        core.putWish(wish);
+        view.profiles().values().forEach(profile -> core.loadProfile(profile, Set.of()));
+        view.decisionState().decision(key).ifPresent(decision -> core.putDecision(key, decision));
+        return core.sheetOf(key);
     }
 
     /**
-     * Returns sentences that update the leader's original reasons for choosing a cluster, for example that the scores
+     * Returns sentences that update the lead's original reasons for choosing a cluster, for example that the scores
      * have changed or are now tied.
      */
     static List<String> remarks(ClusterChoice choice, ComponentScores scores, RankingAlgorithm algorithm) {
@@ -99,8 +74,8 @@ final class CurrentScoreCalculator {
             sentences.add("The values have changed since this choice. Now "
                     + PlacementExplainer.of(scores, choice.cluster()).get(0));
         } else if (!choice.why().isEmpty() && isTied(scores, choice.cluster())) {
-            // the leader's reasons may not mention the tie: the other cluster may have caught up since, or may have
-            // been full when the leader chose
+            // the lead's reasons may not mention the tie: the other cluster may have caught up since, or may have
+            // been full when the lead chose
             String present = PlacementExplainer.of(scores, choice.cluster()).get(0);
             if (!choice.why().contains(present)) {
                 sentences.add("By the present scores, " + present);

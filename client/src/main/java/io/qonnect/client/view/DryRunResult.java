@@ -1,8 +1,8 @@
 package io.qonnect.client.view;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.qonnect.admission.change.ObjectDeletion;
 import io.qonnect.kb.application.ApplicationSpec;
-import io.qonnect.kb.change.ObjectDeletion;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
@@ -10,7 +10,6 @@ import io.qonnect.kb.decision.PendingComponent;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.kb.score.ScoreSheet;
-import io.qonnect.planner.connectivity.UnroutedCallDetector;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,12 +17,12 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of a dry run: what an application version would change if it were published now.
+ * The result of a dry run: what a wish would change if it were published now.
  *
  * @param application {@code ns/name}
  * @param places the place of each component in the order of the spec, followed by components that would be removed
  * @param explanation the reasons
- * @param deletions the objects that the application version no longer lists, volume claims first
+ * @param deletions the objects that the wish no longer lists, volume claims first
  * @param endedCalls the calls that would no longer be routed between clusters, a sentence for each Service
  */
 public record DryRunResult(
@@ -65,10 +64,10 @@ public record DryRunResult(
             @Nullable String then) {}
 
     /**
-     * Creates the result from the decision that the leader would make.
+     * Creates the result from the decision that the lead would make.
      *
      * @param before the present decision; empty = the application is new
-     * @param sheet the score sheet of the application version
+     * @param sheet the score sheet of the wish
      */
     public static DryRunResult of(Optional<Decision> before, Decision after, ScoreSheet sheet) {
         List<String> wanted =
@@ -94,9 +93,9 @@ public record DryRunResult(
     }
 
     /**
-     * Returns the cluster in which a component would run after the decision. The leader's choice names that cluster
-     * even if the new copy cannot start until the old copy has ended. A component for which no cluster fits stays in
-     * its present cluster.
+     * Returns the cluster in which a component would run after the decision. The lead's choice names that cluster even
+     * if the new copy cannot start until the old copy has ended. A component for which no cluster fits stays in its
+     * present cluster.
      */
     private static @Nullable String then(Decision decision, String component) {
         boolean pending =

@@ -1,5 +1,6 @@
 package io.qonnect.client.view;
 
+import io.qonnect.client.dryrun.simulation.ClusterRecords;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.ClusterRegistration;
@@ -20,7 +21,6 @@ import io.qonnect.kb.report.Report;
 import io.qonnect.kb.score.ScoreSheet;
 import io.qonnect.kb.tenant.Tenant;
 import io.qonnect.kb.topic.Topics;
-import io.qonnect.planner.dryrun.ClusterRecords;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -96,8 +96,8 @@ public final class FederationView {
 
     /**
      * Discards the state built from the {@code decisions} topic when records of it were deleted before they were read.
-     * Reading the remaining records rebuilds that state, because the leader repeats all current decisions before it
-     * trims the topic. Does nothing for other topics.
+     * Reading the remaining records rebuilds that state, because the lead repeats all current decisions before it trims
+     * the topic. Does nothing for other topics.
      */
     public void onRecordsLost(String topic) {
         if (topic.equals(Topics.DECISIONS)) {
@@ -208,7 +208,7 @@ public final class FederationView {
 
     /**
      * Counts a decision that a later one replaces, from its header fields alone. Skipping it entirely would leave a gap
-     * in the leader's sequence numbers.
+     * in the lead's sequence numbers.
      */
     void acceptSuperseded(long offset, Decision header) {
         verdicts.merge(reducer.accept(offset, header), 1L, Long::sum);
@@ -262,7 +262,7 @@ public final class FederationView {
         return reducer;
     }
 
-    /** Returns who was leader and when, according to the {@code decisions} topic, oldest first. */
+    /** Returns who was lead and when, according to the {@code decisions} topic, oldest first. */
     public List<LeadTermCollector.Term> terms() {
         return terms.all();
     }
@@ -320,7 +320,7 @@ public final class FederationView {
 
     /**
      * Returns how many records of the {@code decisions} topic had the given outcome, such as {@code StaleEpoch} for
-     * those that were ignored because a former leader wrote them.
+     * those that were ignored because a former lead wrote them.
      */
     public long refused(DecisionLogReducer.Verdict verdict) {
         return verdicts.getOrDefault(verdict, 0L);

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * the history of moves. Not thread safe.
  */
 public final class LatestDecisionFilter implements Consumer<TopicRecord> {
-    /** The fields that decide whether a record of the decision log takes effect. Leaders write these fields first. */
+    /** The fields that decide whether a record of the decision log takes effect. Leads write these fields first. */
     private static final Set<String> HEADER =
             Set.of("kind", "epoch", "seq", "term", "systemId", "at", "lead", "application");
 
@@ -126,7 +126,8 @@ public final class LatestDecisionFilter implements Consumer<TopicRecord> {
                         field.apply("systemId"),
                         Instant.parse(field.apply("at")),
                         field.apply("lead"))
-                .application(AppKey.parse(field.apply("application")), 0)
+                .application(AppKey.parse(field.apply("application")))
+                .generation(0)
                 .build();
     }
 }

@@ -1,15 +1,13 @@
 package io.qonnect.client.view;
 
-import io.qonnect.client.publish.IngressAddressWarnings;
+import io.qonnect.admission.application.ToolMarkRemarks;
+import io.qonnect.admission.change.ObjectDeletion;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.ObjectIds;
 import io.qonnect.kb.application.SharedObjectFinder;
-import io.qonnect.kb.application.ToolMarkRemarks;
 import io.qonnect.kb.application.Wish;
-import io.qonnect.kb.change.ObjectDeletion;
 import io.qonnect.kb.name.AppKey;
-import io.qonnect.planner.connectivity.UnroutedCallDetector;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -69,7 +67,8 @@ public final class PublishWarnings {
     }
 
     /**
-     * Returns a warning for each deleted claim that an agent still keeps, and whose data {@code spec} would get by listing the claim anew.
+     * Returns a warning for each deleted claim that an agent still keeps, and whose data {@code spec} would get by
+     * listing the claim anew.
      *
      * @param view has the applications and the agents' reports
      */

@@ -11,7 +11,6 @@ import io.qonnect.kb.decision.ProviderBinding;
 import io.qonnect.kb.link.ServiceRoute;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.planner.connectivity.CallGraph;
-import io.qonnect.planner.connectivity.UnroutedCallDetector;
 import io.qonnect.planner.connectivity.driver.ProvidedService;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -35,7 +35,7 @@ record ServiceReachabilityCheck(
         FederationView view, AppKey key, Decision decision, ApplicationSpec spec, CallGraph graph) {
 
     /**
-     * Returns a check of the application's newest spec and placement; empty = the application is deleted, or the leader
+     * Returns a check of the application's newest spec and placement; empty = the application is deleted, or the lead
      * has not decided on it yet.
      */
     static Optional<ServiceReachabilityCheck> of(FederationView view, AppKey key) {
@@ -59,8 +59,8 @@ record ServiceReachabilityCheck(
     }
 
     /**
-     * Returns whether a component may pass traffic on to a Service's pods. That is the case if it has an entry point,
-     * such as an Ingress, or if its manifests contain the Service itself.
+     * Returns whether a component may pass traffic on to a Service's pods. That is the case if it has an entry, such as
+     * an Ingress, or if its manifests contain the Service itself.
      */
     boolean forwardsCalls(ComponentSpec component, ProvidedService service) {
         return component.entry() != null || graph.lists(component.name(), service);
@@ -108,7 +108,8 @@ record ServiceReachabilityCheck(
                 ? decision.copy(provider.name(), from) != null
                 : !(dropped.isPresent() && route.cluster().equals(chosen))
                         && reachability.whyUnreachable(service, from, route, 1).isEmpty();
-        return new Call(caller.component(), from, name, to, way, obstacle, isCalling && obstacle != null && !arrives);
+        boolean callsFail = isCalling && obstacle != null && !arrives;
+        return new Call(caller.component(), from, name, to, way, obstacle, callsFail);
     }
 
     private Optional<String> dropped(

@@ -1,6 +1,6 @@
 package io.qonnect.client.view;
 
-import io.qonnect.kb.tenant.QuotaUsage;
+import io.qonnect.admission.tenant.QuotaUsage;
 import io.qonnect.kb.tenant.Tenant;
 import java.util.List;
 

@@ -12,7 +12,8 @@ import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.kb.score.MoveProposals;
 import io.qonnect.qos.explain.PlacementExplainer;
-import io.qonnect.qos.explain.RelativeGainCalculator;
+import io.qonnect.qos.gain.MinimumGain;
+import io.qonnect.qos.gain.RelativeGainCalculator;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Objects;
@@ -110,7 +111,7 @@ final class ClusterRankingExplainer {
         }
         boolean sameRank = CandidateCluster.RANK.compare(offer, present) == 0;
         double gain = RelativeGainCalculator.percent(offer, present);
-        if (sameRank && gain < spec.minImprovementPercent()) {
+        if (sameRank && !MinimumGain.of(spec).isReachedBy(gain)) {
             return "a move would bring " + RelativeGainCalculator.text(gain) + ", and needs "
                     + new Amount(spec.minImprovementPercent(), "%").text() + ".";
         }

@@ -2,6 +2,7 @@ package io.qonnect.client.whatif;
 
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.dryrun.DryRunSnapshot;
+import io.qonnect.client.dryrun.simulation.DryRunInput;
 import io.qonnect.client.view.PublishWarnings;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSpec;
@@ -12,7 +13,6 @@ import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.kb.score.ScoreTerm;
-import io.qonnect.planner.dryrun.DryRunInput;
 import io.qonnect.qos.filter.RejectionCode;
 import io.qonnect.qos.objective.AmountFormatter;
 import io.qonnect.qos.sheet.Scorer;

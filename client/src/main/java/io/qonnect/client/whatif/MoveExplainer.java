@@ -1,12 +1,12 @@
 package io.qonnect.client.whatif;
 
+import io.qonnect.client.dryrun.simulation.ClusterRecords;
+import io.qonnect.client.dryrun.simulation.DryRunInput;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.name.AppKey;
-import io.qonnect.planner.dryrun.ClusterRecords;
-import io.qonnect.planner.dryrun.DryRunInput;
 import io.qonnect.qos.filter.ClusterFilterChain;
 import io.qonnect.qos.filter.Feasibility;
 import io.qonnect.qos.filter.FilterInput;
@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Explains why a component would leave its cluster, and why the leader would choose the new cluster. */
+/** Explains why a component would leave its cluster, and why the lead would choose the new cluster. */
 final class MoveExplainer {
     private final DryRunInput present;
     private final DryRunInput changed;
@@ -86,7 +86,7 @@ final class MoveExplainer {
 
     /**
      * Returns how long a component must still wait before it may move to a better cluster. Returns empty if the
-     * cooldown is over, or if the leader has not decided on this generation yet.
+     * cooldown is over, or if the lead has not decided on this generation yet.
      */
     static Optional<Duration> cooldownLeft(
             @Nullable Decision decision, long generation, ApplicationSpec spec, String component, Instant now) {

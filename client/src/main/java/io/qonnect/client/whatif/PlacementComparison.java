@@ -1,5 +1,7 @@
 package io.qonnect.client.whatif;
 
+import io.qonnect.client.dryrun.simulation.DryRunFinalState;
+import io.qonnect.client.dryrun.simulation.DryRunInput;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.Wish;
@@ -11,8 +13,6 @@ import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.PendingComponent;
 import io.qonnect.kb.history.EstimatedConsumption;
 import io.qonnect.kb.name.AppKey;
-import io.qonnect.planner.dryrun.DryRunFinalState;
-import io.qonnect.planner.dryrun.DryRunInput;
 import io.qonnect.qos.objective.NodeUsageCalculator;
 import java.time.Instant;
 import java.util.ArrayList;

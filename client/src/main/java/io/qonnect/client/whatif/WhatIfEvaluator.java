@@ -2,11 +2,11 @@ package io.qonnect.client.whatif;
 
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.dryrun.DryRunSnapshot;
+import io.qonnect.client.dryrun.simulation.ClusterRecords;
+import io.qonnect.client.dryrun.simulation.DryRunFinalState;
+import io.qonnect.client.dryrun.simulation.DryRunInput;
+import io.qonnect.client.dryrun.simulation.DryRunLead;
 import io.qonnect.kb.cluster.ClusterRegistration;
-import io.qonnect.planner.dryrun.ClusterRecords;
-import io.qonnect.planner.dryrun.DryRunFinalState;
-import io.qonnect.planner.dryrun.DryRunInput;
-import io.qonnect.planner.dryrun.DryRunLead;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

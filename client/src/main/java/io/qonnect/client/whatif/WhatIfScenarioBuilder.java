@@ -1,14 +1,16 @@
 package io.qonnect.client.whatif;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.admission.application.ApplicationReader;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.SuggestedCommandFormatter;
 import io.qonnect.client.dryrun.DryRunSnapshot;
+import io.qonnect.client.dryrun.simulation.ClusterRecords;
+import io.qonnect.client.dryrun.simulation.DryRunInput;
 import io.qonnect.client.publish.ApplicationExporter;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.Wish;
-import io.qonnect.kb.application.reading.ApplicationReader;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.Fact;
@@ -17,15 +19,13 @@ import io.qonnect.kb.cluster.reading.FactConverter;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.DnsLabel;
 import io.qonnect.kb.quantity.Amount;
-import io.qonnect.kb.quantity.LenientMetricValueParser;
 import io.qonnect.kb.quantity.ParsedQuantity;
 import io.qonnect.kb.reader.DidYouMean;
 import io.qonnect.kb.reader.Problem;
 import io.qonnect.kb.reader.ReadResult;
 import io.qonnect.kb.reader.SafeText;
+import io.qonnect.kb.reading.LenientMetricValueParser;
 import io.qonnect.kb.record.Json;
-import io.qonnect.planner.dryrun.ClusterRecords;
-import io.qonnect.planner.dryrun.DryRunInput;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -85,12 +85,12 @@ final class WhatIfScenarioBuilder {
                     + ": clusters that are lost, drained, cordoned or added, values, or weights.");
         }
         question.added().forEach(this::add);
-        question.values().forEach(this::value);
+        question.values().forEach(this::applyValue);
         question.cordoned().forEach(name -> close(name, ClusterRegistration::asCordoned, "cordon"));
         question.drained().forEach(name -> close(name, ClusterRegistration::asDraining, "drain"));
         question.lost().forEach(this::member);
         dryRunInput = dryRunInput.withLostClusters(Set.copyOf(question.lost()));
-        question.weights().forEach(this::weights);
+        question.weights().forEach(this::applyWeights);
         if (!problems.isEmpty()) {
             throw RequestFailed.refused(problems.stream().distinct().toList());
         }
@@ -133,7 +133,7 @@ final class WhatIfScenarioBuilder {
                 remarks.add(name + " is " + verb + "ed already, so that changes nothing.");
             }
             dryRunInput = dryRunInput.with(cluster.with(after, cluster.facts()));
-            command(verb, name);
+            applyCommand(verb, name);
         });
     }
 
@@ -166,11 +166,11 @@ final class WhatIfScenarioBuilder {
             Optional.ofNullable(declared.elastic())
                     .ifPresent(limits ->
                             words.addAll(List.of("--max-cpu", limits.maxCpu(), "--max-memory", limits.maxMemory())));
-            command(words.toArray(String[]::new));
+            applyCommand(words.toArray(String[]::new));
         });
     }
 
-    private void value(WhatIfQuestion.Value value) {
+    private void applyValue(WhatIfQuestion.Value value) {
         Optional<ClusterRecords> cluster = member(value.cluster());
         String name = String.valueOf(value.metric());
         String id = Metric.named(name).map(Metric::id).orElse(name);
@@ -219,14 +219,14 @@ final class WhatIfScenarioBuilder {
             FactConverter.convert(facts);
         }
         dryRunInput = dryRunInput.with(cluster.with(Objects.requireNonNull(cluster.registration()), facts));
-        command("set", "cluster", cluster.name(), name + "=" + text);
+        applyCommand("set", "cluster", cluster.name(), name + "=" + text);
         if (before != null && before.isReading()) {
             remarks.add(name + " of " + cluster.name() + " comes from readings of " + before.source()
                     + ". A declared value would hide them until it is taken back.");
         }
     }
 
-    private void weights(WhatIfQuestion.Weights weights) {
+    private void applyWeights(WhatIfQuestion.Weights weights) {
         String name = String.valueOf(weights.application());
         Optional<Wish> inForce = state.situation().wishes().values().stream()
                 .filter(wish -> !wish.deleted())
@@ -258,7 +258,7 @@ final class WhatIfScenarioBuilder {
                 dryRunInput.with(dryRunInput.accepted(key, read.orElseThrow().spec()));
         List<String> words = new ArrayList<>(List.of("set", "qos", DisplayFormatter.app(key)));
         rawWeights.forEach((objective, weight) -> words.add(objective + "=" + new Amount(weight, "").text()));
-        command(words.toArray(String[]::new));
+        applyCommand(words.toArray(String[]::new));
     }
 
     /** Returns a problem without its line number, because the document was generated and not written by the user. */
@@ -267,7 +267,7 @@ final class WhatIfScenarioBuilder {
         return new Problem(problem.code(), path, 0, 0, problem.found(), problem.allowed(), problem.fix()).sentence();
     }
 
-    private void command(String... words) {
+    private void applyCommand(String... words) {
         commands.add(SuggestedCommandFormatter.PROGRAM + " "
                 + Arrays.stream(words)
                         .map(SuggestedCommandFormatter::shellQuote)

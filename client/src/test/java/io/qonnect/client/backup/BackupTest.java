@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.admission.application.ApplicationReader;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.TopicRecord;
 import io.qonnect.kb.application.ApplicationSpec;
-import io.qonnect.kb.application.reading.ApplicationReader;
 import io.qonnect.kb.reader.StrictDocumentParser;
 import io.qonnect.kb.record.Json;
 import java.io.IOException;
@@ -57,7 +57,8 @@ class BackupTest {
     }
 
     /**
-     * Returns a spec without the fields that a backup omits: the notes on its conversion from the format of the QONNECT paper, and the mark of the release that accepted it.
+     * Returns a spec without the fields that a backup omits: the notes on its conversion from the format of the QONNECT
+     * paper, and the mark of the release that accepted it.
      */
     private static JsonNode effect(ApplicationSpec spec) {
         return Json.mapper().<ObjectNode>valueToTree(spec).without(List.of("converted", "followsUse"));

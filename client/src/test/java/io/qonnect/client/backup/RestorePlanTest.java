@@ -3,9 +3,9 @@ package io.qonnect.client.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.qonnect.admission.application.ApplicationReader;
 import io.qonnect.kb.application.ApplicationSpecHasher;
 import io.qonnect.kb.application.Wish;
-import io.qonnect.kb.application.reading.ApplicationReader;
 import io.qonnect.kb.name.AppKey;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

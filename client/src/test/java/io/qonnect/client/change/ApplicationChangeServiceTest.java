@@ -2,6 +2,12 @@ package io.qonnect.client.change;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.qonnect.admission.application.ApplicationReader;
+import io.qonnect.admission.change.AdmissionResult;
+import io.qonnect.admission.change.ChangeAdmission;
+import io.qonnect.admission.change.ChangeRequest;
+import io.qonnect.admission.change.CurrentVersion;
+import io.qonnect.admission.change.NamespaceState;
 import io.qonnect.client.backup.Backup;
 import io.qonnect.client.publish.ApplicationExporter;
 import io.qonnect.client.publish.NewestSpecFinder;
@@ -13,12 +19,6 @@ import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.application.manifest.ToolMarks;
-import io.qonnect.kb.application.reading.ApplicationReader;
-import io.qonnect.kb.change.AdmissionResult;
-import io.qonnect.kb.change.ChangeAdmission;
-import io.qonnect.kb.change.ChangeRequest;
-import io.qonnect.kb.change.CurrentVersion;
-import io.qonnect.kb.change.NamespaceState;
 import io.qonnect.kb.event.Event;
 import io.qonnect.kb.event.EventReasons;
 import io.qonnect.kb.name.AppKey;

@@ -1,9 +1,9 @@
 package io.qonnect.client.doctor;
 
-import static io.qonnect.kb.fixture.Documents.claim;
-import static io.qonnect.kb.fixture.Documents.component;
-import static io.qonnect.kb.fixture.Documents.deployment;
-import static io.qonnect.kb.fixture.Documents.spec;
+import static io.qonnect.admission.fixture.Documents.claim;
+import static io.qonnect.admission.fixture.Documents.component;
+import static io.qonnect.admission.fixture.Documents.deployment;
+import static io.qonnect.admission.fixture.Documents.spec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -200,7 +200,8 @@ class ApplicationStatusChecksTest {
         for (int i = 0; i < places.length; i += 2) {
             copies.add(Copy.builder(places[i], places[i + 1], CopyState.Serving, STAMP)
                     .generation(3)
-                    .size(1, Resources.ZERO)
+                    .replicas(1)
+                    .request(Resources.ZERO)
                     .build());
             choices.add(new ClusterChoice(places[i], places[i + 1], null, 1, List.of()));
         }

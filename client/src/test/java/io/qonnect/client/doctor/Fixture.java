@@ -73,7 +73,8 @@ final class Fixture {
     static Copy copy(String component, CopyState state) {
         return Copy.builder(component, "fog-cost", state, new Stamp(EPOCH, 1))
                 .generation(3)
-                .size(1, Resources.ZERO)
+                .replicas(1)
+                .request(Resources.ZERO)
                 .reason("as decided")
                 .build();
     }
@@ -110,7 +111,8 @@ final class Fixture {
 
     DecisionBuilder nextDecision() {
         return Decision.change(new Stamp(EPOCH, ++seq), "t" + EPOCH, "s", AT, "lead-1")
-                .application(Bookinfo.KEY, 3)
+                .application(Bookinfo.KEY)
+                .generation(3)
                 .trigger(new DecisionTrigger("WishChanged", "generation 3"))
                 .cited(new DecisionInputs(3, 1, Map.of()));
     }

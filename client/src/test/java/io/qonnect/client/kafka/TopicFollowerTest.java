@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.LeadTermCollector.Term;
-import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
+import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.record.Json;

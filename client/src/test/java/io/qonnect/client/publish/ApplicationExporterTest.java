@@ -2,10 +2,10 @@ package io.qonnect.client.publish;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.qonnect.admission.application.ApplicationReader;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.ApplicationSpecHasher;
 import io.qonnect.kb.application.Objective;
-import io.qonnect.kb.application.reading.ApplicationReader;
 import io.qonnect.kb.record.Json;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -2,14 +2,15 @@ package io.qonnect.client.publish;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.qonnect.admission.application.ApplicationReader;
 import io.qonnect.client.backup.Backup;
+import io.qonnect.client.view.IngressAddressWarnings;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ClusterAffinity;
 import io.qonnect.kb.application.ComponentSpec;
-import io.qonnect.kb.application.EntryPointSpec;
-import io.qonnect.kb.application.manifest.EntryPointObjectFinder;
-import io.qonnect.kb.application.reading.ApplicationReader;
+import io.qonnect.kb.application.EntrySpec;
+import io.qonnect.kb.application.manifest.EntryObjectFinder;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.reader.ReadResult;
 import io.qonnect.kb.record.Json;
@@ -48,13 +49,13 @@ class EntryDocumentTest {
 
         assertThat(spec.components()).extracting(ComponentSpec::name).containsExactly("web", "web-entry");
         assertThat(spec.components().get(0).manifests())
-                .extracting(EntryPointObjectFinder::title)
+                .extracting(EntryObjectFinder::title)
                 .containsExactly("Deployment web");
         ComponentSpec entry = spec.components().get(1);
         assertThat(entry.manifests())
-                .extracting(EntryPointObjectFinder::title)
+                .extracting(EntryObjectFinder::title)
                 .containsExactly("Service web", "Ingress web");
-        assertThat(entry.entry()).isEqualTo(new EntryPointSpec(EntryPointSpec.Policy.Stays, "web", null));
+        assertThat(entry.entry()).isEqualTo(new EntrySpec(EntrySpec.Policy.Stays, "web", null));
         assertThat(entry.tiers()).isEmpty();
         assertThat(entry.affinity()).isEqualTo(ClusterAffinity.ANY);
     }

@@ -2,7 +2,7 @@ package io.qonnect.client.publish;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.qonnect.kb.application.reading.ApplicationReader;
+import io.qonnect.admission.application.ApplicationReader;
 import io.qonnect.kb.reader.Problem;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

@@ -3,6 +3,7 @@ package io.qonnect.client.publish;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.client.publish.ApplicationFileReader.PreparedApplication;
+import io.qonnect.client.publish.helm.HelmHookFilter;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.reader.ReadResult;
 import java.io.ByteArrayInputStream;

@@ -2,14 +2,14 @@ package io.qonnect.client.publish;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.qonnect.admission.application.ApplicationReader;
+import io.qonnect.admission.application.OrphanDeletionFormat;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.TopicRecord;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ApplicationSpecHasher;
 import io.qonnect.kb.application.Wish;
-import io.qonnect.kb.application.reading.ApplicationReader;
-import io.qonnect.kb.application.reading.OrphanDeletionFormat;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.record.DeadLetter;
 import io.qonnect.kb.record.ExpectedGeneration;

@@ -3,9 +3,9 @@ package io.qonnect.client.publish;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.qonnect.admission.application.ApplicationReader;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.CrossAppServiceRef;
-import io.qonnect.kb.application.reading.ApplicationReader;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.record.Json;
 import java.nio.charset.StandardCharsets;

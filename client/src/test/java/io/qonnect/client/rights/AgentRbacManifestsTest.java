@@ -3,7 +3,7 @@ package io.qonnect.client.rights;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.qonnect.kb.application.reading.manifest.AllowedKind;
+import io.qonnect.admission.manifest.AllowedKind;
 import io.qonnect.kb.reader.LocatedValue;
 import io.qonnect.kb.reader.StrictDocumentParser;
 import java.nio.charset.StandardCharsets;

@@ -2,8 +2,8 @@ package io.qonnect.client.versions;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.qonnect.admission.application.ApplicationReader;
 import io.qonnect.kb.application.Application;
-import io.qonnect.kb.application.reading.ApplicationReader;
 import io.qonnect.kb.name.AppKey;
 
 /** Versions of one application with a Secret. */

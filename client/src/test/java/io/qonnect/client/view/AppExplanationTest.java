@@ -76,10 +76,12 @@ class AppExplanationTest {
                 Topics.DECISIONS,
                 Bookinfo.KEY.toString(),
                 Decision.change(STAMP, "t", "s", AT, "lead-1")
-                        .application(Bookinfo.KEY, 1)
+                        .application(Bookinfo.KEY)
+                        .generation(1)
                         .copies(List.of(Copy.builder("details", "fog-energy", CopyState.Serving, STAMP)
                                 .generation(1)
-                                .size(1, Resources.ZERO)
+                                .replicas(1)
+                                .request(Resources.ZERO)
                                 .build()))
                         .moves(Map.of("details", new LastMove(AT, 777L, false)))
                         .build());
@@ -118,10 +120,12 @@ class AppExplanationTest {
                 Topics.DECISIONS,
                 Bookinfo.KEY.toString(),
                 Decision.change(STAMP, "t", "s", AT, "lead-1")
-                        .application(Bookinfo.KEY, 1)
+                        .application(Bookinfo.KEY)
+                        .generation(1)
                         .copies(List.of(Copy.builder("details", cluster, CopyState.Serving, STAMP)
                                 .generation(1)
-                                .size(1, Resources.ZERO)
+                                .replicas(1)
+                                .request(Resources.ZERO)
                                 .build()))
                         .choices(List.of(new ClusterChoice("details", cluster, null, 1, List.of())))
                         .build());

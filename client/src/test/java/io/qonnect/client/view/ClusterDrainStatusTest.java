@@ -221,7 +221,8 @@ class ClusterDrainStatusTest {
     private static Copy copy(String component, String cluster, CopyState state) {
         return Copy.builder(component, cluster, state, new Stamp(5, 1))
                 .generation(1)
-                .size(1, Resources.ZERO)
+                .replicas(1)
+                .request(Resources.ZERO)
                 .wasAvailable(true)
                 .build();
     }
@@ -239,7 +240,8 @@ class ClusterDrainStatusTest {
         seq++;
         AppKey key = AppKey.parse(app);
         Decision decision = Decision.change(new Stamp(5, seq), "t", "s", AT, "lead-1")
-                .application(key, 1)
+                .application(key)
+                .generation(1)
                 .copies(copies)
                 .pending(pending)
                 .choices(choices)

@@ -74,7 +74,8 @@ class DoneComponentTest {
     private static Copy copy(CopyState state) {
         return Copy.builder("details", "fog-cost", state, new Stamp(5, 1))
                 .generation(1)
-                .size(1, Resources.ZERO)
+                .replicas(1)
+                .request(Resources.ZERO)
                 .wasAvailable(true)
                 .build();
     }
@@ -90,7 +91,8 @@ class DoneComponentTest {
     private void decide(long seq, List<Copy> copies) {
         ClusterChoice done = new ClusterChoice("details", "fog-cost", null, 1, List.of()).withDone("1f.20");
         Decision decision = Decision.change(new Stamp(5, seq), "t", "s", AT, "lead-1")
-                .application(Bookinfo.KEY, 1)
+                .application(Bookinfo.KEY)
+                .generation(1)
                 .copies(copies)
                 .choices(List.of(done))
                 .build();

@@ -85,7 +85,8 @@ class LatestDecisionFilterTest {
     private static byte[] change(long epoch, long seq, String application, String cluster) {
         Stamp stamp = new Stamp(epoch, seq);
         return Json.bytes(Decision.change(stamp, "term-" + epoch, "qonnect", Instant.ofEpochSecond(seq), "lead-1")
-                .application(AppKey.parse(application), 1)
+                .application(AppKey.parse(application))
+                .generation(1)
                 .copies(List.of(
                         Copy.builder("web", cluster, CopyState.Serving, stamp).build()))
                 .build());

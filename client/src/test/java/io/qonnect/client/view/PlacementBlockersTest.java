@@ -30,7 +30,8 @@ class PlacementBlockersTest {
     void includesWhatMissedServiceLevelsHoldBack() {
         TrialMove over = new TrialMove(TrialMove.Phase.Over, "a", Map.of(), List.of(), Map.of());
         Decision decision = Decision.change(new Stamp(5, 1), "term", "qonnect", Instant.EPOCH, "lead-1")
-                .application(AppKey.parse("shop"), 1)
+                .application(AppKey.parse("shop"))
+                .generation(1)
                 .trials(Map.of(
                         "armed", over,
                         "back", over.withSlow(Map.of("a", Instant.EPOCH)),
@@ -45,7 +46,8 @@ class PlacementBlockersTest {
 
     private static Decision decision(List<PendingComponent> pending, Map<String, Map<String, String>> failures) {
         return Decision.change(new Stamp(5, 1), "term", "qonnect", Instant.EPOCH, "lead-1")
-                .application(AppKey.parse("shop"), 1)
+                .application(AppKey.parse("shop"))
+                .generation(1)
                 .pending(pending)
                 .failures(failures)
                 .build();

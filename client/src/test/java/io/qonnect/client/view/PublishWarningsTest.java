@@ -1,11 +1,11 @@
 package io.qonnect.client.view;
 
-import static io.qonnect.kb.fixture.Documents.claim;
-import static io.qonnect.kb.fixture.Documents.component;
-import static io.qonnect.kb.fixture.Documents.cronJob;
-import static io.qonnect.kb.fixture.Documents.deployment;
-import static io.qonnect.kb.fixture.Documents.spec;
-import static io.qonnect.kb.fixture.Documents.statefulSet;
+import static io.qonnect.admission.fixture.Documents.claim;
+import static io.qonnect.admission.fixture.Documents.component;
+import static io.qonnect.admission.fixture.Documents.cronJob;
+import static io.qonnect.admission.fixture.Documents.deployment;
+import static io.qonnect.admission.fixture.Documents.spec;
+import static io.qonnect.admission.fixture.Documents.statefulSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.kb.application.ApplicationSpec;

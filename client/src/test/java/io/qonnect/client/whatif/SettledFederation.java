@@ -1,12 +1,15 @@
 package io.qonnect.client.whatif;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.admission.application.ApplicationReader;
 import io.qonnect.client.dryrun.DryRunSnapshot;
+import io.qonnect.client.dryrun.simulation.ClusterRecords;
+import io.qonnect.client.dryrun.simulation.DryRunInput;
+import io.qonnect.client.dryrun.simulation.DryRunLead;
 import io.qonnect.client.publish.ClusterRegistrationEditor;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ApplicationSpecHasher;
 import io.qonnect.kb.application.Wish;
-import io.qonnect.kb.application.reading.ApplicationReader;
 import io.qonnect.kb.cluster.Capacity;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.ClusterRegistration;
@@ -28,9 +31,6 @@ import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.kb.report.Heartbeat;
 import io.qonnect.kb.report.NodeReport;
 import io.qonnect.kb.report.Report;
-import io.qonnect.planner.dryrun.ClusterRecords;
-import io.qonnect.planner.dryrun.DryRunInput;
-import io.qonnect.planner.dryrun.DryRunLead;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.dryrun.DryRunSnapshot;
+import io.qonnect.client.dryrun.simulation.ClusterRecords;
+import io.qonnect.client.dryrun.simulation.DryRunInput;
 import io.qonnect.client.publish.ClusterRegistrationEditor;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.kb.cluster.ClusterRegistration;
@@ -15,8 +17,6 @@ import io.qonnect.kb.cluster.Metric;
 import io.qonnect.kb.cluster.ValueTrend;
 import io.qonnect.kb.history.EstimatedConsumption;
 import io.qonnect.kb.record.Json;
-import io.qonnect.planner.dryrun.ClusterRecords;
-import io.qonnect.planner.dryrun.DryRunInput;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

@@ -1,5 +1,7 @@
 package io.qonnect.gateway.api;
 
+import io.qonnect.admission.application.ApplicationReader;
+import io.qonnect.admission.change.AdmissionResult;
 import io.qonnect.client.change.ApplicationChange;
 import io.qonnect.client.change.ApplicationChangeService;
 import io.qonnect.client.change.SentChange;
@@ -17,8 +19,6 @@ import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.application.Wish;
-import io.qonnect.kb.application.reading.ApplicationReader;
-import io.qonnect.kb.change.AdmissionResult;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.order.OperatorOrder;
@@ -220,7 +220,10 @@ final class ApplicationChangeHandlers {
         return generation.map(reply::withEtag).orElse(reply);
     }
 
-    /** Returns the generation that a change has led to, or empty while that is unknown. Throws {@link ApiError} if the change was refused. */
+    /**
+     * Returns the generation that a change has led to, or empty while that is unknown. Throws {@link ApiError} if the
+     * change was refused.
+     */
     private static Optional<Long> generation(CurrentFederationState state, SentChange sent) {
         ChangeVerdict verdict = sent.verdict(state.view());
         return switch (verdict.outcome()) {

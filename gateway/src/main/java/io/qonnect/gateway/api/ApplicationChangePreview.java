@@ -1,5 +1,7 @@
 package io.qonnect.gateway.api;
 
+import io.qonnect.admission.change.AdmissionResult;
+import io.qonnect.admission.change.ObjectDeletion;
 import io.qonnect.client.change.ChangeWarnings;
 import io.qonnect.client.dryrun.ServerDryRun;
 import io.qonnect.client.versions.SpecDiffGenerator;
@@ -7,15 +9,13 @@ import io.qonnect.client.view.AppExplanation;
 import io.qonnect.client.view.ComponentStatus;
 import io.qonnect.client.view.DryRunResult;
 import io.qonnect.client.view.PublishWarnings;
+import io.qonnect.client.view.UnroutedCallDetector;
 import io.qonnect.gateway.access.Rights;
 import io.qonnect.gateway.model.FederationModel;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.Wish;
-import io.qonnect.kb.change.AdmissionResult;
-import io.qonnect.kb.change.ObjectDeletion;
 import io.qonnect.kb.name.AppKey;
-import io.qonnect.planner.connectivity.UnroutedCallDetector;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -64,7 +64,7 @@ record ApplicationChangePreview(
         ObjectDeletion.dataWarning(result.deletions()).ifPresent(warnings::add);
         warnings.addAll(ChangeWarnings.ofHandovers(admitted));
         warnings.addAll(model.read(state -> PublishWarnings.ofExpiringClaims(key, wanted.spec(), state.view())));
-        ServerDryRun.uncheckedKinds(wanted.spec()).ifPresent(warnings::add);
+        answer.uncheckedKinds().ifPresent(warnings::add);
         return new ApplicationChangePreview(
                 key,
                 known.inForce().map(Wish::generation).orElse(null),

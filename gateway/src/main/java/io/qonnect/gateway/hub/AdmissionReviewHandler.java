@@ -3,11 +3,11 @@ package io.qonnect.gateway.hub;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.admission.change.ChangeAdmission;
+import io.qonnect.admission.change.ChangeCheck;
+import io.qonnect.admission.change.ChangeRequest;
+import io.qonnect.admission.change.NamespaceState;
 import io.qonnect.kb.application.Application;
-import io.qonnect.kb.change.ChangeAdmission;
-import io.qonnect.kb.change.ChangeCheck;
-import io.qonnect.kb.change.ChangeRequest;
-import io.qonnect.kb.change.NamespaceState;
 import io.qonnect.kb.reader.Problem;
 import io.qonnect.kb.reader.ReadResult;
 import io.qonnect.kb.record.ChangeHeaders;
@@ -23,7 +23,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides for the API server whether an Application resource may be stored. Callers of the webhook are not authenticated, so Intake's checks run without the federation's applications, and a refusal names none of a tenant's limits.
+ * Decides for the API server whether an Application resource may be stored. Callers of the webhook are not
+ * authenticated, so Intake's checks run without the federation's applications, and a refusal names none of a tenant's
+ * limits.
  */
 public final class AdmissionReviewHandler {
     private String uid = "";
@@ -67,7 +69,8 @@ public final class AdmissionReviewHandler {
     }
 
     /**
-     * Returns the reply. A resource that only exceeds its tenant's limits is stored with warnings, so that it is published once an operator raises them. Its dry run fails, as the check of a pull request should.
+     * Returns the reply. A resource that only exceeds its tenant's limits is stored with warnings, so that it is
+     * published once an operator raises them. Its dry run fails, as the check of a pull request should.
      */
     private ObjectNode reply(List<Problem> problems) {
         boolean allowed =

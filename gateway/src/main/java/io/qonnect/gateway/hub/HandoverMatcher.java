@@ -1,10 +1,10 @@
 package io.qonnect.gateway.hub;
 
+import io.qonnect.admission.change.CurrentVersion;
+import io.qonnect.admission.change.ObjectDeletion;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ObjectIds;
 import io.qonnect.kb.application.Wish;
-import io.qonnect.kb.change.CurrentVersion;
-import io.qonnect.kb.change.ObjectDeletion;
 import io.qonnect.kb.reader.ErrorCodes;
 import io.qonnect.kb.record.ChangeHeaders;
 import java.time.Duration;
@@ -17,12 +17,16 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Matches the objects that a resource gives up, by its deletion or by a change, with the resources of its namespace that list them. The giver waits until such a taker is accepted, so the objects are never deleted in between.
+ * Matches the objects that a resource gives up, by its deletion or by a change, with the resources of its namespace
+ * that list them. The giver waits until such a taker is accepted, so the objects are never deleted in between.
  */
 final class HandoverMatcher {
     static final String WAITING = "HandingOver";
 
-    /** How long a change that destroys data waits for a taker to appear. Tools apply and prune the resources of one commit in any order. */
+    /**
+     * How long a change that destroys data waits for a taker to appear. Tools apply and prune the resources of one
+     * commit in any order.
+     */
     static final Duration GRACE = Duration.ofSeconds(15);
 
     /** How often a giver looks at its takers again. */
@@ -36,7 +40,10 @@ final class HandoverMatcher {
         this.contents = contents;
     }
 
-    /** Returns the applications of this hub that have objects which a resource lists, and whose own resources give these up. */
+    /**
+     * Returns the applications of this hub that have objects which a resource lists, and whose own resources give these
+     * up.
+     */
     ChangeHeaders.Offers offersTo(HubResource taker) {
         Set<String> wanted = contents.of(taker).objects();
         List<String> givers = new ArrayList<>();
@@ -67,7 +74,8 @@ final class HandoverMatcher {
     }
 
     /**
-     * Returns why a resource must not give up objects yet; empty = no other resource waits for them. A taker that cannot be accepted keeps the giver waiting only for objects that may hold data.
+     * Returns why a resource must not give up objects yet; empty = no other resource waits for them. A taker that
+     * cannot be accepted keeps the giver waiting only for objects that may hold data.
      *
      * @param objects the objects of the giver's application that its deletion or change would remove
      */
@@ -111,7 +119,10 @@ final class HandoverMatcher {
                 || ObjectIds.kind(object).equals("StatefulSet");
     }
 
-    /** Whether replacing a version may destroy data; {@code next} is null for a deletion. An operator's claims go with its custom resource. */
+    /**
+     * Whether replacing a version may destroy data; {@code next} is null for a deletion. An operator's claims go with
+     * its custom resource.
+     */
     static boolean destroysData(ApplicationSpec current, @Nullable ApplicationSpec next) {
         return ObjectDeletion.of(current, next).stream()
                 .anyMatch(deletion -> !deletion.kept() && mayHoldData(deletion.object()));

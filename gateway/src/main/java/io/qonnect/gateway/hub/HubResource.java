@@ -2,8 +2,8 @@ package io.qonnect.gateway.hub;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.util.RawValue;
+import io.qonnect.admission.application.ApplicationReader;
 import io.qonnect.kb.application.Application;
-import io.qonnect.kb.application.reading.ApplicationReader;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.DnsLabel;
 import io.qonnect.kb.reader.Problem;
@@ -40,7 +40,9 @@ public record HubResource(
     public static final String FINALIZER = "qonnect.io/application";
     public static final String TAKE_OVER = "qonnect.io/take-over";
 
-    /** The value of {@link #TAKE_OVER} that has been used. Unlike the status, it survives a restore by a backup tool. */
+    /**
+     * The value of {@link #TAKE_OVER} that has been used. Unlike the status, it survives a restore by a backup tool.
+     */
     static final String TAKEN_OVER = "qonnect.io/took-over";
 
     /** Has the resource's uid once a deletion has asked for Kubernetes' orphan policy. */

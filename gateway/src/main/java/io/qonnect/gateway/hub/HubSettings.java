@@ -1,6 +1,6 @@
 package io.qonnect.gateway.hub;
 
-import io.qonnect.kb.access.EnvironmentReader;
+import io.qonnect.connections.EnvironmentReader;
 import io.qonnect.telemetry.ListenAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;

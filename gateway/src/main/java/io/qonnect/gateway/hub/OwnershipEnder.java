@@ -1,10 +1,10 @@
 package io.qonnect.gateway.hub;
 
+import io.qonnect.admission.change.ChangeRequest;
 import io.qonnect.client.change.ApplicationChange;
 import io.qonnect.client.change.SentChange;
 import io.qonnect.client.publish.ApplicationExporter;
 import io.qonnect.kb.application.Wish;
-import io.qonnect.kb.change.ChangeRequest;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.record.ChangeHeaders;
 import io.qonnect.kb.record.DeadLetter;
@@ -13,11 +13,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Ends the hub's ownership of applications, by deleting or releasing them, and follows Intake's verdict. Thread safe for different applications. */
+/**
+ * Ends the hub's ownership of applications, by deleting or releasing them, and follows Intake's verdict. Thread safe
+ * for different applications.
+ */
 final class OwnershipEnder {
     private final HubContext context;
 
-    /** The last record that this process has sent for each application. Another leader sends it again, which does no harm. */
+    /**
+     * The last record that this process has sent for each application. Another lead sends it again, which does no harm.
+     */
     private final Map<AppKey, SentChange> sent = new ConcurrentHashMap<>();
 
     OwnershipEnder(HubContext context) {

@@ -1,5 +1,6 @@
 package io.qonnect.gateway.hub;
 
+import io.qonnect.admission.change.OwnerRelease;
 import io.qonnect.client.view.AppStatus;
 import io.qonnect.client.view.ChangeVerdict;
 import io.qonnect.client.view.FederationView;
@@ -7,7 +8,6 @@ import io.qonnect.client.view.TenantLimitPredictor;
 import io.qonnect.gateway.model.CachedApplicationStatus;
 import io.qonnect.gateway.model.CurrentFederationState;
 import io.qonnect.kb.application.Wish;
-import io.qonnect.kb.change.OwnerRelease;
 import io.qonnect.kb.decision.ClusterChoice;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.name.AppKey;

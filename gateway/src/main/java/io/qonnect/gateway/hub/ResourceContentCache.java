@@ -1,6 +1,7 @@
 package io.qonnect.gateway.hub;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.admission.change.CurrentVersion;
 import io.qonnect.client.view.TenantLimitPredictor;
 import io.qonnect.gateway.model.FederationModel;
 import io.qonnect.kb.application.Application;
@@ -8,7 +9,6 @@ import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ApplicationSpecHasher;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.ObjectIds;
-import io.qonnect.kb.change.CurrentVersion;
 import io.qonnect.kb.reader.Problem;
 import io.qonnect.kb.reader.ReadResult;
 import io.qonnect.kb.record.Json;
@@ -73,7 +73,10 @@ final class ResourceContentCache {
                                 component -> component.affinity().clusterNames())));
     }
 
-    /** Returns the objects of a resource that the reader refuses. A typo in a renamed resource must not cost the data that it was to get. */
+    /**
+     * Returns the objects of a resource that the reader refuses. A typo in a renamed resource must not cost the data
+     * that it was to get.
+     */
     private static Set<String> objectsOfInvalid(HubResource resource) {
         return Json.tryRead(resource.spec().getBytes(StandardCharsets.UTF_8), JsonNode.class).stream()
                 .flatMap(spec -> spec.findValues("manifests").stream())

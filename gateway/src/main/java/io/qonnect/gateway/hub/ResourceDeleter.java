@@ -1,8 +1,8 @@
 package io.qonnect.gateway.hub;
 
+import io.qonnect.admission.change.CurrentVersion;
 import io.qonnect.client.view.ChangeVerdict;
 import io.qonnect.kb.application.Wish;
-import io.qonnect.kb.change.CurrentVersion;
 import io.qonnect.kb.event.Event;
 import io.qonnect.kb.event.EventReasons;
 import io.qonnect.kb.name.AppKey;
@@ -19,7 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Carries out the deletion of a resource: hands its objects over, and then deletes or releases its application. The finalizer is removed only when Intake has ended the hub's ownership. Thread safe for different resources.
+ * Carries out the deletion of a resource: hands its objects over, and then deletes or releases its application. The
+ * finalizer is removed only when Intake has ended the hub's ownership. Thread safe for different resources.
  */
 final class ResourceDeleter {
     private static final Logger LOG = LoggerFactory.getLogger(ResourceDeleter.class);
@@ -54,7 +55,10 @@ final class ResourceDeleter {
         this.ender = ender;
     }
 
-    /** Remembers the orphan policy of a deletion. The garbage collector may remove its mark before the resource is reconciled. */
+    /**
+     * Remembers the orphan policy of a deletion. The garbage collector may remove its mark before the resource is
+     * reconciled.
+     */
     void observe(HubResource resource) {
         if (resource.hasOrphanFinalizer()) {
             orphaned.put(resource.id(), resource.uid());
@@ -103,7 +107,10 @@ final class ResourceDeleter {
                 : deleteUnlessHeld(resource, owned);
     }
 
-    /** Whether the application was published long after the deletion began, as when a restored hub brings a deleted resource back. */
+    /**
+     * Whether the application was published long after the deletion began, as when a restored hub brings a deleted
+     * resource back.
+     */
     private boolean isNewerThanDeletion(Wish owned, HubResource resource) {
         Instant at = owned.at();
         return at != null

@@ -1,12 +1,12 @@
 package io.qonnect.gateway.hub;
 
+import io.qonnect.admission.change.CurrentVersion;
+import io.qonnect.admission.change.OwnerRelease;
 import io.qonnect.client.change.ApplicationChange;
 import io.qonnect.gateway.hub.ResourceStatus.Publication;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.Wish;
-import io.qonnect.kb.change.CurrentVersion;
-import io.qonnect.kb.change.OwnerRelease;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.reader.ErrorCodes;
 import io.qonnect.kb.record.ChangeHeaders;
@@ -22,7 +22,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Publishes a resource that is not being deleted, and reports the outcome in its status. Thread safe for different resources. */
+/**
+ * Publishes a resource that is not being deleted, and reports the outcome in its status. Thread safe for different
+ * resources.
+ */
 final class ResourcePublisher {
     private final HubContext context;
     private final ResourceContentCache contents;
@@ -76,7 +79,8 @@ final class ResourcePublisher {
     }
 
     /**
-     * Returns the version that an earlier release made of the resource as it is now. This release may read the same resource differently, and an upgrade alone must change nothing. A change of the tenant's clusters still does.
+     * Returns the version that an earlier release made of the resource as it is now. This release may read the same
+     * resource differently, and an upgrade alone must change nothing. A change of the tenant's clusters still does.
      */
     private Optional<Wish> acceptedByEarlierRelease(HubResource resource, ResourceContentCache.Content content) {
         Publication sent = resource.status().published();
@@ -121,7 +125,9 @@ final class ResourcePublisher {
         return !offers.givers().isEmpty() && !offers.equals(offered.get(resource.id()));
     }
 
-    /** Whether a change waits for another resource to take over the objects that it drops. If so, the status says why. */
+    /**
+     * Whether a change waits for another resource to take over the objects that it drops. If so, the status says why.
+     */
     private boolean mustWait(HubResource resource, ResourceContentCache.Content content, boolean destroys)
             throws IOException {
         Set<String> dropped = new HashSet<>(resource.key()

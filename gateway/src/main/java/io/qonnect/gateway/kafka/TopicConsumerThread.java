@@ -3,7 +3,7 @@ package io.qonnect.gateway.kafka;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.kafka.TopicFollower;
 import io.qonnect.client.view.TopicRecord;
-import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
+import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

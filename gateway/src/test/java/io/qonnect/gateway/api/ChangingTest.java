@@ -3,12 +3,12 @@ package io.qonnect.gateway.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.admission.application.ApplicationReader;
 import io.qonnect.gateway.fixture.ApiClient;
 import io.qonnect.gateway.fixture.Documents;
 import io.qonnect.gateway.fixture.RecordedGateway;
 import io.qonnect.gateway.fixture.RequestGenerator;
 import io.qonnect.kb.application.ApplicationSpecHasher;
-import io.qonnect.kb.application.reading.ApplicationReader;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.record.ChangeHeaders;
 import io.qonnect.kb.record.ExpectedGeneration;

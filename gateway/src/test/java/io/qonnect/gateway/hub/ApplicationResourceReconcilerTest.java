@@ -3,9 +3,9 @@ package io.qonnect.gateway.hub;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.admission.change.OwnerRelease;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.Wish;
-import io.qonnect.kb.change.OwnerRelease;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.order.OperatorOrder;
 import io.qonnect.kb.reader.ErrorCodes;
@@ -17,7 +17,9 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Tests deletions, hand-overs and restores with a hub in memory, a clock that the test sets, and Intake's own checks. */
+/**
+ * Tests deletions, hand-overs and restores with a hub in memory, a clock that the test sets, and Intake's own checks.
+ */
 class ApplicationResourceReconcilerTest {
     private static final String CLAIM =
             "{\"apiVersion\":\"v1\",\"kind\":\"PersistentVolumeClaim\",\"metadata\":{\"name\":\"data\"},\"spec\":{\"accessModes\":[\"ReadWriteOnce\"],\"resources\":{\"requests\":{\"storage\":\"1Mi\"}}}}";

@@ -3,16 +3,16 @@ package io.qonnect.gateway.hub;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.admission.application.ApplicationReader;
+import io.qonnect.admission.change.AdmissionResult;
+import io.qonnect.admission.change.ChangeAdmission;
+import io.qonnect.admission.change.ChangeRequest;
+import io.qonnect.admission.change.NamespaceState;
 import io.qonnect.client.change.HeldDeletions;
 import io.qonnect.client.view.TopicRecord;
 import io.qonnect.gateway.api.UserChangeWriter;
 import io.qonnect.gateway.model.FederationModel;
 import io.qonnect.kb.application.Wish;
-import io.qonnect.kb.application.reading.ApplicationReader;
-import io.qonnect.kb.change.AdmissionResult;
-import io.qonnect.kb.change.ChangeAdmission;
-import io.qonnect.kb.change.ChangeRequest;
-import io.qonnect.kb.change.NamespaceState;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.event.Event;
 import io.qonnect.kb.name.AppKey;
@@ -39,7 +39,10 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** The resources of the namespace {@code shop}, a reconciler, and a Kafka whose Intake decides by {@link ChangeAdmission}. */
+/**
+ * The resources of the namespace {@code shop}, a reconciler, and a Kafka whose Intake decides by
+ * {@link ChangeAdmission}.
+ */
 final class InMemoryHub implements HubApi, UserChangeWriter {
     /** A record of {@code specs} that Intake has not read yet. */
     record Waiting(ChangeRequest request, long offset, Instant at) {}

@@ -8,13 +8,13 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.kubernetes.KubeMemberClusterApi;
 import io.qonnect.agent.kubernetes.client.KubeClients;
-import io.qonnect.agent.reconcile.CommandOutcome;
-import io.qonnect.agent.reconcile.CommandOutcome.Phase;
 import io.qonnect.agent.reconcile.ComponentReconciler;
-import io.qonnect.agent.reconcile.ExclusiveComponentWriteGuard;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.agent.reconcile.claims.RetainedClaim;
+import io.qonnect.agent.reconcile.command.CommandOutcome;
+import io.qonnect.agent.reconcile.command.CommandOutcome.Phase;
+import io.qonnect.agent.reconcile.exclusive.ExclusiveComponentWriteGuard;
 import io.qonnect.agent.reconcile.fields.ChangedFieldFinder;
 import io.qonnect.agent.reconcile.fields.CronJobSuspension;
 import io.qonnect.it.testbed.NeedsTools;
@@ -52,8 +52,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs the agent's reconciler, with the rights that {@code qonnect rbac} prints, against a real API server and its controllers.
- * These cases depend on the ownership of fields and on the garbage collector, which fakes only approximate.
+ * Runs the agent's reconciler, with the rights that {@code qonnect rbac} prints, against a real API server and its
+ * controllers. These cases depend on the ownership of fields and on the garbage collector, which fakes only
+ * approximate.
  */
 @NeedsTools
 class ForeignFieldsIT {

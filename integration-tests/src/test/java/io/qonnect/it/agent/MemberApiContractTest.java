@@ -12,7 +12,7 @@ import io.qonnect.agent.inventory.CreatedJob;
 import io.qonnect.agent.inventory.InventoryEntry;
 import io.qonnect.agent.inventory.JobResult;
 import io.qonnect.agent.inventory.ObjectRef;
-import io.qonnect.agent.kubernetes.KubeMemberClusterApi;
+import io.qonnect.agent.kubernetes.client.KubeHttpClient;
 import io.qonnect.agent.reconcile.InMemoryMemberApi;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.agent.reconcile.api.MemberClusterApi;
@@ -31,8 +31,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * The contract of {@link MemberClusterApi}. Subclasses run these tests against the in-memory fake, a simulated API server and
- * a real API server.
+ * The contract of {@link MemberClusterApi}. Subclasses run these tests against the in-memory fake, a simulated API
+ * server and a real API server.
  */
 abstract class MemberApiContractTest {
     private static int number;
@@ -382,8 +382,8 @@ abstract class MemberApiContractTest {
     @Test
     void recreatesDeletedInventory() throws ApiFailure {
         AppInventory known = api().write(inventory());
-        api().createNamespace(KubeMemberClusterApi.NAMESPACE);
-        api().deleteNamespace(api().namespace(KubeMemberClusterApi.NAMESPACE).orElseThrow());
+        api().createNamespace(KubeHttpClient.AGENT_NAMESPACE);
+        api().deleteNamespace(api().namespace(KubeHttpClient.AGENT_NAMESPACE).orElseThrow());
 
         // Kubernetes deletes namespaces with a delay.
         await().atMost(Duration.ofSeconds(60))

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.connections.kafka.topics.TopicAdmin;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.topic.Topics;
-import io.qonnect.kb.topic.kafka.TopicAdmin;
 import io.qonnect.testbed.federation.Distribution;
 import io.qonnect.testbed.kafka.Broker;
 import io.qonnect.testbed.kubernetes.ApiResource;

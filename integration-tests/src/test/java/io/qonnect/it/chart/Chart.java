@@ -50,7 +50,7 @@ public record Chart(Path folder) {
     }
 
     /** Returns the objects that an installation would create. */
-    List<JsonNode> render(String release, String namespace, Map<String, String> values) {
+    public List<JsonNode> render(String release, String namespace, Map<String, String> values) {
         TemplateCommand command = new Helm(folder).template().withName(release).withNamespace(namespace);
         values.forEach(command::set);
         return StrictDocumentParser.readAll(command.call().getBytes(StandardCharsets.UTF_8)).orElseThrow().stream()

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.client.rights.KafkaAcls;
-import io.qonnect.client.rights.StrimziUserGenerator;
+import io.qonnect.client.rights.strimzi.StrimziUserGenerator;
 import io.qonnect.kb.reader.StrictDocumentParser;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.topic.TopicSpec;

@@ -3,12 +3,12 @@ package io.qonnect.it.chart;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.admission.application.ApplicationReader;
 import io.qonnect.client.view.AppState;
 import io.qonnect.client.view.AppStatus;
 import io.qonnect.gateway.hub.ResourceHealth;
 import io.qonnect.gateway.hub.ResourceStatus;
 import io.qonnect.it.testbed.NeedsTools;
-import io.qonnect.kb.application.reading.ApplicationReader;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.reader.StrictDocumentParser;
 import io.qonnect.kb.record.Json;

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.cli.Main;
 import io.qonnect.client.etcd.EtcdHttpClient;
+import io.qonnect.connections.kafka.topics.TopicAdmin;
 import io.qonnect.it.testbed.NeedsTools;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.topic.Topics;
-import io.qonnect.kb.topic.kafka.TopicAdmin;
 import io.qonnect.testbed.ProgressListener;
 import io.qonnect.testbed.etcd.Etcd;
 import io.qonnect.testbed.kafka.Broker;

@@ -8,14 +8,14 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import io.qonnect.admission.application.ApplicationReader;
+import io.qonnect.admission.change.ChangeCheck;
 import io.qonnect.client.kafka.RecordSender;
 import io.qonnect.client.kafka.TopicFollower;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.gateway.fixture.ApiClient;
 import io.qonnect.it.operations.Operator;
 import io.qonnect.kb.application.Wish;
-import io.qonnect.kb.application.reading.ApplicationReader;
-import io.qonnect.kb.change.ChangeCheck;
 import io.qonnect.kb.reader.ErrorCodes;
 import io.qonnect.kb.record.ChangeHeaders;
 import io.qonnect.kb.record.ExpectedGeneration;
@@ -42,7 +42,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Sends a bad document for each of Intake's checks through the command line, the API, the hub and plain Kafka, and expects the same error code from all. */
+/**
+ * Sends a bad document for each of Intake's checks through the command line, the API, the hub and plain Kafka, and
+ * expects the same error code from all.
+ */
 @OnFleet
 class ChangeDoorsIT {
     private static final String TOKEN = UUID.randomUUID().toString();
@@ -360,7 +363,10 @@ class ChangeDoorsIT {
         return result.code() == 0 ? "none" : codeIn(result.err());
     }
 
-    /** Returns the code of the API's refusal. On a busy machine the API may reply before Intake's verdict, and then has none. */
+    /**
+     * Returns the code of the API's refusal. On a busy machine the API may reply before Intake's verdict, and then has
+     * none.
+     */
     private static String byApi(BadChange bad, JsonNode document) {
         return codeOf(bad.expectsExisting() ? api.with("If-Match", "*") : api, bad.namespace(), document.toString());
     }
@@ -372,7 +378,10 @@ class ChangeDoorsIT {
                 .asText();
     }
 
-    /** Returns the code with which the webhook denies the resource, or else the code in the status of the stored resource. */
+    /**
+     * Returns the code with which the webhook denies the resource, or else the code in the status of the stored
+     * resource.
+     */
     private static String byHub(String namespace, JsonNode document) {
         Throwable denied = catchThrowable(() -> hub.create(document));
         return denied != null

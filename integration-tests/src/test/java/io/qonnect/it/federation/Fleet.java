@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.connections.kafka.topics.ProducerOrderingConfig;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.event.Event;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.topic.Topics;
-import io.qonnect.kb.topic.kafka.ProducerOrderingConfig;
 import io.qonnect.testbed.command.federation.ClusterReadinessWaiter;
 import io.qonnect.testbed.federation.Distribution;
 import io.qonnect.testbed.federation.Federation;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.admission.change.OwnerRelease;
 import io.qonnect.kb.application.Wish;
-import io.qonnect.kb.change.OwnerRelease;
 import io.qonnect.testbed.federation.LocalHubCluster;
 import io.qonnect.testbed.kubernetes.ApiResource;
 import io.qonnect.testbed.process.Folders;
@@ -73,7 +73,9 @@ class HubAccidentsIT {
         assertThat(hashes(hub.applications(namespace))).isEqualTo(hashes(before));
     }
 
-    /** Returns the content of each application. An application gets a new generation when it loses or regains its owner. */
+    /**
+     * Returns the content of each application. An application gets a new generation when it loses or regains its owner.
+     */
     private static Map<String, String> hashes(Map<String, Wish> applications) {
         return applications.entrySet().stream()
                 .collect(Collectors.toMap(

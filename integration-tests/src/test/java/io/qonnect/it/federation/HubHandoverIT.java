@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.qonnect.kb.change.OwnerRelease;
+import io.qonnect.admission.change.OwnerRelease;
 import io.qonnect.testbed.kubernetes.ApiResource;
 import java.nio.file.Path;
 import java.util.List;

@@ -3,8 +3,8 @@ package io.qonnect.it.federation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.qonnect.cli.ExitCode;
 import io.qonnect.cli.Main;
+import io.qonnect.cli.console.ExitCode;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.testbed.federation.TestbedClusterSpec;

@@ -3,11 +3,11 @@ package io.qonnect.it.handover;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.agent.inventory.InventoryEntry;
 import io.qonnect.agent.inventory.ObjectRef;
-import io.qonnect.agent.reconcile.CommandOutcome;
 import io.qonnect.agent.reconcile.ComponentReconciler;
 import io.qonnect.agent.reconcile.InMemoryMemberApi;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
+import io.qonnect.agent.reconcile.command.CommandOutcome;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.decision.CopyState;
@@ -64,7 +64,7 @@ final class InMemoryFederation {
      */
     void publish(SpecBuilder spec, List<String> sheet) {
         Wish wish = spec.wish(LeadFixture.APP, ++generation);
-        output.wish(wish);
+        output.onWish(wish);
         lead.wish(wish);
         lead.sheet(sheet.toArray(String[]::new));
         send();
@@ -120,7 +120,7 @@ final class InMemoryFederation {
     private boolean send() {
         boolean decided = decisionsSeen < lead.log.size();
         while (decisionsSeen < lead.log.size()) {
-            output.decision(lead.log.get(decisionsSeen++), null);
+            output.onDecision(lead.log.get(decisionsSeen++), null);
         }
         while (output.hasPendingWork()) {
             for (ComponentOutputRecord record : output.next(100)) {

@@ -1,6 +1,6 @@
 package io.qonnect.it.kafka;
 
-import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
+import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import io.qonnect.testbed.real.HostRequirements;
 import java.nio.file.Path;
 import java.util.Map;

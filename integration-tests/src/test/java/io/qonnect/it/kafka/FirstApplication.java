@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.qonnect.cli.Main;
-import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
+import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import io.qonnect.testbed.federation.ClusterKind;
 import io.qonnect.testbed.federation.Distribution;
 import io.qonnect.testbed.federation.Federation;

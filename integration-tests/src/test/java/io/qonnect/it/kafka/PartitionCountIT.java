@@ -2,11 +2,11 @@ package io.qonnect.it.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
+import io.qonnect.connections.kafka.KafkaConnectionSettings;
+import io.qonnect.connections.kafka.topics.TopicAdmin;
 import io.qonnect.kb.topic.ApplicationTopicPartitionCount;
 import io.qonnect.kb.topic.TopicFinding;
 import io.qonnect.kb.topic.Topics;
-import io.qonnect.kb.topic.kafka.TopicAdmin;
 import io.qonnect.testbed.kafka.Broker;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package io.qonnect.it.lead;
 
-import io.qonnect.kb.access.etcd.EtcdConnectionSettings;
+import io.qonnect.connections.etcd.EtcdConnectionSettings;
 import io.qonnect.routes.etcd.EtcdLease;
 import java.time.Duration;
 import java.util.ArrayList;

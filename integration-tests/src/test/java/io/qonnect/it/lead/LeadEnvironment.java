@@ -2,6 +2,8 @@ package io.qonnect.it.lead;
 
 import static java.util.Objects.requireNonNull;
 
+import io.qonnect.connections.kafka.topics.ProducerOrderingConfig;
+import io.qonnect.connections.kafka.topics.TopicAdmin;
 import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.application.RankingAlgorithm;
 import io.qonnect.kb.application.Wish;
@@ -25,8 +27,6 @@ import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.kb.score.ScoreSheet;
 import io.qonnect.kb.topic.Topics;
-import io.qonnect.kb.topic.kafka.ProducerOrderingConfig;
-import io.qonnect.kb.topic.kafka.TopicAdmin;
 import io.qonnect.testbed.ProgressListener;
 import io.qonnect.testbed.etcd.Etcd;
 import io.qonnect.testbed.kafka.Broker;

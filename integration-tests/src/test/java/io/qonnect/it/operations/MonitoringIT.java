@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.client.kafka.RecordSender;
+import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import io.qonnect.it.testbed.NeedsTools;
-import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
 import io.qonnect.kb.record.Json;
 import io.qonnect.testbed.ProgressListener;
 import io.qonnect.testbed.federation.Distribution;

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.connections.kafka.KafkaConnectionSettings;
+import io.qonnect.connections.kafka.topics.GroupBacklog;
 import io.qonnect.it.testbed.NeedsTools;
-import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
 import io.qonnect.kb.topic.ApplicationTopicPartitionCount;
 import io.qonnect.kb.topic.Topics;
-import io.qonnect.kb.topic.kafka.GroupBacklog;
 import io.qonnect.testbed.ProgressListener;
 import io.qonnect.testbed.federation.Distribution;
 import io.qonnect.testbed.federation.Federation;
@@ -113,8 +113,8 @@ class ReleasedTopicsIT {
 
     /**
      * Returns a summary of each component with its state and copies. The copies include their stamps, so any new
-     * command changes the summary. Notes are left out, because they are about the test's clusters, which have no Ingress
-     * controller.
+     * command changes the summary. Notes are left out, because they are about the test's clusters, which have no
+     * Ingress controller.
      */
     private static List<String> summaries(Iterable<JsonNode> components) {
         return StreamSupport.stream(components.spliterator(), false)

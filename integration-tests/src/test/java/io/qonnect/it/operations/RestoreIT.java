@@ -3,11 +3,11 @@ package io.qonnect.it.operations;
 import static io.qonnect.it.operations.Operator.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.qonnect.cli.ExitCode;
+import io.qonnect.cli.console.ExitCode;
 import io.qonnect.client.etcd.EtcdHttpClient;
+import io.qonnect.connections.etcd.LeaderElectionKeys;
+import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import io.qonnect.it.testbed.NeedsTools;
-import io.qonnect.kb.access.etcd.LeaderElectionKeys;
-import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
 import io.qonnect.testbed.ProgressListener;
 import io.qonnect.testbed.federation.Distribution;
 import io.qonnect.testbed.federation.Federation;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.client.kafka.TopicFollower;
 import io.qonnect.client.view.FederationView;
+import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import io.qonnect.it.operations.Operator;
 import io.qonnect.it.operations.Prometheus;
-import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
 import io.qonnect.kb.event.Event;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.topic.Topics;

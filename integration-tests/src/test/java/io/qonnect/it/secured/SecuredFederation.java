@@ -4,8 +4,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.qonnect.client.rights.KafkaAcls;
 import io.qonnect.client.rights.KafkaAcls.Role;
+import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import io.qonnect.gateway.Gateway;
-import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.testbed.ProgressListener;
 import io.qonnect.testbed.access.CertificateAuthority;

@@ -3,8 +3,8 @@ package io.qonnect.it.streams;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.qonnect.connections.kafka.topics.SizeLimitedConsumer;
 import io.qonnect.kb.topic.Topics;
-import io.qonnect.kb.topic.kafka.SizeLimitedConsumer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpServer;
-import io.qonnect.streams.kafka.StreamsProcess;
 import io.qonnect.streams.kafka.StreamsSettings;
+import io.qonnect.streams.process.kafka.StreamsProcess;
 import io.qonnect.testbed.kafka.AcceptAllTokenValidator;
 import io.qonnect.testbed.kafka.Broker;
 import io.qonnect.testbed.process.PortAllocator;

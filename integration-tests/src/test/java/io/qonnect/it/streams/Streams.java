@@ -1,5 +1,7 @@
 package io.qonnect.it.streams;
 
+import io.qonnect.connections.kafka.topics.ProducerOrderingConfig;
+import io.qonnect.connections.kafka.topics.TopicAdmin;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.Metric;
@@ -10,8 +12,6 @@ import io.qonnect.kb.report.NodeReading;
 import io.qonnect.kb.report.NodeReport;
 import io.qonnect.kb.report.Report;
 import io.qonnect.kb.topic.Topics;
-import io.qonnect.kb.topic.kafka.ProducerOrderingConfig;
-import io.qonnect.kb.topic.kafka.TopicAdmin;
 import io.qonnect.testbed.federation.Distribution;
 import io.qonnect.testbed.kafka.Broker;
 import io.qonnect.testbed.process.ChildProcess;

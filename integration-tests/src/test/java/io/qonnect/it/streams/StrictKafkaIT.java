@@ -3,9 +3,9 @@ package io.qonnect.it.streams;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.qonnect.kb.topic.kafka.TopicAdmin;
-import io.qonnect.streams.kafka.StreamsProcess;
+import io.qonnect.connections.kafka.topics.TopicAdmin;
 import io.qonnect.streams.kafka.StreamsSettings;
+import io.qonnect.streams.process.kafka.StreamsProcess;
 import io.qonnect.testbed.kafka.StrictTopicPolicy;
 import java.io.IOException;
 import java.nio.file.Files;

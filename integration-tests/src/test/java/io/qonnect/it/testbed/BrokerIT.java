@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.qonnect.kb.topic.kafka.PartitionRewinder;
+import io.qonnect.connections.kafka.topics.PartitionRewinder;
 import io.qonnect.testbed.kafka.Broker;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -3,9 +3,9 @@ package io.qonnect.it.testbed;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.qonnect.connections.kafka.topics.TopicAdmin;
 import io.qonnect.kb.topic.TopicFinding;
 import io.qonnect.kb.topic.Topics;
-import io.qonnect.kb.topic.kafka.TopicAdmin;
 import io.qonnect.testbed.ManagedProcess;
 import io.qonnect.testbed.federation.Distribution;
 import io.qonnect.testbed.federation.Federation;

@@ -2,6 +2,7 @@ package io.qonnect.kb.application;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.qonnect.kb.builder.RecordStyle;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -11,6 +12,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.immutables.value.Value;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,9 +28,13 @@ import org.jspecify.annotations.Nullable;
  * @param cooldownSeconds the minimum time between a component's last move and a move to a better cluster
  *     ({@code rescheduling.cooldown}); at least 0
  * @param converted how the application was converted from another document format; null = it was not converted
- * @param claims what the user says of the data in claims, by name; a name that ends in {@code *} stands for all names that begin like it
- * @param followsUse whether placement follows what pods use: the claims that they mount and the policies that select them. False for a version that an earlier release accepted, where only what a component lists counted
+ * @param claims what the user says of the data in claims, by name; a name that ends in {@code *} stands for all names
+ *     that begin like it
+ * @param followsUse whether placement follows what pods use: the claims that they mount and the policies that select
+ *     them. False for a version that an earlier release accepted, where only what a component lists counted
  */
+@Value.Builder
+@RecordStyle
 public record ApplicationSpec(
         List<ComponentSpec> components,
         QosSpec qos,
@@ -38,7 +44,8 @@ public record ApplicationSpec(
         long cooldownSeconds,
         @Nullable FormatConversion converted,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, ClaimPolicy> claims,
-        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean followsUse) {
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean followsUse)
+        implements WithApplicationSpec {
     public ApplicationSpec {
         components = List.copyOf(components);
         fencing = fencing == null ? Fencing.None : fencing;
@@ -68,19 +75,17 @@ public record ApplicationSpec(
 
     /** Returns a copy with other values for {@link #claims} and {@link #followsUse}. */
     public ApplicationSpec withClaims(Map<String, ClaimPolicy> policies, boolean byUse) {
-        return new ApplicationSpec(
-                components,
-                qos,
-                tolerationSeconds,
-                fencing,
-                minImprovementPercent,
-                cooldownSeconds,
-                converted,
-                policies,
-                byUse);
+        return new ApplicationSpecBuilder()
+                .from(this)
+                .claims(policies)
+                .followsUse(byUse)
+                .build();
     }
 
-    /** Returns what the user says of a claim. Its exact name goes before a pattern, and a longer pattern before a shorter one. */
+    /**
+     * Returns what the user says of a claim. Its exact name goes before a pattern, and a longer pattern before a
+     * shorter one.
+     */
     public Optional<ClaimPolicy> claimPolicy(String claim) {
         return Optional.ofNullable(claims.get(claim))
                 .or(() -> claims.keySet().stream()
@@ -94,31 +99,9 @@ public record ApplicationSpec(
         return claimPolicy(claim).orElse(ClaimPolicy.Pinned) == ClaimPolicy.Pinned;
     }
 
-    public ApplicationSpec withComponents(List<ComponentSpec> others) {
-        return new ApplicationSpec(
-                others,
-                qos,
-                tolerationSeconds,
-                fencing,
-                minImprovementPercent,
-                cooldownSeconds,
-                converted,
-                claims,
-                followsUse);
-    }
-
     /** Returns a copy that records the document format from which it was converted; null = it was not converted. */
     public ApplicationSpec convertedBy(@Nullable FormatConversion conversion) {
-        return new ApplicationSpec(
-                components,
-                qos,
-                tolerationSeconds,
-                fencing,
-                minImprovementPercent,
-                cooldownSeconds,
-                conversion,
-                claims,
-                followsUse);
+        return withConverted(conversion);
     }
 
     /**
@@ -146,7 +129,8 @@ public record ApplicationSpec(
     }
 
     /**
-     * Whether {@link #followsUse} can make a difference for this application: a component mounts a claim that it does not list, has a custom resource whose operator may create claims, or is selected by another component's policy.
+     * Whether {@link #followsUse} can make a difference for this application: a component mounts a claim that it does
+     * not list, has a custom resource whose operator may create claims, or is selected by another component's policy.
      */
     public boolean dependsOnUse() {
         ClaimUsage usage = new ClaimUsage(this);

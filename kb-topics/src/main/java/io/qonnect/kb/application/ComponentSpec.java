@@ -2,9 +2,11 @@ package io.qonnect.kb.application;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.kb.builder.RecordStyle;
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.cluster.Tier;
 import java.util.List;
+import org.immutables.value.Value;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +36,8 @@ import org.jspecify.annotations.Nullable;
  * @param serviceLevel limits on the latency and error rate that the component's users see; null = none
  * @param ignoreDifferences the fields that QONNECT sets once and then leaves to others
  */
+@Value.Builder
+@RecordStyle
 public record ComponentSpec(
         String name,
         List<Tier> tiers,
@@ -49,9 +53,10 @@ public record ComponentSpec(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> shared,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<CrossAppServiceRef> foreignServices,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ExternalEndpoint> addresses,
-        @Nullable EntryPointSpec entry,
+        @Nullable EntrySpec entry,
         @Nullable ServiceLevel serviceLevel,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<IgnoredFields> ignoreDifferences) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<IgnoredFields> ignoreDifferences)
+        implements WithComponentSpec {
     public ComponentSpec {
         tiers = List.copyOf(tiers);
         affinity = affinity == null ? ClusterAffinity.ANY : affinity;
@@ -63,9 +68,7 @@ public record ComponentSpec(
         ignoreDifferences = ignoreDifferences == null ? List.of() : List.copyOf(ignoreDifferences);
     }
 
-    /**
-     * Creates a component without shared objects, calls outside its application, entry point settings or service level.
-     */
+    /** Creates a component without shared objects, calls outside its application, entry settings or service level. */
     public ComponentSpec(
             String name,
             List<Tier> tiers,
@@ -126,101 +129,7 @@ public record ComponentSpec(
 
     /** Returns a copy with another start deadline; null = none. */
     public ComponentSpec withStartDeadline(@Nullable Integer seconds) {
-        return with(manifests, seconds, shared, foreignServices, addresses, entry, serviceLevel);
-    }
-
-    public ComponentSpec withManifests(List<JsonNode> others) {
-        return with(others, startDeadlineSeconds, shared, foreignServices, addresses, entry, serviceLevel);
-    }
-
-    public ComponentSpec withAffinity(ClusterAffinity other) {
-        return new ComponentSpec(
-                name,
-                tiers,
-                replicas,
-                request,
-                largestPod,
-                requestOnce,
-                other,
-                connectivity,
-                manifests,
-                startDeadlineSeconds,
-                adopt,
-                shared,
-                foreignServices,
-                addresses,
-                entry,
-                serviceLevel,
-                ignoreDifferences);
-    }
-
-    public ComponentSpec withIgnoreDifferences(List<IgnoredFields> others) {
-        return new ComponentSpec(
-                name,
-                tiers,
-                replicas,
-                request,
-                largestPod,
-                requestOnce,
-                affinity,
-                connectivity,
-                manifests,
-                startDeadlineSeconds,
-                adopt,
-                shared,
-                foreignServices,
-                addresses,
-                entry,
-                serviceLevel,
-                others);
-    }
-
-    public ComponentSpec withShared(List<String> others) {
-        return with(manifests, startDeadlineSeconds, others, foreignServices, addresses, entry, serviceLevel);
-    }
-
-    public ComponentSpec withForeignServices(List<CrossAppServiceRef> others) {
-        return with(manifests, startDeadlineSeconds, shared, others, addresses, entry, serviceLevel);
-    }
-
-    public ComponentSpec withAddresses(List<ExternalEndpoint> others) {
-        return with(manifests, startDeadlineSeconds, shared, foreignServices, others, entry, serviceLevel);
-    }
-
-    public ComponentSpec withEntry(@Nullable EntryPointSpec other) {
-        return with(manifests, startDeadlineSeconds, shared, foreignServices, addresses, other, serviceLevel);
-    }
-
-    public ComponentSpec withServiceLevel(@Nullable ServiceLevel other) {
-        return with(manifests, startDeadlineSeconds, shared, foreignServices, addresses, entry, other);
-    }
-
-    private ComponentSpec with(
-            List<JsonNode> objects,
-            @Nullable Integer deadline,
-            List<String> sharedObjects,
-            List<CrossAppServiceRef> services,
-            List<ExternalEndpoint> called,
-            @Nullable EntryPointSpec usersEntry,
-            @Nullable ServiceLevel level) {
-        return new ComponentSpec(
-                name,
-                tiers,
-                replicas,
-                request,
-                largestPod,
-                requestOnce,
-                affinity,
-                connectivity,
-                objects,
-                deadline,
-                adopt,
-                sharedObjects,
-                services,
-                called,
-                usersEntry,
-                level,
-                ignoreDifferences);
+        return withStartDeadlineSeconds(seconds);
     }
 
     /**

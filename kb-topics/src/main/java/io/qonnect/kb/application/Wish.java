@@ -1,9 +1,11 @@
 package io.qonnect.kb.application;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.qonnect.kb.builder.RecordStyle;
 import io.qonnect.kb.name.AppKey;
 import java.time.Instant;
 import java.util.Optional;
+import org.immutables.value.Value;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  * @param owner the only writer that may replace the wish without an explicit takeover; null = any writer may replace it
  * @param transfers the objects that pass between this application and others; null = none
  */
+@Value.Builder
+@RecordStyle
 public record Wish(
         AppKey application,
         long generation,
@@ -31,9 +35,10 @@ public record Wish(
         @Nullable String author,
         @Nullable Instant at,
         @Nullable String owner,
-        @Nullable ObjectTransfers transfers) {
+        @Nullable ObjectTransfers transfers)
+        implements WithWish {
 
-    /** Creates an application version without author and time. */
+    /** Creates a wish without author and time. */
     public Wish(
             AppKey application,
             long generation,
@@ -44,12 +49,13 @@ public record Wish(
         this(application, generation, hash, deleted, spec, orphan, null, null, null, null);
     }
 
-    /** Creates an application version, or a deletion that removes the application's Kubernetes objects. */
+    /** Creates a wish, or a deletion that removes the application's Kubernetes objects. */
     public Wish(AppKey application, long generation, String hash, boolean deleted, @Nullable ApplicationSpec spec) {
         this(application, generation, hash, deleted, spec, false);
     }
 
     public Wish {
+        transfers = transfers != null && transfers.isEmpty() ? null : transfers;
         if (deleted == (spec != null)) {
             throw new IllegalArgumentException("a wish has a spec exactly when it is not deleted");
         }
@@ -57,7 +63,7 @@ public record Wish(
 
     /** Returns a copy that records who published this version, and when. The specification's hash stays the same. */
     public Wish published(@Nullable String by, @Nullable Instant time) {
-        return new Wish(application, generation, hash, deleted, spec, orphan, by, time, owner, transfers);
+        return new WishBuilder().from(this).author(by).at(time).build();
     }
 
     /**
@@ -65,22 +71,7 @@ public record Wish(
      * The specification's hash stays the same.
      */
     public Wish ownedBy(@Nullable String writer) {
-        return new Wish(application, generation, hash, deleted, spec, orphan, author, at, writer, transfers);
-    }
-
-    /** Returns a copy with other transfers. The specification's hash stays the same. */
-    public Wish withTransfers(ObjectTransfers others) {
-        return new Wish(
-                application,
-                generation,
-                hash,
-                deleted,
-                spec,
-                orphan,
-                author,
-                at,
-                owner,
-                others.isEmpty() ? null : others);
+        return withOwner(writer);
     }
 
     public ObjectTransfers transfersOrNone() {

@@ -3,10 +3,12 @@ package io.qonnect.kb.cluster;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.qonnect.kb.builder.RecordStyle;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
+import org.immutables.value.Value;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +30,8 @@ import org.jspecify.annotations.Nullable;
  * @param incarnation id of the agent process whose reports the profile includes; empty = none yet
  * @param sequence the highest sequence number among that agent's reports that the profile includes
  */
+@Value.Builder
+@RecordStyle
 public record ClusterProfile(
         String cluster,
         boolean registered,
@@ -41,7 +45,8 @@ public record ClusterProfile(
         Map<String, Fact> facts,
         Capacity capacity,
         String incarnation,
-        long sequence) {
+        long sequence)
+        implements WithClusterProfile {
     public ClusterProfile {
         labels = labels == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(labels));
         facts = facts == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(facts));
@@ -103,43 +108,18 @@ public record ClusterProfile(
         return withFacts(factsAtTime);
     }
 
-    /** Returns a copy with other metric values. */
-    public ClusterProfile withFacts(Map<String, Fact> others) {
-        return new ClusterProfile(
-                cluster,
-                registered,
-                tier,
-                region,
-                gatewayAddress,
-                labels,
-                cordoned,
-                ready,
-                notReadyReason,
-                others,
-                capacity,
-                incarnation,
-                sequence);
-    }
-
     /**
      * Returns a copy of this profile without the fields that change often: metric values, capacity, and the agent id
      * and sequence number of the last report.
      */
     public ClusterProfile withoutVolatileFields() {
-        return new ClusterProfile(
-                cluster,
-                registered,
-                tier,
-                region,
-                gatewayAddress,
-                labels,
-                cordoned,
-                ready,
-                notReadyReason,
-                Map.of(),
-                Capacity.NONE,
-                "",
-                0);
+        return new ClusterProfileBuilder()
+                .from(this)
+                .facts(Map.of())
+                .capacity(Capacity.NONE)
+                .incarnation("")
+                .sequence(0)
+                .build();
     }
 
     /** Returns the cluster's value of a metric; Unknown if no value was ever reported or declared. */

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.kb.builder.RecordStyle;
 import io.qonnect.kb.link.Connectivity;
 import io.qonnect.kb.name.DnsLabel;
 import java.util.Collections;
@@ -13,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.immutables.value.Value;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +35,8 @@ import org.jspecify.annotations.Nullable;
  * @param connectivity how it is connected with other clusters; null = nothing is declared
  * @param extra fields that this version does not know; kept when the record is written again
  */
+@Value.Builder
+@RecordStyle
 public record ClusterRegistration(
         String name,
         Tier tier,
@@ -48,9 +52,11 @@ public record ClusterRegistration(
         @Nullable Connectivity connectivity,
 
         @JsonProperty(access = JsonProperty.Access.READ_WRITE) @JsonAnySetter
-        Map<String, JsonNode> extra) {
+        Map<String, JsonNode> extra)
+        implements WithClusterRegistration {
     public ClusterRegistration {
         DnsLabel.require("cluster", name);
+        connectivity = Connectivity.NONE.equals(connectivity) ? null : connectivity;
         labels = labels == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(labels));
         extra = extra == null ? new LinkedHashMap<>() : new LinkedHashMap<>(extra);
         Map<String, String> more = new TreeMap<>();
@@ -123,7 +129,7 @@ public record ClusterRegistration(
 
     /** Returns this registration as cordoned: existing components stay, and no new components are placed. */
     public ClusterRegistration asCordoned() {
-        return with(true, draining, forgotten, forced);
+        return withCordoned(true);
     }
 
     /**
@@ -131,82 +137,54 @@ public record ClusterRegistration(
      * moved away.
      */
     public ClusterRegistration asOpen() {
-        return with(false, false, false, false);
+        return new ClusterRegistrationBuilder()
+                .from(this)
+                .cordoned(false)
+                .draining(false)
+                .forgotten(false)
+                .forced(false)
+                .build();
     }
 
     /** Returns this registration as draining: all components must move away. */
     public ClusterRegistration asDraining() {
-        return with(true, true, forgotten, forced);
+        return new ClusterRegistrationBuilder()
+                .from(this)
+                .cordoned(true)
+                .draining(true)
+                .build();
     }
 
     /** Returns this registration with a forced drain, which ends running Jobs instead of waiting for them. */
     public ClusterRegistration asForced() {
-        return with(true, true, forgotten, true);
+        return new ClusterRegistrationBuilder()
+                .from(this)
+                .cordoned(true)
+                .draining(true)
+                .forced(true)
+                .build();
     }
 
     /**
      * Returns this registration with the cluster marked as permanently gone, so that its components count as stopped.
      */
     public ClusterRegistration asForgotten() {
-        return with(true, true, true, forced);
+        return new ClusterRegistrationBuilder()
+                .from(this)
+                .cordoned(true)
+                .draining(true)
+                .forgotten(true)
+                .build();
     }
 
     /** Returns a copy with other node limits; null = the cluster does not scale. */
     public ClusterRegistration with(@Nullable NodeAutoscalingLimits limits) {
-        return new ClusterRegistration(
-                name,
-                tier,
-                region,
-                gatewayAddress,
-                labels,
-                facts,
-                cordoned,
-                draining,
-                forgotten,
-                forced,
-                limits,
-                connectivity,
-                extra);
-    }
-
-    /** Returns a copy with another connectivity. */
-    public ClusterRegistration withConnectivity(Connectivity declared) {
-        return new ClusterRegistration(
-                name,
-                tier,
-                region,
-                gatewayAddress,
-                labels,
-                facts,
-                cordoned,
-                draining,
-                forgotten,
-                forced,
-                elastic,
-                declared.equals(Connectivity.NONE) ? null : declared,
-                extra);
+        return withElastic(limits);
     }
 
     /** Returns the declared connectivity, or {@link Connectivity#NONE}. */
     public Connectivity connectivityOrNone() {
         return connectivity == null ? Connectivity.NONE : connectivity;
-    }
-
-    private ClusterRegistration with(boolean cordon, boolean drain, boolean forget, boolean force) {
-        return new ClusterRegistration(
-                name,
-                tier,
-                region,
-                gatewayAddress,
-                labels,
-                facts,
-                cordon,
-                drain,
-                forget,
-                force,
-                elastic,
-                connectivity,
-                extra);
     }
 
     @JsonIgnore

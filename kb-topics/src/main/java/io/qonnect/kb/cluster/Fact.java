@@ -1,9 +1,11 @@
 package io.qonnect.kb.cluster;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import io.qonnect.kb.builder.RecordStyle;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
+import org.immutables.value.Value;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  * @param course the recent and expected values; null = the value does not come from the topic {@code readings}
  * @param hidden the value from the topic {@code readings} that this value overrides; null = there is none
  */
+@Value.Builder
+@RecordStyle
 public record Fact(
         @Nullable Double value,
         String unit,
@@ -27,7 +31,8 @@ public record Fact(
         @Nullable Instant observedAt,
         @Nullable String problem,
         @Nullable ValueTrend course,
-        @Nullable Fact hidden) {
+        @Nullable Fact hidden)
+        implements WithFact {
     /**
      * The built-in values of {@code source}. Any other value names a producer to the topic {@code readings}, such as a
      * price feed, so producers must not use these names.
@@ -81,22 +86,18 @@ public record Fact(
                 .filter(step -> step.from().isAfter(time))
                 .toList();
         ValueTrend.Range exact = ValueTrend.Range.of(valueAtTime);
-        return new Fact(
-                valueAtTime,
-                unit,
-                state,
-                source,
-                observedAt,
-                problem,
-                new ValueTrend(course.until(), exact, exact, null, course.outlook(), later),
-                hidden);
+        return new FactBuilder()
+                .from(this)
+                .value(valueAtTime)
+                .course(new ValueTrend(course.until(), exact, exact, null, course.outlook(), later))
+                .build();
     }
 
     /**
      * Returns a copy that remembers the value it takes precedence over, such as a feed's price behind a declared price.
      */
     public Fact withOverriddenReading(@Nullable Fact reading) {
-        return new Fact(value, unit, state, source, observedAt, problem, course, reading);
+        return withHidden(reading);
     }
 
     /**
@@ -104,15 +105,12 @@ public record Fact(
      * positive.
      */
     public Fact converted(double factor, String to) {
-        return new Fact(
-                value == null ? null : value * factor,
-                to,
-                state,
-                source,
-                observedAt,
-                problem,
-                course == null ? null : course.times(factor),
-                hidden);
+        return new FactBuilder()
+                .from(this)
+                .value(value == null ? null : value * factor)
+                .unit(to)
+                .course(course == null ? null : course.times(factor))
+                .build();
     }
 
     public static Fact unknown(String unit, String source, String problem) {

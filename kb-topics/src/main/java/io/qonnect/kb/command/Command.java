@@ -2,8 +2,10 @@ package io.qonnect.kb.command;
 
 import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.kb.application.IgnoredFields;
+import io.qonnect.kb.builder.RecordStyle;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.report.BuiltImage;
@@ -12,22 +14,23 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.immutables.value.Value;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Tells a cluster's agent to run or stop one component, as a record of the topic {@code commands.<cluster>}. A command
- * is derived entirely from one placement decision and the application version that the decision refers to.
+ * is derived entirely from one placement decision and the wish that the decision refers to.
  *
  * @param component key of the component
  * @param stamp identifies the decision that last changed the component in this cluster
- * @param generation the application version that the command is rendered from
+ * @param generation the wish that the command is rendered from
  * @param action run or stop
  * @param replicas the replicas of each workload in this cluster, or their sum if the workloads have different counts
- * @param heard the cluster's newest report that the leader had read when it decided; null = the component may run in
- *     two clusters at once. If set, the agent starts the component only if that report is newer than the last gap in
+ * @param lastReport the cluster's newest report that the leader had read when it decided; null = the component may run
+ *     in two clusters at once. If set, the agent starts the component only if that report is newer than the last gap in
  *     its acknowledged heartbeats. During such a gap, the component may have been started elsewhere
  * @param objects the objects to apply, in order, with the addresses of called components filled in; empty for a stop
- * @param forGood true = the component was removed from the application; false = the component moved and may come back
+ * @param permanent true = the component was removed from the application; false = the component moved and may come back
  * @param adopt whether existing objects of the same names, created by others, are taken over
  * @param shared objects of other components that this one uses, such as a ConfigMap. They are not in {@code objects},
  *     because an agent of an earlier release would wait for ever for an object that belongs to another component
@@ -37,18 +40,25 @@ import org.jspecify.annotations.Nullable;
  *     its cluster
  * @param paused whether an operator has paused the application, so that the agent does not revert changes by others
  * @param ignoreDifferences the fields that the agent sets when it creates an object, and then leaves to others
- * @param takeOver the objects that the component takes from other applications of its namespace, as {@code ObjectIds} names them, each with the name of that application
- * @param skipped objects that this version marks as skipped, as {@code ObjectIds} names them. If the component has such an object from an earlier version, the agent leaves the object running and stops managing it
+ * @param takeOver the objects that the component takes from other applications of its namespace, as {@code ObjectIds}
+ *     names them, each with the name of that application
+ * @param skipped objects that this version marks as skipped, as {@code ObjectIds} names them. If the component has such
+ *     an object from an earlier version, the agent leaves the object running and stops managing it
  */
+@Value.Builder
+@RecordStyle
 public record Command(
         ComponentKey component,
         Stamp stamp,
         long generation,
         Action action,
         int replicas,
-        @Nullable ReportPosition heard,
+        @JsonProperty("heard") @Nullable ReportPosition lastReport,
         List<JsonNode> objects,
-        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean forGood,
+
+        @JsonProperty("forGood") @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+        boolean permanent,
+
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean adopt,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<JsonNode> shared,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> keep,
@@ -56,7 +66,8 @@ public record Command(
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean paused,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<IgnoredFields> ignoreDifferences,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> takeOver,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> skipped) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> skipped)
+        implements WithCommand {
 
     /** Creates a command that is not paused, ignores no fields and takes nothing from other applications. */
     public Command(
@@ -65,9 +76,9 @@ public record Command(
             long generation,
             Action action,
             int replicas,
-            @Nullable ReportPosition heard,
+            @Nullable ReportPosition lastReport,
             List<JsonNode> objects,
-            boolean forGood,
+            boolean permanent,
             boolean adopt,
             List<JsonNode> shared,
             List<String> keep,
@@ -78,9 +89,9 @@ public record Command(
                 generation,
                 action,
                 replicas,
-                heard,
+                lastReport,
                 objects,
-                forGood,
+                permanent,
                 adopt,
                 shared,
                 keep,
@@ -98,9 +109,9 @@ public record Command(
             long generation,
             Action action,
             int replicas,
-            @Nullable ReportPosition heard,
+            @Nullable ReportPosition lastReport,
             List<JsonNode> objects,
-            boolean forGood,
+            boolean permanent,
             boolean adopt) {
         this(
                 component,
@@ -108,9 +119,9 @@ public record Command(
                 generation,
                 action,
                 replicas,
-                heard,
+                lastReport,
                 objects,
-                forGood,
+                permanent,
                 adopt,
                 List.of(),
                 List.of(),
@@ -124,10 +135,10 @@ public record Command(
             long generation,
             Action action,
             int replicas,
-            @Nullable ReportPosition heard,
+            @Nullable ReportPosition lastReport,
             List<JsonNode> objects,
-            boolean forGood) {
-        this(component, stamp, generation, action, replicas, heard, objects, forGood, false);
+            boolean permanent) {
+        this(component, stamp, generation, action, replicas, lastReport, objects, permanent, false);
     }
 
     /** Creates a command for a component that may run in two clusters at once. */
@@ -177,58 +188,11 @@ public record Command(
 
     /** Returns a copy with new values for {@link #objects}, {@link #shared} and {@link #keep}, in that order. */
     public Command withObjects(List<JsonNode> own, List<JsonNode> ofOthers, List<String> kept) {
-        return new Command(
-                component,
-                stamp,
-                generation,
-                action,
-                replicas,
-                heard,
-                own,
-                forGood,
-                adopt,
-                ofOthers,
-                kept,
-                images,
-                paused,
-                ignoreDifferences,
-                takeOver,
-                skipped);
-    }
-
-    public Command withPaused(boolean other) {
-        return with(other, ignoreDifferences, takeOver, skipped);
-    }
-
-    public Command withIgnoreDifferences(List<IgnoredFields> others) {
-        return with(paused, others, takeOver, skipped);
-    }
-
-    public Command withTakeOver(Map<String, String> others) {
-        return with(paused, ignoreDifferences, others, skipped);
-    }
-
-    public Command withSkipped(List<String> others) {
-        return with(paused, ignoreDifferences, takeOver, others);
-    }
-
-    private Command with(boolean isPaused, List<IgnoredFields> ignored, Map<String, String> taken, List<String> skips) {
-        return new Command(
-                component,
-                stamp,
-                generation,
-                action,
-                replicas,
-                heard,
-                objects,
-                forGood,
-                adopt,
-                shared,
-                keep,
-                images,
-                isPaused,
-                ignored,
-                taken,
-                skips);
+        return new CommandBuilder()
+                .from(this)
+                .objects(own)
+                .shared(ofOthers)
+                .keep(kept)
+                .build();
     }
 }

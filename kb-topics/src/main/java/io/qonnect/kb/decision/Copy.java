@@ -1,11 +1,14 @@
 package io.qonnect.kb.decision;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.qonnect.kb.builder.RecordStyle;
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.report.BuiltImage;
 import io.qonnect.kb.report.ReportPosition;
 import java.util.List;
+import org.immutables.value.Value;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param state state of the copy
  * @param stamp identifies the decision that last changed this copy's command, for example by starting or stopping it,
  *     or by changing its generation, replicas or bindings
- * @param generation the application version that the copy's command is rendered from
+ * @param generation the wish that the copy's command is rendered from
  * @param replicas replicas in this cluster
  * @param request the total request of all replicas
  * @param bindings endpoints of the components that the copy calls, ordered by component name
@@ -26,21 +29,23 @@ import org.jspecify.annotations.Nullable;
  * @param reason why the copy is in this state, in one sentence
  * @param graceSeconds how long the pods may take to end after the watchdog stops them; null = the copy is not known to
  *     be exclusive (limited to one cluster at a time), so only the agent stops it
- * @param heard the cluster's newest report when the command last changed; null = the component may run in two clusters
- * @param forGood true = retired because the component was removed; false = the component moved away and may come back
- * @param had the copy's size before its command last changed, which applies until the cluster has received the new
- *     command; null = unchanged
+ * @param lastReport the cluster's newest report when the command last changed; null = the component may run in two
+ *     clusters
+ * @param permanent true = retired because the component was removed; false = the component moved away and may come back
+ * @param previousSize the copy's size before its command last changed, which applies until the cluster has received the
+ *     new command; null = unchanged
  * @param claims whether the copy has claims whose data ties it to its cluster
  * @param stray whether the copy was found running although its component no longer exists. Such a copy is only stopped,
  *     and its data is kept
  * @param schedules what the copy does with its CronJobs; null = the CronJobs run as their manifests specify
- * @param unannounced whether external-dns must ignore this copy of an entry point, because another copy holds the DNS
- *     name
+ * @param unannounced whether external-dns must ignore this copy of an entry, because another copy holds the DNS name
  * @param images images that other copies had built when the lead decided on this copy
  * @param usedClaims names of the claims that the copy uses without listing them; sorted
  * @param paused whether the agent is told not to revert changes by others
  * @param jobs hash of the Jobs in the copy's generation; null = it has none, or an earlier release decided the copy
  */
+@Value.Builder
+@RecordStyle
 public record Copy(
         String component,
         String cluster,
@@ -53,9 +58,12 @@ public record Copy(
         boolean wasAvailable,
         String reason,
         @Nullable Integer graceSeconds,
-        @Nullable ReportPosition heard,
-        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean forGood,
-        @Nullable ComponentSize had,
+        @JsonProperty("heard") @Nullable ReportPosition lastReport,
+
+        @JsonProperty("forGood") @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+        boolean permanent,
+
+        @JsonProperty("had") @Nullable ComponentSize previousSize,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean claims,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean stray,
         @Nullable CronJobHandover schedules,
@@ -71,12 +79,30 @@ public record Copy(
         request = request == null ? Resources.ZERO : request;
     }
 
+    /** Returns a builder in which all other fields are empty, 0 or false. */
     public static CopyBuilder builder(String component, String cluster, CopyState state, Stamp stamp) {
-        return new CopyBuilder(component, cluster, state, stamp);
+        return new CopyBuilder()
+                .component(component)
+                .cluster(cluster)
+                .state(state)
+                .stamp(stamp)
+                .generation(0)
+                .replicas(0)
+                .request(Resources.ZERO)
+                .bindings(List.of())
+                .wasAvailable(false)
+                .reason("")
+                .permanent(false)
+                .claims(false)
+                .stray(false)
+                .unannounced(false)
+                .images(List.of())
+                .usedClaims(List.of())
+                .paused(false);
     }
 
     /** Returns the replica count and total resource request of the copy. */
-    public ComponentSize extent() {
+    public ComponentSize size() {
         return new ComponentSize(replicas, request);
     }
 

@@ -10,14 +10,15 @@ import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
 public enum CopyState {
     /**
      * The component is starting in this cluster. It gets calls only if no other cluster serves it. Next: Serving,
-     * Retired, or Draining if another cluster serves instead.
+     * Retired, or Stranded if its cluster is lost with objects that only this copy has.
      */
     Preparing,
     /** The component runs in this cluster and receives calls. Next: Draining, Stranded or Retired. */
     Serving,
     /**
-     * The cluster has stopped reporting and counts as lost, but has not been told to stop the component. Next: Retired.
-     * If the cluster returns first: Serving or Preparing, depending on the component's health.
+     * The cluster has stopped reporting and counts as lost, but has not been told to stop the component. Next: Retired,
+     * or Draining for an entry. If the cluster returns first: Serving or Preparing, depending on the component's
+     * health.
      */
     Stranded,
     /** The component still runs in this cluster, but gets no new calls. Next: Retired, or Serving again. */

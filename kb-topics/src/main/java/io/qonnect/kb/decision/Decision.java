@@ -3,6 +3,7 @@ package io.qonnect.kb.decision;
 import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.qonnect.kb.builder.RecordStyle;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.Stamp;
 import java.time.Instant;
@@ -10,24 +11,25 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.immutables.value.Value;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A record of the topic {@code decisions}, in which the leader states where all components of one application run. Each
+ * A record of the topic {@code decisions}, in which the lead states where all components of one application run. Each
  * record holds the application's complete state, so changes are atomic. A {@link Kind#Barrier} record is the exception:
- * it names no application, and only starts or confirms a leader's term.
+ * it names no application, and only starts or confirms a lead's term.
  *
- * <p>A former leader may still write records. Use {@link DecisionLogReducer} to determine which records count.
+ * <p>A former lead may still write records. Use {@link DecisionLogReducer} to determine which records count.
  *
  * @param kind kind of the record
- * @param epoch number of the leader's term, which grows with every change of leader
+ * @param epoch number of the lead's term, which grows with every change of lead
  * @param seq position in the term, without gaps; 0 is the term's first barrier
  * @param term random id of the term
  * @param systemId the id of the installation, taken from the settings and never from etcd
- * @param at wall clock of the lead; for display only
+ * @param at wall clock of the lead. Cooldowns count from this time if the decision records no move of a component
  * @param lead name of the lead; for display only
  * @param application null if and only if the record is a barrier
- * @param generation the generation of the newest application version that the decision takes into account
+ * @param generation the generation of the newest wish that the decision takes into account
  * @param deleted whether that version is a deletion
  * @param copies the deployments of the components in clusters, ordered by component, then cluster; one that is no
  *     longer listed is forgotten
@@ -41,11 +43,15 @@ import org.jspecify.annotations.Nullable;
  *     data
  * @param failures for each component, the clusters where it failed at this generation, with reasons; the next lead does
  *     not retry these clusters
+ * @param failureCauses the cause of each entry of {@code failures}; absent in decisions of releases that recorded only
+ *     the sentence
  * @param objects the objects of the copies and of the claims left behind, ordered by component, then cluster
  * @param moves for each component, when it last changed its cluster and how long its moves take
  * @param trials the moves that were tried for components that missed their service levels, by component
  * @param pause the order that has paused the application; null = it is not paused
  */
+@Value.Builder
+@RecordStyle
 public record Decision(
         Kind kind,
         long epoch,
@@ -65,6 +71,7 @@ public record Decision(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<RetainedVolumeClaims> kept,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> homes,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Map<String, String>> failures,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Map<String, FailureCause>> failureCauses,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<CopyObjects> objects,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, LastMove> moves,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, TrialMove> trials,
@@ -72,8 +79,8 @@ public record Decision(
     /** Kinds of decision records. */
     public enum Kind {
         /**
-         * A record without an application. A new leader writes one first, which makes readers ignore later records of
-         * former leaders. Further ones confirm that the leader can still write.
+         * A record without an application. A new lead writes one first, which makes readers ignore later records of
+         * former leads. Further ones confirm that the lead can still write.
          */
         Barrier,
         /** The state of the application has changed. */
@@ -101,25 +108,50 @@ public record Decision(
         moves = moves == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(moves));
         trials = trials == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(trials));
         failures = failures == null ? Map.of() : sorted(failures);
+        failureCauses = failureCauses == null ? Map.of() : sorted(failureCauses);
         if (kind != Kind.UNKNOWN && (kind == Kind.Barrier) != (application == null)) {
             throw new IllegalArgumentException("a decision names an application exactly when it is not a barrier");
         }
     }
 
-    private static Map<String, Map<String, String>> sorted(Map<String, Map<String, String>> failures) {
-        Map<String, Map<String, String>> all = new TreeMap<>();
+    private static <T> Map<String, Map<String, T>> sorted(Map<String, Map<String, T>> failures) {
+        Map<String, Map<String, T>> all = new TreeMap<>();
         failures.forEach((component, places) -> all.put(component, Collections.unmodifiableMap(new TreeMap<>(places))));
         return Collections.unmodifiableMap(all);
     }
 
-    /** Returns the marker record that starts a leader's term, or proves that the leader can still write. */
+    /** Returns the marker record that starts a lead's term, or proves that the lead can still write. */
     public static Decision barrier(Stamp stamp, String term, String systemId, Instant at, String lead) {
-        return new DecisionBuilder(Kind.Barrier, stamp, term, systemId, at, lead).build();
+        return builder(Kind.Barrier, stamp, term, systemId, at, lead).build();
     }
 
     /** Returns a builder for a record that changes the placement state of an application. */
     public static DecisionBuilder change(Stamp stamp, String term, String systemId, Instant at, String lead) {
-        return new DecisionBuilder(Kind.Change, stamp, term, systemId, at, lead);
+        return builder(Kind.Change, stamp, term, systemId, at, lead);
+    }
+
+    private static DecisionBuilder builder(
+            Kind kind, Stamp stamp, String term, String systemId, Instant at, String lead) {
+        return new DecisionBuilder()
+                .kind(kind)
+                .epoch(stamp.epoch())
+                .seq(stamp.seq())
+                .term(term)
+                .systemId(systemId)
+                .at(at)
+                .lead(lead)
+                .generation(0)
+                .deleted(false)
+                .copies(List.of())
+                .pending(List.of())
+                .choices(List.of())
+                .kept(List.of())
+                .homes(Map.of())
+                .failures(Map.of())
+                .failureCauses(Map.of())
+                .objects(List.of())
+                .moves(Map.of())
+                .trials(Map.of());
     }
 
     /**
@@ -127,22 +159,27 @@ public record Decision(
      * placement, and allows the original record to be deleted from the topic.
      */
     public Decision refreshed(Stamp stamp, String ofTerm, Instant when, String by) {
-        return new DecisionBuilder(Kind.Refresh, stamp, ofTerm, systemId, when, by)
-                .application(application, generation)
-                .deleted(deleted)
-                .copies(copies)
-                .pending(pending)
-                .trigger(trigger)
-                .cited(cited)
-                .choices(choices)
-                .kept(kept)
-                .homes(homes)
-                .failures(failures)
-                .objects(objects)
-                .moves(moves)
-                .trials(trials)
-                .pause(pause)
+        return new DecisionBuilder()
+                .from(this)
+                .kind(Kind.Refresh)
+                .epoch(stamp.epoch())
+                .seq(stamp.seq())
+                .term(ofTerm)
+                .at(when)
+                .lead(by)
                 .build();
+    }
+
+    /** Returns the failures with their causes, by component and then by cluster. */
+    public Map<String, Map<String, Failure>> failuresWithCauses() {
+        Map<String, Map<String, Failure>> all = new TreeMap<>();
+        failures.forEach((component, places) -> places.forEach((cluster, message) -> {
+            FailureCause recorded =
+                    failureCauses.getOrDefault(component, Map.of()).get(cluster);
+            FailureCause cause = recorded != null ? recorded : ReleasedFailureReader.causeOf(message);
+            all.computeIfAbsent(component, none -> new TreeMap<>()).put(cluster, new Failure(cause, message));
+        }));
+        return all;
     }
 
     /** Whether the application is deleted, and no cluster has a component or volume claim of it left. */

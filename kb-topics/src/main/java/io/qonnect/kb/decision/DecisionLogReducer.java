@@ -10,28 +10,28 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Replays the topic {@code decisions} to find the current decision of every application, ignoring duplicates and late
- * writes of former leaders. No other class determines which records take effect. Pass it every record in order, from
- * the start of the topic. Not thread safe.
+ * writes of former leads. No other class determines which records take effect. Pass it every record in order, from the
+ * start of the topic. Not thread safe.
  *
- * <p>Each leader's term has a number, the epoch. Records below the highest accepted epoch are ignored. A higher epoch
+ * <p>Each lead's term has a number, the epoch. Records below the highest accepted epoch are ignored. A higher epoch
  * must begin with a {@link Decision.Kind#Barrier} record with sequence number 0. Each further record of the epoch must
  * have the next sequence number, and the same term id as that first record.
  *
  * <p>Old records may have been deleted, so the first Barrier record in the topic may have any sequence number. A model
- * checker verifies these rules, as docs/verification.md describes.
+ * checker verifies these rules, as docs/development/verification.md describes.
  */
 public final class DecisionLogReducer {
     /** Whether a record of the decision log takes effect, or why it is ignored. */
     public enum Verdict {
-        /** The record takes effect: it is the next one of the newest leader. */
+        /** The record takes effect: it is the next one of the newest lead. */
         Effective,
         /** The sequence number was already seen in this epoch. */
         Duplicate,
-        /** A former leader wrote the record: its epoch is below the highest seen. */
+        /** A former lead wrote the record: its epoch is below the highest seen. */
         StaleEpoch,
-        /** An earlier record of the leader's term is missing, such as the marker that starts the term. */
+        /** An earlier record of the lead's term is missing, such as the marker that starts the term. */
         Gap,
-        /** Two leaders used the same epoch number, and this record is from the one whose first record came later. */
+        /** Two leads used the same epoch number, and this record is from the one whose first record came later. */
         ForeignTerm,
         /** Another installation wrote the record: its system id differs from the first one in the log. */
         ForeignSystem,
@@ -51,8 +51,8 @@ public final class DecisionLogReducer {
     private boolean behind;
 
     /**
-     * Applies a record if it is the next one of the current leader, or starts the term of a newer leader. Returns
-     * whether the record took effect, or why it was ignored. Offsets must increase from call to call.
+     * Applies a record if it is the next one of the current lead, or starts the term of a newer lead. Returns whether
+     * the record took effect, or why it was ignored. Offsets must increase from call to call.
      */
     public Verdict accept(long offset, Decision decision) {
         if (offset < nextOffset) {
@@ -134,7 +134,7 @@ public final class DecisionLogReducer {
     }
 
     /**
-     * Whether a leader of a newer QONNECT release wrote a kind of record that this release cannot apply. Later records
+     * Whether a lead of a newer QONNECT release wrote a kind of record that this release cannot apply. Later records
      * are still processed, but the state is incomplete, and no decisions may be based on it.
      */
     public boolean isBehind() {
@@ -148,17 +148,17 @@ public final class DecisionLogReducer {
         return epoch < 0 ? Stamp.NONE : new Stamp(epoch, seq);
     }
 
-    /** Highest epoch (number of a leader's term) of a record that took effect; -1 if there is no such record yet. */
+    /** Highest epoch (number of a lead's term) of a record that took effect; -1 if there is no such record yet. */
     public long epoch() {
         return epoch;
     }
 
-    /** Random id of the newest leader's term; empty if no record is effective yet. */
+    /** Random id of the newest lead's term; empty if no record is effective yet. */
     public String term() {
         return term;
     }
 
-    /** Id of the installation that writes the log; empty before the first marker of a leader's term. */
+    /** Id of the installation that writes the log; empty before the first marker of a lead's term. */
     public Optional<String> systemId() {
         return Optional.ofNullable(systemId);
     }

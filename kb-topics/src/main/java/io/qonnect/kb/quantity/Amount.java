@@ -1,5 +1,6 @@
 package io.qonnect.kb.quantity;
 
+import io.qonnect.kb.reading.LenientMetricValueParser;
 import java.math.BigDecimal;
 
 /**

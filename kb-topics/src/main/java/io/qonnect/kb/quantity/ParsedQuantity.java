@@ -18,7 +18,7 @@ public record ParsedQuantity<T>(@Nullable T orNull, String found, String allowed
         return new ParsedQuantity<>(value, "", "");
     }
 
-    static <T> ParsedQuantity<T> wrong(String text, String remark, String allowed) {
+    public static <T> ParsedQuantity<T> wrong(String text, String remark, String allowed) {
         return new ParsedQuantity<>(
                 null, "is " + SafeText.quoted(text) + (remark.isEmpty() ? "" : ", " + remark), allowed);
     }
@@ -36,7 +36,7 @@ public record ParsedQuantity<T>(@Nullable T orNull, String found, String allowed
         return isOk() ? "" : found + "; " + allowed;
     }
 
-    <R> ParsedQuantity<R> map(Function<T, R> change) {
+    public <R> ParsedQuantity<R> map(Function<T, R> change) {
         T value = orNull;
         return value == null ? new ParsedQuantity<>(null, found, allowed) : ok(change.apply(value));
     }

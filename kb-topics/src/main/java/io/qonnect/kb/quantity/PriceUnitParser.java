@@ -11,14 +11,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Reads the units of prices, such as {@code $/h}, {@code ct/kWh} or {@code CHF per month}, and names their currencies. */
+/**
+ * Reads the units of prices, such as {@code $/h}, {@code ct/kWh} or {@code CHF per month}, and names their currencies.
+ */
 public final class PriceUnitParser {
 
     /** Hours in each period. A month has the 730 hours that cloud providers bill. */
-    static final Map<String, Double> PERIODS =
+    public static final Map<String, Double> PERIODS =
             Map.of("h", 1.0, "hr", 1.0, "hour", 1.0, "d", 24.0, "day", 24.0, "mo", 730.0, "month", 730.0);
 
-    static final Map<String, Double> ENERGIES = Map.of("Wh", 1e-3, "kWh", 1.0, "kwh", 1.0, "MWh", 1e3);
+    public static final Map<String, Double> ENERGIES = Map.of("Wh", 1e-3, "kWh", 1.0, "kwh", 1.0, "MWh", 1e3);
 
     private static final Map<String, String> SIGNS = Map.of("$", "USD", "US$", "USD", "€", "EUR", "£", "GBP");
     private static final Map<String, String> HUNDREDTHS = Map.of("ct", "EUR", "Cent", "EUR", "¢", "USD", "p", "GBP");
@@ -39,7 +41,7 @@ public final class PriceUnitParser {
      * {@code per} gives the size, in base units, of each unit allowed after the slash. Returns empty for an unknown
      * currency or unit.
      */
-    static Optional<Amount> price(BigDecimal number, String unit, Map<String, Double> per, String base) {
+    public static Optional<Amount> price(BigDecimal number, String unit, Map<String, Double> per, String base) {
         String[] parts = unit.split("/", -1);
         Double size = parts.length == 2 ? per.get(parts[1]) : null;
         if (size == null) {
@@ -55,7 +57,7 @@ public final class PriceUnitParser {
     }
 
     /** Parses an exchange rate such as {@code 0.92 EUR/USD}; empty = not a valid rate. */
-    static Optional<Amount> rate(BigDecimal number, String unit) {
+    public static Optional<Amount> rate(BigDecimal number, String unit) {
         List<String> codes = Arrays.stream(unit.split("/", -1))
                 .map(part -> code(part).orElse(""))
                 .toList();

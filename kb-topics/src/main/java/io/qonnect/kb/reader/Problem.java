@@ -1,6 +1,8 @@
 package io.qonnect.kb.reader;
 
+import io.qonnect.kb.builder.RecordStyle;
 import java.util.Objects;
+import org.immutables.value.Value;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param fix what to do, as a sentence without its full stop
  * @param file the file with the error; null = the input is a single file
  */
+@Value.Builder
+@RecordStyle
 public record Problem(
         String code,
         String path,
@@ -23,7 +27,7 @@ public record Problem(
         String found,
         String allowed,
         String fix,
-        @Nullable String file) {
+        @Nullable String file) implements WithProblem {
     public Problem(String code, String path, int line, int column, String found, String allowed, String fix) {
         this(code, path, line, column, found, allowed, fix, null);
     }
@@ -41,12 +45,7 @@ public record Problem(
      * Returns this problem without line and column, for generated documents, whose positions mean nothing to the user.
      */
     public Problem withoutPosition() {
-        return new Problem(code, path, 0, 0, found, allowed, fix, file);
-    }
-
-    /** Returns this problem with the name of a file. */
-    public Problem withFile(String name) {
-        return new Problem(code, path, line, column, found, allowed, fix, name);
+        return new ProblemBuilder().from(this).line(0).column(0).build();
     }
 
     /**

@@ -2,7 +2,6 @@ package io.qonnect.kb.reading;
 
 import io.qonnect.kb.quantity.Amount;
 import io.qonnect.kb.quantity.DurationParser;
-import io.qonnect.kb.quantity.LenientMetricValueParser;
 import io.qonnect.kb.quantity.ParsedQuantity;
 import io.qonnect.kb.reader.ErrorCodes;
 import io.qonnect.kb.reader.LocatedValue;

@@ -1,8 +1,10 @@
 package io.qonnect.kb.record;
 
+import io.qonnect.kb.builder.RecordStyle;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.immutables.value.Value;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,21 +13,24 @@ import org.jspecify.annotations.Nullable;
  * unknown headers.
  *
  * @param author who makes the change, as {@link AuthorNameSanitizer#of} returns it; null = unknown
- * @param expected the application version that a record of the topic {@code specs} replaces; null = whichever is
- *     current
+ * @param expected the wish that a record of the topic {@code specs} replaces; null = whichever is current
  * @param owner the only writer of the application from now on, such as a cluster that holds it as a Kubernetes
  *     resource; null = anybody may write it
  * @param takeOver whether the record may replace a version that has another owner
  * @param offers what the owner knows about the application's neighbours
- * @param restoredTo for a version from a backup, the clusters to which its tenant had confined it, where empty = all; null = the version is not from a backup
+ * @param restoredTo for a version from a backup, the clusters to which its tenant had confined it, where empty = all;
+ *     null = the version is not from a backup
  */
+@Value.Builder
+@RecordStyle
 public record ChangeHeaders(
         @Nullable String author,
         @Nullable ExpectedGeneration expected,
         @Nullable String owner,
         boolean takeOver,
         Offers offers,
-        @Nullable List<String> restoredTo) {
+        @Nullable List<String> restoredTo)
+        implements WithChangeHeaders {
     /**
      * The applications of the same owner and namespace from which a version may take objects without {@code adopt}.
      *
@@ -70,24 +75,23 @@ public record ChangeHeaders(
      * {@code If-Match}; null = at any version.
      */
     public ChangeHeaders expecting(@Nullable ExpectedGeneration generation) {
-        return new ChangeHeaders(author, generation, owner, takeOver, offers, restoredTo);
+        return withExpected(generation);
     }
 
     public ChangeHeaders ownedBy(@Nullable String writer) {
-        return new ChangeHeaders(author, expected, writer, takeOver, offers, restoredTo);
+        return withOwner(writer);
     }
 
     public ChangeHeaders takingOver(boolean wanted) {
-        return new ChangeHeaders(author, expected, owner, wanted, offers, restoredTo);
+        return withTakeOver(wanted);
     }
 
-    public ChangeHeaders withOffers(Offers others) {
-        return new ChangeHeaders(author, expected, owner, takeOver, others, restoredTo);
-    }
-
-    /** Returns a copy that marks a version as restored from a backup, and confines it to these clusters; empty = to none in particular. */
+    /**
+     * Returns a copy that marks a version as restored from a backup, and confines it to these clusters; empty = to none
+     * in particular.
+     */
     public ChangeHeaders restoringTo(List<String> clusters) {
-        return new ChangeHeaders(author, expected, owner, takeOver, offers, List.copyOf(clusters));
+        return withRestoredTo(List.copyOf(clusters));
     }
 
     /** Returns the headers that are set, by name. */

@@ -1,12 +1,14 @@
 package io.qonnect.kb.report;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.qonnect.kb.builder.RecordStyle;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.immutables.value.Value;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param component key of the component
  * @param stamp identifies the newest decision that the agent has acted on; all other fields refer to it
- * @param generation application version of the command at that stamp
+ * @param generation wish of the command at that stamp
  * @param condition condition of the copy
  * @param podsScheduled whether all pods of the copy are bound to nodes (later node reports include them)
  * @param readyReplicas ready pods of the copy's workloads
@@ -31,10 +33,13 @@ import org.jspecify.annotations.Nullable;
  *     object has none yet
  * @param idle whether the copy is Available without a pod, because its autoscaler has scaled it to zero
  * @param images images that an operator has built for the copy's objects
- * @param claims names of the claims that no manifest names, but that the copy's objects own or the pods of its operators mount; sorted
+ * @param claims names of the claims that no manifest names, but that the copy's objects own or the pods of its
+ *     operators mount; sorted
  * @param notes lasting states of single objects
  * @param actions the newest deletions and similar actions of the agent, oldest first
  */
+@Value.Builder
+@RecordStyle
 public record ComponentReport(
         ComponentKey component,
         Stamp stamp,
@@ -54,7 +59,8 @@ public record ComponentReport(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<BuiltImage> images,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> claims,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ObjectNote> notes,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ObjectAction> actions) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ObjectAction> actions)
+        implements WithComponentReport {
     /**
      * Reason code of a component that is starting normally. Nothing is wrong, but the time counts towards its start
      * deadline.
@@ -65,6 +71,7 @@ public record ComponentReport(
     public static final String INVALID_SOURCE = "InvalidSource";
 
     public ComponentReport {
+        work = BatchJobStatus.NONE.equals(work) ? null : work;
         entries = entries == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(entries));
         images = images == null ? List.of() : List.copyOf(images);
         claims = claims == null ? List.of() : claims.stream().sorted().toList();
@@ -107,50 +114,12 @@ public record ComponentReport(
 
     /** Returns this report, marked to say that the component consists only of Jobs, all of which have completed. */
     public ComponentReport complete() {
-        return new ComponentReport(
-                component,
-                stamp,
-                generation,
-                condition,
-                podsScheduled,
-                readyReplicas,
-                wantedReplicas,
-                reason,
-                message,
-                true,
-                kept,
-                deadlinePaused,
-                work,
-                entries,
-                idle,
-                images,
-                claims,
-                notes,
-                actions);
+        return withCompleted(true);
     }
 
     /** Returns this report with the volume claims that the component left behind. */
     public ComponentReport withKeptClaims(String names) {
-        return new ComponentReport(
-                component,
-                stamp,
-                generation,
-                condition,
-                podsScheduled,
-                readyReplicas,
-                wantedReplicas,
-                reason,
-                message,
-                completed,
-                names,
-                deadlinePaused,
-                work,
-                entries,
-                idle,
-                images,
-                claims,
-                notes,
-                actions);
+        return withKept(names);
     }
 
     /**
@@ -158,50 +127,7 @@ public record ComponentReport(
      * time limit for starting.
      */
     public ComponentReport withDeadlinePaused() {
-        return new ComponentReport(
-                component,
-                stamp,
-                generation,
-                condition,
-                podsScheduled,
-                readyReplicas,
-                wantedReplicas,
-                reason,
-                message,
-                completed,
-                kept,
-                true,
-                work,
-                entries,
-                idle,
-                images,
-                claims,
-                notes,
-                actions);
-    }
-
-    /** Returns this report with these CronJobs and unfinished Jobs. */
-    public ComponentReport withWork(BatchJobStatus seen) {
-        return new ComponentReport(
-                component,
-                stamp,
-                generation,
-                condition,
-                podsScheduled,
-                readyReplicas,
-                wantedReplicas,
-                reason,
-                message,
-                completed,
-                kept,
-                deadlinePaused,
-                seen.equals(BatchJobStatus.NONE) ? null : seen,
-                entries,
-                idle,
-                images,
-                claims,
-                notes,
-                actions);
+        return withDeadlinePaused(true);
     }
 
     /** Returns the CronJobs and unfinished Jobs, or {@link BatchJobStatus#NONE}. */
@@ -209,52 +135,13 @@ public record ComponentReport(
         return work == null ? BatchJobStatus.NONE : work;
     }
 
-    /** Returns this report with the addresses at which users reach the component, by object. */
-    public ComponentReport withEntries(Map<String, List<String>> addresses) {
-        return new ComponentReport(
-                component,
-                stamp,
-                generation,
-                condition,
-                podsScheduled,
-                readyReplicas,
-                wantedReplicas,
-                reason,
-                message,
-                completed,
-                kept,
-                deadlinePaused,
-                work,
-                addresses,
-                idle,
-                images,
-                claims,
-                notes,
-                actions);
-    }
-
     /** Returns this report with another reason and message. */
     public ComponentReport withReason(@Nullable String code, String text) {
-        return new ComponentReport(
-                component,
-                stamp,
-                generation,
-                condition,
-                podsScheduled,
-                readyReplicas,
-                wantedReplicas,
-                code,
-                text,
-                completed,
-                kept,
-                deadlinePaused,
-                work,
-                entries,
-                idle,
-                images,
-                claims,
-                notes,
-                actions);
+        return new ComponentReportBuilder()
+                .from(this)
+                .reason(code)
+                .message(text)
+                .build();
     }
 
     /**
@@ -262,84 +149,14 @@ public record ComponentReport(
      * means that an autoscaler has scaled the component to zero.
      */
     public ComponentReport withCondition(CopyCondition other, boolean asleep) {
-        return new ComponentReport(
-                component,
-                stamp,
-                generation,
-                other,
-                podsScheduled,
-                readyReplicas,
-                wantedReplicas,
-                null,
-                null,
-                completed,
-                kept,
-                false,
-                work,
-                entries,
-                asleep,
-                images,
-                claims,
-                notes,
-                actions);
-    }
-
-    public ComponentReport withImages(List<BuiltImage> built) {
-        return new ComponentReport(
-                component,
-                stamp,
-                generation,
-                condition,
-                podsScheduled,
-                readyReplicas,
-                wantedReplicas,
-                reason,
-                message,
-                completed,
-                kept,
-                deadlinePaused,
-                work,
-                entries,
-                idle,
-                built,
-                claims,
-                notes,
-                actions);
-    }
-
-    public ComponentReport withClaims(List<String> others) {
-        return with(others, notes, actions);
-    }
-
-    public ComponentReport withNotes(List<ObjectNote> others) {
-        return with(claims, others, actions);
-    }
-
-    public ComponentReport withActions(List<ObjectAction> others) {
-        return with(claims, notes, others);
-    }
-
-    private ComponentReport with(List<String> found, List<ObjectNote> noted, List<ObjectAction> done) {
-        return new ComponentReport(
-                component,
-                stamp,
-                generation,
-                condition,
-                podsScheduled,
-                readyReplicas,
-                wantedReplicas,
-                reason,
-                message,
-                completed,
-                kept,
-                deadlinePaused,
-                work,
-                entries,
-                idle,
-                images,
-                found,
-                noted,
-                done);
+        return new ComponentReportBuilder()
+                .from(this)
+                .condition(other)
+                .reason(null)
+                .message(null)
+                .deadlinePaused(false)
+                .idle(asleep)
+                .build();
     }
 
     /** Returns the notes which say that the component does not do its work. */

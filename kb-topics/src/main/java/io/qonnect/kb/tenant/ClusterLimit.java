@@ -3,12 +3,13 @@ package io.qonnect.kb.tenant;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ClusterAffinity;
 import io.qonnect.kb.application.ComponentSpec;
-import io.qonnect.kb.application.EntryPointSpec;
+import io.qonnect.kb.application.EntrySpec;
 import java.util.Comparator;
 import java.util.List;
 
 /**
- * The clusters to which a tenant confines its applications. Intake writes the limit into the affinity of each component, so that scoring and placement respect it without knowing about tenants.
+ * The clusters to which a tenant confines its applications. Intake writes the limit into the affinity of each
+ * component, so that scoring and placement respect it without knowing about tenants.
  *
  * @param clusters empty = all
  */
@@ -34,7 +35,7 @@ public record ClusterLimit(List<String> clusters) {
     }
 
     /** Returns the clusters of the limit that the affinity names, or all of them if it names none. */
-    List<String> clustersFor(ClusterAffinity affinity) {
+    public List<String> clustersFor(ClusterAffinity affinity) {
         List<String> named = affinity.asWritten().clusterNames();
         return named.isEmpty()
                 ? clusters
@@ -59,7 +60,9 @@ public record ClusterLimit(List<String> clusters) {
     }
 
     /**
-     * Marks the cluster names that a tenant's limit has added to a version of an earlier release, which did not record the user's own names. A single name counts as the user's wherever the user could have written it, because dropping it might let a component move.
+     * Marks the cluster names that a tenant's limit has added to a version of an earlier release, which did not record
+     * the user's own names. A single name counts as the user's wherever the user could have written it, because
+     * dropping it might let a component move.
      *
      * @param tenantClusters the clusters that the tenant had when the version was accepted; empty = not known
      */
@@ -81,12 +84,13 @@ public record ClusterLimit(List<String> clusters) {
                 .toList());
     }
 
-    /** Whether a split-off entry has more cluster names than its field takes: one if it stays, and none if it follows. */
+    /**
+     * Whether a split-off entry has more cluster names than its field takes: one if it stays, and none if it follows.
+     */
     private static boolean hasUnwritableNames(ComponentSpec component) {
-        EntryPointSpec entry = component.entry();
+        EntrySpec entry = component.entry();
         return entry != null
                 && entry.of() != null
-                && component.affinity().clusterNames().size()
-                        > (entry.policy() == EntryPointSpec.Policy.Follows ? 0 : 1);
+                && component.affinity().clusterNames().size() > (entry.policy() == EntrySpec.Policy.Follows ? 0 : 1);
     }
 }

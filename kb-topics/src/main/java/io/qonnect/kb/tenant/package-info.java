@@ -1,4 +1,4 @@
-/** Tenants: what an operator allows the applications of one namespace. */
+/** A tenant: a namespace with limits on clusters, host names and requests. */
 @NullMarked
 package io.qonnect.kb.tenant;
 

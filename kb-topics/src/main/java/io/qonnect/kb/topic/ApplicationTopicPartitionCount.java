@@ -1,6 +1,5 @@
 package io.qonnect.kb.topic;
 
-import io.qonnect.kb.access.EnvironmentReader;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -15,14 +14,7 @@ import java.util.Set;
  * other partitions.
  */
 public final class ApplicationTopicPartitionCount {
-    private static final String VARIABLE = "QONNECT_PARTITIONS";
     public static final int DEFAULT = 12;
-
-    /**
-     * Maximum partition count. Each update of a cluster's metrics is written to every partition of the topic
-     * {@code cluster-profiles}, so the write load grows with the count.
-     */
-    private static final int MAX = 256;
 
     /**
      * The topics that must have the same number of partitions, because a Kafka Streams task that scores clusters uses
@@ -32,11 +24,6 @@ public final class ApplicationTopicPartitionCount {
             Topics.APPLICATIONS, Topics.CLUSTER_PROFILES, Topics.SCORE_SHEETS, Topics.PLACEMENTS, Topics.RESCORE);
 
     private ApplicationTopicPartitionCount() {}
-
-    /** Returns the value of {@code QONNECT_PARTITIONS}, which applies only when the topics are first created. */
-    public static int configured(EnvironmentReader environment) {
-        return (int) environment.number(VARIABLE, 1, MAX, DEFAULT);
-    }
 
     /**
      * Returns the partition count that more than half of the {@link #TOPICS} have; empty = there is no majority, as in

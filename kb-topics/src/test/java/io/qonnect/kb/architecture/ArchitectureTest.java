@@ -2,7 +2,6 @@ package io.qonnect.kb.architecture;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
-import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
@@ -24,11 +23,12 @@ class ArchitectureTest {
                 .onlyDependOnClassesThat()
                 .resideInAnyPackage(
                         "java..",
-                        "javax.net.ssl..",
                         "io.qonnect.kb..",
                         "org.jspecify.annotations..",
                         "com.fasterxml.jackson..",
-                        "org.apache.kafka..",
+                        "org.apache.kafka.common.header..",
+                        "org.immutables.value..",
+                        "inet.ipaddr..",
                         "org.snakeyaml.engine..")
                 .check(CLASSES);
     }
@@ -39,12 +39,9 @@ class ArchitectureTest {
     }
 
     @Test
-    void onlyAdaptersAndHeadersUseKafka() {
-        ModuleRules.isOnlyUsedIn("org.apache.kafka.clients..", "..kafka..").check(CLASSES);
+    void onlyHeadersUseKafka() {
         noClasses()
                 .that()
-                .resideOutsideOfPackages("..kafka..")
-                .and()
                 .doNotHaveSimpleName("RecordHeaders")
                 .should()
                 .dependOnClassesThat()
@@ -53,10 +50,8 @@ class ArchitectureTest {
     }
 
     @Test
-    void knowsNoClockThreadOrLogInItsCore() {
+    void knowsNoClockThreadOrLog() {
         noClasses()
-                .that()
-                .resideOutsideOfPackage("..kafka..")
                 .should()
                 .callMethod(System.class, "currentTimeMillis")
                 .orShould()
@@ -70,10 +65,5 @@ class ArchitectureTest {
                 .dependOnClassesThat()
                 .resideInAPackage("org.slf4j..")
                 .check(CLASSES);
-    }
-
-    @Test
-    void hasNoCycleOfPackages() {
-        slices().matching("io.qonnect.kb.(**)").should().beFreeOfCycles().check(CLASSES);
     }
 }

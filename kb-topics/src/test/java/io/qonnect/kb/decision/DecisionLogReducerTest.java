@@ -109,7 +109,8 @@ class DecisionLogReducerTest {
 
     private static Decision record(long epoch, long seq, String term, boolean deleted) {
         return Decision.change(new Stamp(epoch, seq), term, "qonnect", Instant.EPOCH, "lead-1")
-                .application(AppKey.parse("bookinfo"), 3)
+                .application(AppKey.parse("bookinfo"))
+                .generation(3)
                 .deleted(deleted)
                 .trigger(new DecisionTrigger("WishChanged", "new wish"))
                 .cited(new DecisionInputs(3, 1, Map.of()))

@@ -28,9 +28,11 @@ class FencingDelayCalculatorTest {
     private static Copy copy(@Nullable Integer grace) {
         return Copy.builder("web", "a", CopyState.Serving, new Stamp(1, 1))
                 .generation(1)
-                .size(1, Resources.ZERO)
+                .replicas(1)
+                .request(Resources.ZERO)
                 .wasAvailable(true)
-                .exclusive(grace, null)
+                .graceSeconds(grace)
+                .lastReport(null)
                 .build();
     }
 }

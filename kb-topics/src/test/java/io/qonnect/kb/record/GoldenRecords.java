@@ -162,7 +162,8 @@ final class GoldenRecords {
     private static Copy copy() {
         return Copy.builder("reviews", "fog-energy", CopyState.Serving, STAMP)
                 .generation(42)
-                .size(1, Bookinfo.REQUEST)
+                .replicas(1)
+                .request(Bookinfo.REQUEST)
                 .bindings(List.of(new ProviderBinding("ratings", "edge-energy", "ratings.bookinfo.svc", 9080)))
                 .wasAvailable(true)
                 .reason("It is available.")
@@ -171,7 +172,8 @@ final class GoldenRecords {
 
     private static Decision decision() {
         return Decision.change(new Stamp(7, 12), "c2a9", "qonnect", AT, "lead-1")
-                .application(Bookinfo.KEY, 42)
+                .application(Bookinfo.KEY)
+                .generation(42)
                 .copies(List.of(copy()))
                 .pending(List.of(new PendingComponent("ratings", Map.of("NotReady", 3), "No edge cluster is ready.")))
                 .trigger(new DecisionTrigger("WishChanged", "Generation 42 was accepted."))
@@ -203,15 +205,18 @@ final class GoldenRecords {
     private static Decision exclusiveDecision() {
         Copy copy = Copy.builder("reviews", "fog-energy", CopyState.Serving, STAMP)
                 .generation(42)
-                .size(1, Bookinfo.REQUEST)
+                .replicas(1)
+                .request(Bookinfo.REQUEST)
                 .wasAvailable(true)
                 .reason("It is available.")
-                .exclusive(30, new ReportPosition("f00d", 17))
+                .graceSeconds(30)
+                .lastReport(new ReportPosition("f00d", 17))
                 .previousSize(new ComponentSize(2, Bookinfo.REQUEST.times(2)))
                 .claims(true)
                 .build();
         return Decision.change(new Stamp(7, 12), "c2a9", "qonnect", AT, "lead-1")
-                .application(Bookinfo.KEY, 42)
+                .application(Bookinfo.KEY)
+                .generation(42)
                 .copies(List.of(copy))
                 .build();
     }

@@ -2,9 +2,6 @@ package io.qonnect.kb.topic;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.qonnect.kb.access.EnvironmentReader;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -27,14 +24,5 @@ class ApplicationTopicPartitionCountTest {
     @Test
     void theSettingChangesEveryTopicWithSeveralPartitions() {
         assertThat(Topics.shared(24)).extracting(TopicSpec::partitions).containsOnly(1, 24);
-    }
-
-    @Test
-    void refusesASettingOutOfRange() {
-        List<String> problems = new ArrayList<>();
-
-        ApplicationTopicPartitionCount.configured(new EnvironmentReader(Map.of("QONNECT_PARTITIONS", "0"), problems));
-
-        assertThat(problems).containsExactly("QONNECT_PARTITIONS is \"0\"; it must be a whole number from 1 to 256.");
     }
 }

@@ -27,7 +27,7 @@ public final class CapacityLedger {
     public boolean node(String cluster, String incarnation, long sequence, NodeReport report) {
         ClusterCapacity clusterCapacity = capacityOf(cluster);
         FreeCapacity before = clusterCapacity.free();
-        clusterCapacity.node(incarnation, sequence, report);
+        clusterCapacity.onNode(incarnation, sequence, report);
         return clusterCapacity.free().isMoreThan(before);
     }
 
@@ -58,8 +58,8 @@ public final class CapacityLedger {
      * Records whether a component's pods are scheduled in the cluster. Scheduled pods let a later node report end the
      * component's reservation. Pods that lost their nodes get their capacity reserved again.
      */
-    public void component(String cluster, String incarnation, long sequence, ComponentReport report) {
-        capacityOf(cluster).component(incarnation, sequence, report);
+    public void onComponent(String cluster, String incarnation, long sequence, ComponentReport report) {
+        capacityOf(cluster).onComponent(incarnation, sequence, report);
     }
 
     /**
@@ -88,7 +88,7 @@ public final class CapacityLedger {
 
     /**
      * Releases the component's reservations that were made by decisions newer than {@code stamp}. This undoes decisions
-     * that the leader sent to Kafka but that never took effect. Returns whether anything was released.
+     * that the lead sent to Kafka but that never took effect. Returns whether anything was released.
      */
     public boolean releaseAbove(String cluster, ComponentKey component, Stamp stamp) {
         return capacityOf(cluster).reservations().releaseAbove(component, stamp);
@@ -118,7 +118,7 @@ public final class CapacityLedger {
      * compacted topic may never see that order, because the copy's last report may be newer than all node reports.
      */
     public void markCounted(String cluster, ComponentKey component) {
-        capacityOf(cluster).reservations().counted(component);
+        capacityOf(cluster).reservations().onCounted(component);
     }
 
     /**

@@ -27,13 +27,13 @@ final class ClusterCapacity {
 
     private record ReportedNode(String incarnation, NodeReport node) {}
 
-    void node(String incarnation, long sequence, NodeReport report) {
+    void onNode(String incarnation, long sequence, NodeReport report) {
         if (report.present()) {
             nodes.put(report.name(), new ReportedNode(incarnation, report));
         } else {
             nodes.remove(report.name());
         }
-        reservations.node(incarnation, sequence);
+        reservations.onNode(incarnation, sequence);
     }
 
     OpenReservations reservations() {
@@ -45,13 +45,13 @@ final class ClusterCapacity {
         maxCapacity = limit;
     }
 
-    void component(String incarnation, long sequence, ComponentReport report) {
+    void onComponent(String incarnation, long sequence, ComponentReport report) {
         if (report.podsScheduled() && report.wantedReplicas() > 0 && report.condition() != CopyCondition.Gone) {
             bound.add(report.component());
         } else {
             bound.remove(report.component());
         }
-        reservations.component(incarnation, sequence, report);
+        reservations.onComponent(incarnation, sequence, report);
     }
 
     /**

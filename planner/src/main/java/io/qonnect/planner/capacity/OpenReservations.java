@@ -182,7 +182,7 @@ final class OpenReservations {
         }
     }
 
-    void component(String incarnation, long sequence, ComponentReport report) {
+    void onComponent(String incarnation, long sequence, ComponentReport report) {
         ComponentKey component = report.component();
         LastReport before = scheduledReports.get(component);
         if (report.condition() == CopyCondition.Gone) {
@@ -222,7 +222,7 @@ final class OpenReservations {
      * Applies a node report, which ends the reservations of all copies whose pods were reported as scheduled before the
      * node report. From now on, the requests of those pods are counted in the node reports.
      */
-    void node(String incarnation, long sequence) {
+    void onNode(String incarnation, long sequence) {
         count(at -> sequence > at.sequence || !incarnation.equals(at.incarnation));
     }
 
@@ -251,7 +251,7 @@ final class OpenReservations {
     }
 
     /** Ends a component's reservation without waiting for a node report, if its pods were reported as scheduled. */
-    void counted(ComponentKey component) {
+    void onCounted(ComponentKey component) {
         LastReport at = scheduledReports.remove(component);
         if (at != null) {
             count(component, at.stamp);

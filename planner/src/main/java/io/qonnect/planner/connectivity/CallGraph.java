@@ -8,7 +8,7 @@ import io.qonnect.kb.application.Dependency;
 import io.qonnect.kb.application.EndpointPlaceholderResolver;
 import io.qonnect.kb.application.HostReferenceScanner;
 import io.qonnect.kb.application.ObjectIds;
-import io.qonnect.kb.application.manifest.EntryPointObjectFinder;
+import io.qonnect.kb.application.manifest.EntryObjectFinder;
 import io.qonnect.kb.application.manifest.ServiceSelectorMatcher;
 import io.qonnect.kb.link.LinkObjectKind;
 import io.qonnect.kb.name.AppKey;
@@ -27,11 +27,11 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Determines which components of one application version have the pods of a Service, and which components call the
- * Service by name. If no component declares {@code connectivity}, every component may call every Service of the other
- * components. Otherwise a component calls only the Services that it declares, except those whose address it reads from
- * a placeholder such as {@code ${db.host}}. In both cases, an Ingress or route calls its backends, and a Service routes
- * to its pods. Not thread safe.
+ * Determines which components of one wish have the pods of a Service, and which components call the Service by name. If
+ * no component declares {@code connectivity}, every component may call every Service of the other components. Otherwise
+ * a component calls only the Services that it declares, except those whose address it reads from a placeholder such as
+ * {@code ${db.host}}. In both cases, an Ingress or route calls its backends, and a Service routes to its pods. Not
+ * thread safe.
  */
 public final class CallGraph {
     /**
@@ -135,7 +135,7 @@ public final class CallGraph {
                     .filter(placeholder -> !placeholder.attribute().equals("port"))
                     .forEach(placeholder -> byPlaceholder.add(placeholder.component()));
         }
-        Set<String> named = new TreeSet<>(EntryPointObjectFinder.backends(consumer.manifests()));
+        Set<String> named = new TreeSet<>(EntryObjectFinder.backends(consumer.manifests()));
         consumer.connectivity().stream()
                 .filter(dependency -> !byPlaceholder.contains(dependency.target()))
                 .map(Dependency::service)
@@ -219,9 +219,9 @@ public final class CallGraph {
     }
 
     /**
-     * Whether the application spec gives evidence that a component calls a Service; {@link #calls} only says that it
-     * may. Evidence is a declared dependency, or the Service's host name in a manifest. A component that defines the
-     * Service also counts if other components have its pods.
+     * Whether the wish gives evidence that a component calls a Service; {@link #calls} only says that it may. Evidence
+     * is a declared dependency, or the Service's host name in a manifest. A component that defines the Service also
+     * counts if other components have its pods.
      */
     public boolean isKnownToCall(String component, ProvidedService service) {
         ComponentNode part = parts.get(component);
@@ -264,6 +264,6 @@ public final class CallGraph {
     /** Whether a component has an Ingress, a route or a load balancer. */
     public boolean hasEntryPoint(String component) {
         ComponentNode node = parts.get(component);
-        return node != null && node.spec().manifests().stream().anyMatch(EntryPointObjectFinder::isEntryPoint);
+        return node != null && node.spec().manifests().stream().anyMatch(EntryObjectFinder::isEntryPoint);
     }
 }

@@ -84,7 +84,7 @@ public final class ReportedLinks {
      * Records whether a cluster's agent can route cross-cluster calls ({@code takesLinks}), as its heartbeat says. If
      * it cannot, drops the reports of the cluster's previous agent, because the current agent would never delete them.
      */
-    public void heartbeat(String cluster, boolean takesLinks) {
+    public void onHeartbeat(String cluster, boolean takesLinks) {
         if (takesLinks) {
             withoutLinkSupport.remove(cluster);
         } else if (withoutLinkSupport.add(cluster)) {

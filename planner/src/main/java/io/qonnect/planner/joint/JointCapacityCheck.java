@@ -5,6 +5,7 @@ import io.qonnect.kb.name.HostAndPort;
 import io.qonnect.planner.capacity.FreeCapacity;
 import io.qonnect.planner.selection.ClusterAvailability;
 import io.qonnect.planner.selection.CurrentPlacement;
+import io.qonnect.planner.selection.ExclusionReason;
 import io.qonnect.planner.selection.RemainingCapacity;
 import java.util.ArrayList;
 import java.util.BitSet;

@@ -5,11 +5,12 @@ import io.qonnect.kb.score.MoveProposals;
 import io.qonnect.planner.connectivity.UnreachableClusterPairs;
 import io.qonnect.planner.joint.JointPlacementComponent.MovePolicy;
 import io.qonnect.planner.selection.ClusterAvailability;
-import io.qonnect.planner.selection.ClusterAvailability.ExclusionReason;
 import io.qonnect.planner.selection.CurrentPlacement;
+import io.qonnect.planner.selection.ExclusionReason;
 import io.qonnect.planner.selection.RemainingCapacity;
 import io.qonnect.planner.selection.SelectionResult;
-import io.qonnect.qos.explain.RelativeGainCalculator;
+import io.qonnect.qos.gain.MinimumGain;
+import io.qonnect.qos.gain.RelativeGainCalculator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +41,7 @@ public final class JointClusterSelector {
     private final List<ComponentConnection> connections;
     private final JointCapacityCheck jointCapacity;
     private final RemainingCapacity untouched;
-    private final double minImprovement;
+    private final MinimumGain minimum;
 
     /**
      * The clusters chosen for the components of one application.
@@ -54,7 +55,7 @@ public final class JointClusterSelector {
     /**
      * Creates a selector for the components of one application.
      *
-     * @param members the components, in the order of the application spec
+     * @param members the components, in the order of the wish
      * @param minImprovementPercent the gain that an optional move must bring
      */
     public JointClusterSelector(
@@ -68,7 +69,7 @@ public final class JointClusterSelector {
         connections = ComponentConnection.all(members, table, unreachable);
         jointCapacity = new JointCapacityCheck(members, table.clusters(), availability);
         untouched = new RemainingCapacity(jointCapacity);
-        minImprovement = minImprovementPercent / 100;
+        minimum = new MinimumGain(minImprovementPercent);
     }
 
     /**
@@ -122,7 +123,7 @@ public final class JointClusterSelector {
             // improvement. Otherwise the penalty is so high that a move pays off only if it ends a violation, such as
             // that of a Required latency limit.
             long price = free
-                    ? PlacementCost.of(now == null ? 0 : minImprovement * now.total())
+                    ? PlacementCost.of(now == null ? 0 : minimum.share() * now.total())
                     : PlacementCost.ALL_TIERS * 2;
             if (member.freedom().includes(MovePolicy.ForLimits)) {
                 options.addAll(moves(member, c -> cost(c) + price + PlacementCost.TIE));
@@ -160,14 +161,13 @@ public final class JointClusterSelector {
 
     /**
      * Returns the benefit of a move on the scale of {@link PlacementCost}; negative = the move is not worthwhile by
-     * itself. The benefit is the gain minus the minimum improvement: a gain of 15 % with a minimum of 10 % leaves 5 %.
-     * The benefit is capped at the increase of the total score, so that components do not move back and forth.
+     * itself.
      *
      * <p>If the score sheet lists the worthwhile moves, that list decides the sign: a listed move is always positive,
      * and any other move is negative.
      */
     private long moveBenefit(JointPlacementComponent member, CandidateCluster offer, CandidateCluster now) {
-        long worth = PlacementCost.of(Math.min(gain(offer, now) - minImprovement, offer.total() - now.total()));
+        long worth = PlacementCost.of(minimum.surplus(offer, now));
         MoveProposals evaluatedOffers = member.scores().offers();
         if (evaluatedOffers == null) {
             return worth;
@@ -176,20 +176,7 @@ public final class JointClusterSelector {
                 .anyMatch(one -> one.cluster().equals(offer.cluster()));
         return offered
                 ? Math.max(worth, 2 * PlacementCost.TIE)
-                : Math.min(worth, -PlacementCost.of(minImprovement) - PlacementCost.TIE);
-    }
-
-    /**
-     * Returns the gain of a move, from -1 to 1. The gain is computed from raw values such as prices, which a score
-     * sheet includes only for some clusters. If neither cluster has raw values, the gain is the difference of the total
-     * scores. If only one cluster has raw values, that difference is capped at 0.
-     */
-    private static double gain(CandidateCluster offer, CandidateCluster now) {
-        double byScore = offer.total() - now.total();
-        if (offer.terms().isEmpty() != now.terms().isEmpty()) {
-            return Math.min(0, byScore);
-        }
-        return offer.terms().isEmpty() ? byScore : RelativeGainCalculator.percent(offer, now) / 100;
+                : Math.min(worth, -PlacementCost.of(minimum.share()) - PlacementCost.TIE);
     }
 
     /** Returns an option for each other cluster on which the component has not failed. */
@@ -217,7 +204,7 @@ public final class JointClusterSelector {
             CandidateCluster next = now == null ? null : member.candidate(name(after.get(i)));
             if (now != null && next != null) {
                 moves.add(member.name() + " in " + next.cluster());
-                gain += gain(next, now);
+                gain += MinimumGain.gain(next, now);
                 saved += PlacementCost.ofRank(now) - PlacementCost.ofRank(next);
             }
         }
@@ -277,9 +264,12 @@ public final class JointClusterSelector {
             return pick(member, SelectionResult.Kind.Offer, cluster, offer);
         }
         ExclusionReason refusal = before.rejection(member.name(), present.cluster());
-        String broken = present.leave() == null && refusal != null ? refusal.text() : present.leave();
-        if (broken != null) {
-            return pick(member, SelectionResult.Kind.Leave, cluster, broken);
+        if (present.leave() != null) {
+            return pick(
+                    member, SelectionResult.Kind.Leave, cluster, present.leave().text());
+        }
+        if (refusal != null) {
+            return pick(member, SelectionResult.Kind.Leave, cluster, refusal.text());
         }
         return member.freedom() == MovePolicy.ForScore
                 ? pick(
@@ -304,7 +294,7 @@ public final class JointClusterSelector {
                 .takeWhile(other -> !other.equals(cluster))
                 .filter(other -> !member.isIn(other) && !member.failed().contains(other))
                 .forEach(other -> {
-                    ClusterAvailability.ExclusionReason exclusion = untouched.refuses(other, member.component());
+                    ExclusionReason exclusion = untouched.refuses(other, member.component());
                     if (exclusion != null) {
                         refused.put(other, exclusion.text());
                     }

@@ -2,7 +2,8 @@ package io.qonnect.planner.joint;
 
 import io.qonnect.kb.decision.PendingComponent;
 import io.qonnect.kb.score.CandidateCluster;
-import io.qonnect.planner.selection.ClusterAvailability.ExclusionReason;
+import io.qonnect.planner.selection.ExclusionReason;
+import io.qonnect.planner.selection.LeaveReason;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -75,12 +76,12 @@ public final class JointPlacement {
      * Describes an outgoing call of the component that cannot work from the given cluster; null = there is none. Such a
      * call violates a Required latency limit or has no network path.
      */
-    public @Nullable String violation(String component, String cluster) {
+    public @Nullable LeaveReason violation(String component, String cluster) {
         return connectionsOf(component, cluster).stream()
                 .filter(r ->
                         r.connection().from() == r.member() && r.connection().heard() && r.isForbidden())
                 .findFirst()
-                .map(this::text)
+                .map(r -> new LeaveReason(LeaveReason.Kind.Connection, text(r)))
                 .orElse(null);
     }
 

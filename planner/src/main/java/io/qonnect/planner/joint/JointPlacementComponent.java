@@ -7,6 +7,7 @@ import io.qonnect.kb.name.HostAndPort;
 import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.planner.selection.CurrentPlacement;
+import io.qonnect.planner.selection.LeaveReason;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -41,7 +42,7 @@ public record JointPlacementComponent(
         ForLimits,
         /** The component may move if the application gains enough to justify a move. */
         ForOffers,
-        /** The component may move for any better score, as after a new application version. */
+        /** The component may move for any better score, as after a new wish. */
         ForScore;
 
         boolean includes(MovePolicy other) {
@@ -79,7 +80,7 @@ public record JointPlacementComponent(
 
     /** Returns why the component must leave its cluster; null = it may stay, or is not placed. */
     @Nullable
-    String reasonToLeave() {
+    LeaveReason reasonToLeave() {
         return present == null ? null : present.leave();
     }
 

@@ -3,10 +3,12 @@ package io.qonnect.planner.lead;
 import io.qonnect.kb.application.ClaimUsage;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.Failure;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.score.ScoreSheet;
-import io.qonnect.planner.copies.draft.StateTimestamps;
-import io.qonnect.planner.copies.draft.StrayCopy;
+import io.qonnect.planner.copies.input.AwaitedChange;
+import io.qonnect.planner.copies.input.StateTimestamps;
+import io.qonnect.planner.copies.input.StrayCopy;
 import io.qonnect.planner.servicelevel.ServiceReadings;
 import java.util.HashSet;
 import java.util.Map;
@@ -28,33 +30,32 @@ final class AppState {
     @Nullable
     ClaimUsage claims;
 
-    /** Monotonic time at which the application spec (wish) was read. */
+    /** Monotonic time at which the wish was read. */
     long wishReadAt;
 
     @Nullable
     ScoreSheet sheet;
 
-    /** The newest decision on the application. It may be one that this leader has sent but not yet read back. */
+    /** The newest decision on the application. It may be one that this lead has sent but not yet read back. */
     @Nullable
     Decision decision;
 
-    /** Why the newest application version failed to run, by component and then by cluster. */
-    Map<String, Map<String, String>> failures = Map.of();
+    /** Why the newest wish failed to run, by component and then by cluster. */
+    Map<String, Map<String, Failure>> failures = Map.of();
 
     /** Whether an operator asked to retry components that were given up. Reset by the next decision. */
     boolean resumed;
 
     /**
-     * Clusters that the application waits for: clusters that would have been chosen but cannot take the application
-     * now.
+     * The changes after which the application is planned again, such as room in a cluster that would have been chosen.
      */
-    Set<String> waitsFor = Set.of();
+    Set<AwaitedChange> waitsFor = Set.of();
 
     /** Copies that clusters report as running although no decision places them there. */
     final Set<StrayCopy> strays = new HashSet<>();
 
     /**
-     * For each component, the clusters that could not take it. The leader has asked for a {@link ScoreSheet} without
+     * For each component, the clusters that could not take it. The lead has asked for a {@link ScoreSheet} without
      * them, so that the sheet's limited list has room for other clusters.
      */
     Map<String, Set<String>> omittedClusters = Map.of();
@@ -75,7 +76,7 @@ final class AppState {
     }
 
     /** Remembers the trace of an input about the application. */
-    void causedBy(InputArrival arrival) {
+    void recordCause(InputArrival arrival) {
         if (arrival.trace() != null) {
             trace = arrival.trace();
         }
@@ -99,8 +100,8 @@ final class AppState {
     }
 
     /**
-     * Whether the newest application version (wish) has yet to be read: no version is known, or the score sheet was
-     * computed from a newer version.
+     * Whether the newest wish has yet to be read: no version is known, or the score sheet was computed from a newer
+     * version.
      */
     boolean awaitsWish() {
         return wish == null || (sheet != null && sheet.generation() > wish.generation());

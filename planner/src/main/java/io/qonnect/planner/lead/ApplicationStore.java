@@ -7,7 +7,8 @@ import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.RetainedVolumeClaims;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
-import io.qonnect.planner.copies.draft.StrayCopy;
+import io.qonnect.planner.copies.input.AwaitedChange;
+import io.qonnect.planner.copies.input.StrayCopy;
 import io.qonnect.planner.liveness.DeadlineQueue;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -31,7 +32,7 @@ final class ApplicationStore {
     private final Set<AppKey> maybeDeleted = new HashSet<>();
 
     private final Map<String, Set<AppKey>> byCluster = new TreeMap<>();
-    private final Map<String, Set<AppKey>> waiting = new TreeMap<>();
+    private final Map<AwaitedChange, Set<AppKey>> waiting = new HashMap<>();
 
     private final TreeSet<AppKey> dirty = new TreeSet<>();
 
@@ -122,14 +123,19 @@ final class ApplicationStore {
 
     /** Marks the applications that wait for the cluster's capacity, so that they are planned again. */
     void markWaitingDirty(String cluster) {
-        dirty.addAll(waiting.getOrDefault(cluster, new TreeSet<>()));
+        markWaitingDirty(AwaitedChange.of(cluster));
     }
 
-    /** Replaces the set of clusters that an application waits for. */
-    void setWaitsFor(AppState state, Set<String> clusters) {
-        state.waitsFor.forEach(c -> remove(waiting, c, state.key));
-        state.waitsFor = Set.copyOf(clusters);
-        clusters.forEach(c -> waiting.computeIfAbsent(c, k -> new TreeSet<>()).add(state.key));
+    void markWaitingDirty(AwaitedChange change) {
+        dirty.addAll(waiting.getOrDefault(change, Set.of()));
+    }
+
+    /** Replaces the changes that an application waits for. */
+    void setWaitsFor(AppState state, Set<AwaitedChange> changes) {
+        state.waitsFor.forEach(change -> remove(waiting, change, state.key));
+        state.waitsFor = Set.copyOf(changes);
+        changes.forEach(change ->
+                waiting.computeIfAbsent(change, none -> new TreeSet<>()).add(state.key));
     }
 
     void markDueDirty(long nanos) {
@@ -180,7 +186,7 @@ final class ApplicationStore {
             clusters(old).forEach(c -> remove(byCluster, c, state.key));
         }
         state.decision = decision;
-        state.pauseOrders.decided(old, decision);
+        state.pauseOrders.onDecision(old, decision);
         state.strays.removeIf(state::isDecided);
         maybeDeleted.add(state.key);
         state.timestamps.update(decision, arrival.nanos(), arrival.at());
@@ -198,7 +204,7 @@ final class ApplicationStore {
                 decision.kept().stream().map(RetainedVolumeClaims::cluster));
     }
 
-    private static void remove(Map<String, Set<AppKey>> index, String cluster, AppKey key) {
+    private static <K> void remove(Map<K, Set<AppKey>> index, K cluster, AppKey key) {
         Set<AppKey> keys = index.get(cluster);
         if (keys != null && keys.remove(key) && keys.isEmpty()) {
             index.remove(cluster);

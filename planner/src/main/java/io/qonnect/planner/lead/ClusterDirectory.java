@@ -4,10 +4,12 @@ import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.link.Connectivity;
 import io.qonnect.planner.connectivity.driver.ClusterNetwork;
-import io.qonnect.planner.selection.ClusterAvailability;
+import io.qonnect.planner.selection.ExclusionReason;
+import io.qonnect.planner.selection.LeaveReason;
 import io.qonnect.qos.filter.RejectionCode;
 import java.util.Collections;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -69,28 +71,27 @@ final class ClusterDirectory {
     }
 
     /** Returns why the registration of a cluster forbids new copies; null = new copies are allowed. */
-    ClusterAvailability.@Nullable ExclusionReason closed(String cluster) {
+    @Nullable
+    ExclusionReason closed(String cluster) {
         ClusterRegistration registration = registrations.get(cluster);
         if (registration == null) {
-            return new ClusterAvailability.ExclusionReason(
-                    RejectionCode.NOT_REGISTERED, cluster + " is not registered");
+            return new ExclusionReason(RejectionCode.NOT_REGISTERED, cluster + " is not registered");
         }
         if (registration.draining()) {
-            return new ClusterAvailability.ExclusionReason(RejectionCode.CORDONED, cluster + " is being drained");
+            return new ExclusionReason(RejectionCode.CORDONED, cluster + " is being drained");
         }
-        return registration.closed()
-                ? new ClusterAvailability.ExclusionReason(RejectionCode.CORDONED, cluster + " is cordoned")
-                : null;
+        return registration.closed() ? new ExclusionReason(RejectionCode.CORDONED, cluster + " is cordoned") : null;
     }
 
-    /** Returns why copies must leave a cluster; null = they may stay. */
-    @Nullable
-    String leaving(String cluster) {
+    /** Returns why copies must leave a cluster; empty = they may stay. */
+    Optional<LeaveReason> leaving(String cluster) {
         ClusterRegistration registration = registrations.get(cluster);
-        if (registration == null) {
-            return cluster + " is not registered any more";
+        if (registration != null && !registration.draining()) {
+            return Optional.empty();
         }
-        return registration.draining() ? cluster + " is being drained" : null;
+        return Optional.of(new LeaveReason(
+                LeaveReason.Kind.Drain,
+                cluster + (registration == null ? " is not registered any more" : " is being drained")));
     }
 
     boolean forgotten(String cluster) {

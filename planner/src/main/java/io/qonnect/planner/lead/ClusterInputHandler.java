@@ -16,8 +16,8 @@ import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.kb.report.ExpiringClaim;
 import io.qonnect.kb.report.Heartbeat;
 import io.qonnect.kb.report.LinkReport;
-import io.qonnect.planner.copies.draft.PlanningContext;
-import io.qonnect.planner.copies.draft.StrayCopy;
+import io.qonnect.planner.copies.input.AwaitedChange;
+import io.qonnect.planner.copies.input.StrayCopy;
 import io.qonnect.planner.lead.events.CopyEventFactory;
 import io.qonnect.planner.lead.events.DecisionEventFactory;
 import io.qonnect.planner.lead.events.LivenessEventFactory;
@@ -50,7 +50,7 @@ final class ClusterInputHandler {
     /** Unregistered clusters that run a managed component, or did at the last check. */
     private final TreeSet<String> unregisteredClusters = new TreeSet<>();
 
-    /** Clusters that another leader declared Lost, as read from the log since the last {@link #advance}. */
+    /** Clusters that another lead declared Lost, as read from the log since the last {@link #advance}. */
     private final TreeSet<String> lostElsewhere = new TreeSet<>();
 
     /** Suspected clusters that may still have unread reports in Kafka. */
@@ -77,7 +77,7 @@ final class ClusterInputHandler {
         String cluster = read.cluster();
         boolean monitored = clusters.registered(cluster) || unregisteredClusters.remove(cluster);
         if (clusters.register(cluster, read.registration())) {
-            planningLoop.registered(cluster);
+            planningLoop.onRegistration(cluster);
             // a cluster that was removed as gone and now joins again may still run its old copies
             clusters.running(cluster).forEach(component -> addIfStray(component, cluster, clusters.nanos()));
         }
@@ -138,7 +138,7 @@ final class ClusterInputHandler {
         return registration(at, new LeadInput.RegistrationRead(cluster, member));
     }
 
-    void profile(LeadInput.ProfileRead read) {
+    void onProfile(LeadInput.ProfileRead read) {
         if (clusters.profile(read.profile())) {
             applications.markDirtyOn(read.profile().cluster());
         }
@@ -172,14 +172,14 @@ final class ClusterInputHandler {
             AppState state = applications.find(copy.component().application());
             if (state != null) {
                 applications.touch(state.key);
-                state.causedBy(arrival);
+                state.recordCause(arrival);
             }
             if (copy.condition() == CopyCondition.Gone) {
                 applications.removeStray(copy.component(), read.cluster());
             } else if (!read.old()) {
                 addIfStray(copy.component(), read.cluster(), arrival.nanos());
             }
-            unavailableCopies.reported(read.cluster(), copy, arrival.nanos());
+            unavailableCopies.onReport(read.cluster(), copy, arrival.nanos());
             List<Event> events = new ArrayList<>(
                     read.old() ? List.of() : objectEvents.of(arrival.at(), read.cluster(), before, copy));
             copyEvents.of(arrival.at(), read.cluster(), before, copy).ifPresent(events::add);
@@ -223,13 +223,13 @@ final class ClusterInputHandler {
         }
     }
 
-    void forgotten(LeadInput.ReportForgotten read) {
+    void onForgotten(LeadInput.ReportForgotten read) {
         clusters.forget(read.cluster(), read.component());
         applications.removeStray(read.component(), read.cluster());
         unavailableCopies.forget(read.cluster(), read.component());
     }
 
-    void forgotten(LeadInput.LinksForgotten read) {
+    void onForgotten(LeadInput.LinksForgotten read) {
         clusters.forgetRoutes(read.cluster(), read.application());
         replan(read.application());
     }
@@ -268,9 +268,9 @@ final class ClusterInputHandler {
     private List<Event> applySignal(Instant at, String cluster, LivenessSignal signal) {
         List<Event> events = List.of();
         switch (signal.sign()) {
-            case Remembered -> liveness.remembered(cluster, signal.nanos());
-            case Unanswered -> liveness.unanswered(cluster, signal.nanos());
-            case Unready -> liveness.unready(cluster, signal.nanos());
+            case Remembered -> liveness.markRemembered(cluster, signal.nanos());
+            case Unanswered -> liveness.markUnanswered(cluster, signal.nanos());
+            case Unready -> liveness.markUnready(cluster, signal.nanos());
             case Lives -> events = changes(at, liveness.recordHeartbeat(cluster, signal.nanos()));
         }
         liveness.awaitAgent(cluster, signal.last());
@@ -278,7 +278,7 @@ final class ClusterInputHandler {
     }
 
     /** Marks a cluster's reports as read to the end, and has the applications that use or await it planned again. */
-    void caughtUp(String cluster) {
+    void onCaughtUp(String cluster) {
         clusters.readToEnd(cluster);
         clusters.running(cluster).forEach(component -> addIfStray(component, cluster, clusters.nanos()));
         applications.markDirtyOn(cluster);
@@ -299,12 +299,12 @@ final class ClusterInputHandler {
     /** Evaluates all timeouts up to the arrival's time. */
     List<Event> advance(InputArrival arrival) {
         unregisteredClusters.removeIf(this::hasNoCopies);
-        // Apply the cluster losses that another leader declared now, after the whole batch of inputs. Decisions and
+        // Apply the cluster losses that another lead declared now, after the whole batch of inputs. Decisions and
         // reports come from different topics, so a report from before a loss may be read after the decision.
-        lostElsewhere.forEach(clusters::lostElsewhere);
+        lostElsewhere.forEach(clusters::markLostElsewhere);
         lostElsewhere.clear();
         if (clusters.distances().advance(arrival.nanos())) {
-            applications.markWaitingDirty(PlanningContext.ROUND_TRIP_TIMES);
+            applications.markWaitingDirty(AwaitedChange.ROUND_TRIP_TIMES);
         }
         List<Event> events = new ArrayList<>(changes(arrival.at(), liveness.advance(arrival.nanos())));
         events.addAll(unavailableCopies.advance(arrival));
@@ -349,7 +349,7 @@ final class ClusterInputHandler {
             String cluster = change.cluster();
             if (cluster != null) {
                 if (change.kind() == LivenessChange.Kind.Lost) {
-                    clusters.lost(cluster);
+                    clusters.markLost(cluster);
                 } else if (change.kind() == LivenessChange.Kind.Suspected) {
                     suspects.add(cluster);
                 }

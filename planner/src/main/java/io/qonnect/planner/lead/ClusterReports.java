@@ -4,10 +4,10 @@ import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.kb.report.Heartbeat;
+import io.qonnect.kb.report.MissingKindMessage;
 import io.qonnect.kb.report.Report;
-import io.qonnect.planner.copies.draft.CopyHistory;
-import io.qonnect.planner.copies.draft.RecentReports;
-import io.qonnect.planner.copies.failure.MissingKindFailureClassifier;
+import io.qonnect.planner.copies.input.CopyHistory;
+import io.qonnect.planner.copies.input.RecentReports;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -119,7 +119,7 @@ final class ClusterReports {
     }
 
     /** Marks all reports as unreliable because the cluster became Lost. */
-    void lost() {
+    void markLost() {
         heartbeatCount = 0;
         components.replaceAll(
                 (key, entry) -> new Entry(entry.report(), entry.incarnation(), true, entry.history(), entry.recent()));
@@ -130,8 +130,8 @@ final class ClusterReports {
      * that leader, so the next reports may also date from before the loss. Reports therefore stay unreliable at least
      * until the topic has been read up to the time {@code nanos}.
      */
-    void lostElsewhere(long nanos) {
-        lost();
+    void markLostElsewhere(long nanos) {
+        markLost();
         unread = true;
         unreadTo = nanos;
     }
@@ -171,7 +171,7 @@ final class ClusterReports {
         Entry entry = new Entry(report, incarnation, old || unread, history, recent.with(report, nanos));
         components.put(report.component(), entry);
         busy += entry.isBusy() ? 1 : 0;
-        if (MissingKindFailureClassifier.REASON.equals(report.reason())) {
+        if (MissingKindMessage.REASON.equals(report.reason())) {
             missingKinds = null;
             kindsFrom = nanos + IGNORE_KINDS_NANOS;
         }

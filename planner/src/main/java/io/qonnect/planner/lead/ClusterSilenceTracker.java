@@ -1,7 +1,7 @@
 package io.qonnect.planner.lead;
 
 import io.qonnect.kb.report.Heartbeat;
-import io.qonnect.planner.copies.draft.HeartbeatGap;
+import io.qonnect.planner.copies.input.HeartbeatGap;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;

@@ -15,18 +15,20 @@ import io.qonnect.planner.capacity.CapacityLedger;
 import io.qonnect.planner.capacity.FreeCapacity;
 import io.qonnect.planner.connectivity.ReportedLinks;
 import io.qonnect.planner.connectivity.driver.ClusterNetwork;
-import io.qonnect.planner.copies.draft.HeartbeatGap;
-import io.qonnect.planner.copies.draft.MoveQueueKey;
-import io.qonnect.planner.copies.draft.ObservedCopy;
-import io.qonnect.planner.copies.draft.PlanningContext;
+import io.qonnect.planner.copies.input.HeartbeatGap;
+import io.qonnect.planner.copies.input.MoveQueueKey;
+import io.qonnect.planner.copies.input.ObservedCopy;
+import io.qonnect.planner.copies.input.PlanningContext;
 import io.qonnect.planner.joint.RoundTripTime;
 import io.qonnect.planner.liveness.ClusterLivenessTracker;
 import io.qonnect.planner.liveness.ClusterState;
-import io.qonnect.planner.selection.ClusterAvailability;
+import io.qonnect.planner.selection.ExclusionReason;
+import io.qonnect.planner.selection.LeaveReason;
 import io.qonnect.qos.filter.RejectionCode;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -55,7 +57,7 @@ final class ClusterStore implements PlanningContext {
         moveLimiter = new MoveLimiter(movesAtOnce, ledger::readyNodes);
     }
 
-    void at(long now) {
+    void advanceTo(long now) {
         nanos = now;
     }
 
@@ -128,7 +130,7 @@ final class ClusterStore implements PlanningContext {
         ComponentReport component = report.component();
         if (component != null) {
             clusterReports.put(component, read.old(), nanos);
-            ledger.component(cluster, report.incarnation(), report.sequence(), component);
+            ledger.onComponent(cluster, report.incarnation(), report.sequence(), component);
             return Change.Copy;
         }
         if (report.links() != null) {
@@ -142,7 +144,7 @@ final class ClusterStore implements PlanningContext {
             if (expiring != null) {
                 expiringClaims.put(cluster, expiring);
             }
-            links.heartbeat(cluster, report.heartbeat().takesLinks());
+            links.onHeartbeat(cluster, report.heartbeat().takesLinks());
             boolean served = clusterReports.served.follow(report);
             boolean kinds = clusterReports.updateMissingKinds(report.heartbeat(), nanos) || served;
             boolean capacityChanged = ledger.heartbeat(cluster, report.incarnation()) || kinds;
@@ -192,23 +194,23 @@ final class ClusterStore implements PlanningContext {
         return entry == null ? null : entry.report();
     }
 
-    void lost(String cluster) {
+    void markLost(String cluster) {
         ClusterReports clusterReports = reports.get(cluster);
         if (clusterReports != null) {
-            clusterReports.lost();
+            clusterReports.markLost();
         }
     }
 
-    /** Treats a cluster's reports as stale, including those still unread, because another leader declared it Lost. */
-    void lostElsewhere(String cluster) {
+    /** Treats a cluster's reports as stale, including those still unread, because another lead declared it Lost. */
+    void markLostElsewhere(String cluster) {
         ClusterReports clusterReports = reports.get(cluster);
         if (clusterReports != null) {
-            clusterReports.lostElsewhere(nanos);
+            clusterReports.markLostElsewhere(nanos);
             unread.add(cluster);
         }
     }
 
-    /** Returns clusters that another leader declared Lost and whose earlier reports may still be unread. */
+    /** Returns clusters that another lead declared Lost and whose earlier reports may still be unread. */
     Set<String> unread() {
         return Collections.unmodifiableSet(unread);
     }
@@ -241,7 +243,7 @@ final class ClusterStore implements PlanningContext {
     }
 
     /** Starts a leadership term. No cluster gets new copies before its existing reports are read to their end. */
-    void termStarts() {
+    void startTerm() {
         caughtUp.clear();
         silences.clearPendingRequests();
     }
@@ -328,19 +330,19 @@ final class ClusterStore implements PlanningContext {
     }
 
     @Override
-    public ClusterAvailability.@Nullable ExclusionReason closed(String cluster) {
-        ClusterAvailability.ExclusionReason declared = directory.closed(cluster);
+    public @Nullable ExclusionReason closed(String cluster) {
+        ExclusionReason declared = directory.closed(cluster);
         if (declared != null) {
             return declared;
         }
         if (!caughtUp.contains(cluster)) {
-            return new ClusterAvailability.ExclusionReason(
+            return new ExclusionReason(
                     RejectionCode.NOT_READY, "the reports of " + cluster + " are not read to their end yet");
         }
         ClusterState state = liveness.state(cluster);
         return state == ClusterState.Alive
                 ? null
-                : new ClusterAvailability.ExclusionReason(RejectionCode.NOT_READY, cluster + " is " + state);
+                : new ExclusionReason(RejectionCode.NOT_READY, cluster + " is " + state);
     }
 
     @Override
@@ -357,7 +359,7 @@ final class ClusterStore implements PlanningContext {
     }
 
     @Override
-    public @Nullable String leaving(String cluster) {
+    public Optional<LeaveReason> leaving(String cluster) {
         return directory.leaving(cluster);
     }
 

@@ -4,12 +4,13 @@ import io.qonnect.kb.decision.ClusterChoice;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.Failure;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.report.CopyCondition;
-import io.qonnect.planner.copies.draft.MoveQueueKey;
-import io.qonnect.planner.copies.draft.MoveReason;
-import io.qonnect.planner.copies.draft.ObservedCopy;
-import io.qonnect.planner.copies.draft.PlanningContext;
+import io.qonnect.planner.copies.input.MoveQueueKey;
+import io.qonnect.planner.copies.input.MoveReason;
+import io.qonnect.planner.copies.input.ObservedCopy;
+import io.qonnect.planner.copies.input.PlanningContext;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -19,14 +20,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * Counts the components that are moving to each cluster and still starting there, for {@link MoveLimiter}. A component
  * stops counting once it is Available in the new cluster, because the rest of the move is only waiting. The count is
- * derived from decisions and reports, so a new leader gets the same result.
+ * derived from decisions and reports, so a new lead gets the same result.
  */
 final class IncomingCopyCounter {
     private final Decision decision;
-    private final Map<String, Map<String, String>> failures;
+    private final Map<String, Map<String, Failure>> failures;
     private final PlanningContext context;
 
-    private IncomingCopyCounter(Decision decision, Map<String, Map<String, String>> failures, PlanningContext context) {
+    private IncomingCopyCounter(
+            Decision decision, Map<String, Map<String, Failure>> failures, PlanningContext context) {
         this.decision = decision;
         this.failures = failures;
         this.context = context;
@@ -40,7 +42,7 @@ final class IncomingCopyCounter {
      * @param failures why components failed, by component and then by cluster
      */
     static Map<MoveQueueKey, Integer> of(
-            @Nullable Decision decision, Map<String, Map<String, String>> failures, PlanningContext context) {
+            @Nullable Decision decision, Map<String, Map<String, Failure>> failures, PlanningContext context) {
         return decision == null ? Map.of() : new IncomingCopyCounter(decision, failures, context).count();
     }
 
@@ -52,7 +54,7 @@ final class IncomingCopyCounter {
             if (!origins.isEmpty()) {
                 permits.merge(new MoveQueueKey(MoveReason.Offer, choice.cluster()), 1, Integer::sum);
             }
-            if (origins.stream().anyMatch(origin -> context.leaving(origin) != null)) {
+            if (origins.stream().anyMatch(origin -> context.leaving(origin).isPresent())) {
                 permits.merge(new MoveQueueKey(MoveReason.Drain, choice.cluster()), 1, Integer::sum);
             }
         }

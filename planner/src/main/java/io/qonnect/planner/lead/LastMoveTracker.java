@@ -6,7 +6,7 @@ import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.LastMove;
 import io.qonnect.kb.decision.PendingComponent;
-import io.qonnect.planner.copies.PlanningResult;
+import io.qonnect.planner.copies.draft.DecisionContent;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -19,8 +19,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Derives from two consecutive decisions when each component changed its cluster, and how long its move took. A move is
  * measured from the choice of the new cluster until the old copy is stopped. The measurement is discarded after a lost
- * cluster, a new application version or a change of lead, because only an undisturbed move predicts the duration of the
- * next move.
+ * cluster, a new wish or a change of lead, because only an undisturbed move predicts the duration of the next move.
  */
 final class LastMoveTracker {
     private LastMoveTracker() {}
@@ -33,7 +32,7 @@ final class LastMoveTracker {
      */
     static Map<String, LastMove> next(
             @Nullable Decision before,
-            PlanningResult.DecisionContent next,
+            DecisionContent next,
             long epoch,
             Instant now,
             Function<String, Duration> sinceChoice) {

@@ -60,12 +60,12 @@ public final class LeadCore {
     }
 
     /**
-     * Applies one input, and decides when the input is {@link LeadInput.EndOfBatch}. Returns the actions to carry out, in
-     * order.
+     * Applies one input, and decides when the input is {@link LeadInput.EndOfBatch}. Returns the actions to carry out,
+     * in order.
      */
     public List<LeadEffect> handle(InputArrival arrival, LeadInput input) {
         effects = new ArrayList<>();
-        clusters.at(arrival.nanos());
+        clusters.advanceTo(arrival.nanos());
         if (!applyRecord(arrival, input)) {
             handleTermInput(arrival, input);
         }
@@ -74,27 +74,27 @@ public final class LeadCore {
 
     private boolean applyRecord(InputArrival arrival, LeadInput input) {
         if (input instanceof LeadInput.WishRead read) {
-            wish(arrival, read);
+            onWish(arrival, read);
         } else if (input instanceof LeadInput.SheetRead read) {
-            sheet(arrival, read);
+            onSheet(arrival, read);
         } else if (input instanceof LeadInput.RegistrationRead read) {
             emit(clusterInputs.registration(arrival.at(), read));
         } else if (input instanceof LeadInput.RegistrationRefused refused) {
             emit(clusterInputs.refused(arrival.at(), refused));
         } else if (input instanceof LeadInput.ProfileRead read) {
-            clusterInputs.profile(read);
+            clusterInputs.onProfile(read);
         } else if (input instanceof LeadInput.ReportRead read) {
             emit(clusterInputs.report(arrival, read));
         } else if (input instanceof LeadInput.ReportForgotten read) {
-            clusterInputs.forgotten(read);
+            clusterInputs.onForgotten(read);
         } else if (input instanceof LeadInput.LinksForgotten read) {
-            clusterInputs.forgotten(read);
+            clusterInputs.onForgotten(read);
         } else if (input instanceof LeadInput.ResumeRequested read) {
             resume(arrival, read);
         } else if (input instanceof LeadInput.PauseRequested read) {
             pause(arrival, read);
         } else if (input instanceof LeadInput.ServiceLevelRead read) {
-            reading(arrival, read.reading());
+            onReading(arrival, read.reading());
         } else {
             return false;
         }
@@ -103,17 +103,17 @@ public final class LeadCore {
 
     private void handleTermInput(InputArrival arrival, LeadInput input) {
         if (input instanceof LeadInput.DecisionRead read) {
-            decision(arrival, read);
+            onDecision(arrival, read);
         } else if (input instanceof LeadInput.DecisionUnreadable read) {
             reducer.acceptUnreadable(read.offset());
         } else if (input instanceof LeadInput.TermGranted granted) {
-            granted(arrival, granted);
+            onTermGranted(arrival, granted);
         } else if (input instanceof LeadInput.LeaseRenewed renewed) {
-            leadership.renewed(renewed.mayActUntilNanos());
+            leadership.onRenewed(renewed.mayActUntilNanos());
         } else if (input instanceof LeadInput.LeaseLost lost) {
             end(arrival, new TermEnd(TermEnd.Reason.LeaseLost, lost.why()));
         } else if (input instanceof LeadInput.AppendAcked acked) {
-            leadership.acked(acked.stamp(), arrival.nanos());
+            leadership.onAcked(acked.stamp(), arrival.nanos());
         } else if (input instanceof LeadInput.AppendFailed failed) {
             if (failed.stamp().epoch() == leadership.epoch()) {
                 end(arrival, new TermEnd(TermEnd.Reason.AppendFailed, failed.why()));
@@ -125,20 +125,20 @@ public final class LeadCore {
         } else if (input instanceof LeadInput.TrimFailed failure) {
             logTrimmer.failed(arrival.at(), failure.why()).ifPresent(effects::add);
         } else if (input instanceof LeadInput.SharedCaughtUp) {
-            leadership.caughtUp();
+            leadership.onCaughtUp();
             begin(arrival);
         } else if (input instanceof LeadInput.PartitionCaughtUp caught) {
-            planningLoop.caughtUp(caught.partition());
+            planningLoop.markCaughtUp(caught.partition());
         } else if (input instanceof LeadInput.ReportsCaughtUp caught) {
-            clusterInputs.caughtUp(caught.cluster());
+            clusterInputs.onCaughtUp(caught.cluster());
         } else if (input instanceof LeadInput.ReportsReadTo read) {
             clusterInputs.readTo(read);
         } else if (input instanceof LeadInput.EndOfBatch) {
-            drained(arrival);
+            onEndOfBatch(arrival);
         }
     }
 
-    private void wish(InputArrival arrival, LeadInput.WishRead read) {
+    private void onWish(InputArrival arrival, LeadInput.WishRead read) {
         AppState state = applications.state(read.wish().application(), arrival.nanos());
         state.partition = read.partition();
         state.wishReadAt = arrival.nanos();
@@ -155,7 +155,7 @@ public final class LeadCore {
         }
     }
 
-    private void sheet(InputArrival arrival, LeadInput.SheetRead read) {
+    private void onSheet(InputArrival arrival, LeadInput.SheetRead read) {
         AppState state = applications.state(read.sheet().application(), arrival.nanos());
         if (state.sheet == null || !read.sheet().isOlderThan(state.sheet)) {
             state.sheet = read.sheet();
@@ -163,7 +163,7 @@ public final class LeadCore {
         }
     }
 
-    private void reading(InputArrival arrival, ServiceReading reading) {
+    private void onReading(InputArrival arrival, ServiceReading reading) {
         AppState state = applications.find(reading.component().application());
         if (leadership.phase() == Phase.Leading
                 && state != null
@@ -199,13 +199,13 @@ public final class LeadCore {
 
     private void pause(InputArrival arrival, LeadInput.PauseRequested order) {
         AppState state = applications.state(order.application(), arrival.nanos());
-        state.pauseOrders.ordered(order);
+        state.pauseOrders.onOrder(order);
         touch(state, arrival);
     }
 
     private void touch(AppState state, InputArrival arrival) {
         applications.touch(state.key);
-        state.causedBy(arrival);
+        state.recordCause(arrival);
     }
 
     /** Emits events, but only while this replica leads. */
@@ -215,14 +215,14 @@ public final class LeadCore {
         }
     }
 
-    private void decision(InputArrival arrival, LeadInput.DecisionRead read) {
+    private void onDecision(InputArrival arrival, LeadInput.DecisionRead read) {
         Decision decision = read.decision();
         AppKey key = decision.application();
         Decision before = key == null ? null : reducer.decision(key).orElse(null);
         Verdict verdict = reducer.accept(read.offset(), decision);
         if (verdict == Verdict.Effective) {
-            logTrimmer.folded(read);
-            planningLoop.effective(before, decision);
+            logTrimmer.onFolded(read);
+            planningLoop.onEffective(before, decision);
         }
         boolean own = leadership.phase() != Phase.Follower
                 && decision.epoch() == leadership.epoch()
@@ -244,23 +244,23 @@ public final class LeadCore {
         applications.touch(key);
     }
 
-    private void granted(InputArrival arrival, LeadInput.TermGranted granted) {
+    private void onTermGranted(InputArrival arrival, LeadInput.TermGranted granted) {
         Optional<TermEnd> refused = leadership.granted(granted.epoch(), granted.termId(), reducer, arrival.nanos());
         if (refused.isPresent()) {
             end(arrival, refused.get());
             return;
         }
-        clusters.termStarts();
+        clusters.startTerm();
         applications.forgetReadings();
-        planningLoop.termStarts(arrival.nanos());
-        logTrimmer.termStarts();
-        barrier(arrival);
+        planningLoop.startTerm(arrival.nanos());
+        logTrimmer.startTerm();
+        appendBarrier(arrival);
     }
 
-    private void barrier(InputArrival arrival) {
+    private void appendBarrier(InputArrival arrival) {
         Decision barrier = Decision.barrier(
                 leadership.next(), leadership.term(), settings.systemId(), arrival.at(), settings.name());
-        leadership.appended(arrival.nanos());
+        leadership.onAppended(arrival.nanos());
         effects.add(new LeadEffect.Append(barrier, null));
     }
 
@@ -276,7 +276,7 @@ public final class LeadCore {
                     null,
                     null,
                     settings.name() + " leads, epoch " + leadership.epoch())));
-            // the previous leader may have died before it reported that a mass failure blocks failovers
+            // the previous lead may have died before it reported that a mass failure blocks failovers
             clusters.liveness()
                     .massFailure()
                     .ifPresent(stop -> effects.add(
@@ -316,7 +316,7 @@ public final class LeadCore {
                 settings.name() + " does not lead: " + end.detail())));
     }
 
-    private void drained(InputArrival arrival) {
+    private void onEndOfBatch(InputArrival arrival) {
         long now = arrival.nanos();
         if (lastDrained != Long.MIN_VALUE
                 && now - lastDrained > settings.liveness().lostAfter() / 2) {
@@ -326,7 +326,7 @@ public final class LeadCore {
         lastDrained = now;
         emit(clusterInputs.advance(arrival));
         if (leadership.phase() == Phase.Follower || leadership.phase() == Phase.Leading) {
-            // request reports only as follower or leader: while a term is starting, an answer would belong to the
+            // request reports only as follower or lead: while a term is starting, an answer would belong to the
             // previous term
             effects.addAll(clusterInputs.readRequests(now));
         }
@@ -335,7 +335,7 @@ public final class LeadCore {
         applications.markDueDirty(now);
         if (leadership.mayDecide(now) && !clusters.mustAwaitReports(now)) {
             if (leadership.barrierDue(now) || logTrimmer.barrierDue()) {
-                barrier(arrival);
+                appendBarrier(arrival);
             }
             effects.addAll(planningLoop.decide(arrival, leadership, unconfirmed));
             effects.addAll(logTrimmer.next(arrival, leadership, unconfirmed));

@@ -5,11 +5,13 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 
-import io.qonnect.planner.copies.draft.CopyLimits;
+import io.qonnect.kb.builder.RecordStyle;
+import io.qonnect.planner.copies.input.CopyLimits;
 import io.qonnect.planner.leadership.TermTimeouts;
 import io.qonnect.planner.liveness.LivenessTimeouts;
 import io.qonnect.planner.trimming.TrimLimits;
 import java.time.Duration;
+import org.immutables.value.Value;
 
 /**
  * Timeouts and limits of the leader.
@@ -21,6 +23,8 @@ import java.time.Duration;
  *     least 1
  * @param trim maximum size of the decision log
  */
+@Value.Builder
+@RecordStyle
 public record LeadCoreSettings(
         String systemId,
         String name,
@@ -29,7 +33,8 @@ public record LeadCoreSettings(
         LivenessTimeouts liveness,
         CopyLimits copies,
         int movesAtOnce,
-        TrimLimits trim) {
+        TrimLimits trim)
+        implements WithLeadCoreSettings {
     private static final double MASS_FAILURE_SHARE = 0.5;
     private static final int ATTEMPTS = 3;
     private static final int MOVES_AT_ONCE = 5;
@@ -78,14 +83,6 @@ public record LeadCoreSettings(
                         ATTEMPTS),
                 MOVES_AT_ONCE,
                 TrimLimits.DEFAULT);
-    }
-
-    public LeadCoreSettings withTrim(TrimLimits limits) {
-        return new LeadCoreSettings(systemId, name, leaseTtl, term, liveness, copies, movesAtOnce, limits);
-    }
-
-    public LeadCoreSettings withCopies(CopyLimits limits) {
-        return new LeadCoreSettings(systemId, name, leaseTtl, term, liveness, limits, movesAtOnce, trim);
     }
 
     /** Returns these settings with another default for the time that a component may take to start in a cluster. */

@@ -28,12 +28,12 @@ final class LogTrimmer {
         this.decisionEvents = decisionEvents;
     }
 
-    void termStarts() {
-        trimming.termStarts();
+    void startTerm() {
+        trimming.startTerm();
         reportedCut = false;
     }
 
-    void folded(LeadInput.DecisionRead effective) {
+    void onFolded(LeadInput.DecisionRead effective) {
         trimming.onDecisionRead(effective.offset(), effective.decision(), effective.bytes());
     }
 

@@ -1,7 +1,7 @@
 package io.qonnect.planner.lead;
 
 import io.qonnect.kb.name.AppKey;
-import io.qonnect.planner.copies.draft.MoveQueueKey;
+import io.qonnect.planner.copies.input.MoveQueueKey;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;

@@ -16,11 +16,11 @@ final class PauseOrders {
     /** The first known decision since which the pause has not changed; null = the application has no decision. */
     private @Nullable Stamp unchangedSince;
 
-    void ordered(LeadInput.PauseRequested order) {
+    void onOrder(LeadInput.PauseRequested order) {
         newest = order;
     }
 
-    void decided(@Nullable Decision old, @Nullable Decision next) {
+    void onDecision(@Nullable Decision old, @Nullable Decision next) {
         if (next == null) {
             unchangedSince = null;
         } else if (old == null || !Objects.equals(old.pause(), next.pause())) {

@@ -12,10 +12,10 @@ import io.qonnect.kb.score.RescoreRequest;
 import io.qonnect.kb.score.ScoreSheet;
 import io.qonnect.planner.copies.Planner;
 import io.qonnect.planner.copies.PlanningResult;
-import io.qonnect.planner.copies.draft.CopyLimits;
-import io.qonnect.planner.copies.draft.OtherApplication;
-import io.qonnect.planner.copies.draft.PlanningContext;
-import io.qonnect.planner.copies.draft.PlanningInput;
+import io.qonnect.planner.copies.input.AwaitedChange;
+import io.qonnect.planner.copies.input.CopyLimits;
+import io.qonnect.planner.copies.input.OtherApplication;
+import io.qonnect.planner.copies.input.PlanningInput;
 import io.qonnect.planner.lead.events.DecisionEventFactory;
 import io.qonnect.planner.leadership.LeadershipStateMachine;
 import java.time.Duration;
@@ -70,7 +70,7 @@ final class PlanningLoop {
         limits = settings.copies();
     }
 
-    void termStarts(long nanos) {
+    void startTerm(long nanos) {
         caughtUp.clear();
         restart(nanos);
         applications.markAllDirty();
@@ -85,7 +85,7 @@ final class PlanningLoop {
         notBefore = nanos;
     }
 
-    void caughtUp(int partition) {
+    void markCaughtUp(int partition) {
         caughtUp.add(partition);
         applications.markAllDirty();
     }
@@ -105,7 +105,7 @@ final class PlanningLoop {
      * Removes the reports of the copies that a decision dropped, once that decision is effective. Removing the reports
      * earlier would be wrong: if the append fails, the lead must still know that the copy is gone.
      */
-    void effective(@Nullable Decision before, Decision decision) {
+    void onEffective(@Nullable Decision before, Decision decision) {
         AppKey key = decision.application();
         if (before == null || key == null) {
             return;
@@ -156,7 +156,7 @@ final class PlanningLoop {
      * Marks the applications that a changed cluster registration may affect for planning. Also recounts their moves,
      * because moves out of a draining cluster have their own limit.
      */
-    void registered(String cluster) {
+    void onRegistration(String cluster) {
         for (AppKey key : applications.on(cluster)) {
             AppState state = applications.find(key);
             if (state != null) {
@@ -165,7 +165,7 @@ final class PlanningLoop {
         }
         applications.markDirtyOn(cluster);
         applications.markWaitingDirty(cluster);
-        applications.markWaitingDirty(PlanningContext.NETWORK_PATHS);
+        applications.markWaitingDirty(AwaitedChange.NETWORK_PATHS);
     }
 
     private void planUntilStable(
@@ -180,22 +180,22 @@ final class PlanningLoop {
             OptionalLong measuring = FirstLatencyMeasurementGate.awaitedUntil(state, clusters);
             PlanningResult plan =
                     plan(state, measuring.isPresent() ? null : state.sheet, leadership.next(), arrival.at());
-            failures(arrival, state, plan, effects);
+            reportFailures(arrival, state, plan, effects);
             requestRescore(state, plan, effects);
             plan.silences().stream()
                     .filter(c -> clusters.silences().tryRequestRead(c, arrival.nanos()))
                     .forEach(c -> effects.add(new LeadEffect.ReadReports(c, arrival.nanos())));
             applications.wakeAt(state.key, Math.min(plan.wakeAt(), measuring.orElse(Long.MAX_VALUE)));
             applications.setWaitsFor(
-                    state, measuring.isPresent() ? Set.of(PlanningContext.ROUND_TRIP_TIMES) : plan.waitsFor());
-            moveLimiter.setWaiting(state.key, plan.waitsForTurns());
-            PlanningResult.DecisionContent body = plan.body();
-            if (body == null) {
+                    state, measuring.isPresent() ? Set.of(AwaitedChange.ROUND_TRIP_TIMES) : plan.waitsFor());
+            moveLimiter.setWaiting(state.key, plan.awaitedPermits());
+            PlanningResult.Change change = plan.change();
+            if (change == null) {
                 Decision last = state.decision;
                 state.sheet = ScoreSheetCompactor.compact(state.sheet, last == null ? List.of() : last.copies());
                 return;
             }
-            Decision decision = decision(arrival, state, leadership, body);
+            Decision decision = decision(arrival, state, leadership, change);
             int tooLarge = DecisionSizeCheck.sizeIfTooLarge(decision);
             if (tooLarge > 0) {
                 reportTooLarge(arrival, state, tooLarge, effects);
@@ -204,7 +204,7 @@ final class PlanningLoop {
             state.resumed = false;
             Decision old = state.decision;
             effects.add(new LeadEffect.Append(decision, state.trace));
-            appended(arrival, state, leadership, unconfirmed, decision);
+            recordAppend(arrival, state, leadership, unconfirmed, decision);
             decisionEvents.eventsBetween(old, decision).forEach(e -> effects.add(new LeadEffect.EmitEvent(e)));
         }
         effects.add(new LeadEffect.EmitEvent(decisionEvents.event(
@@ -252,18 +252,18 @@ final class PlanningLoop {
             return Optional.empty();
         }
         Decision refreshed = newest.refreshed(leadership.next(), leadership.term(), arrival.at(), settings.name());
-        appended(arrival, state, leadership, unconfirmed, refreshed);
+        recordAppend(arrival, state, leadership, unconfirmed, refreshed);
         return Optional.of(new LeadEffect.Append(refreshed, null));
     }
 
-    private void appended(
+    private void recordAppend(
             InputArrival arrival,
             AppState state,
             LeadershipStateMachine leadership,
             Map<Long, AppKey> unconfirmed,
             Decision decision) {
         unconfirmed.put(decision.seq(), state.key);
-        leadership.appended(arrival.nanos());
+        leadership.onAppended(arrival.nanos());
         decide(state, decision.isLast() ? null : decision, arrival);
     }
 
@@ -308,37 +308,25 @@ final class PlanningLoop {
     }
 
     private Decision decision(
-            InputArrival arrival,
-            AppState state,
-            LeadershipStateMachine leadership,
-            PlanningResult.DecisionContent body) {
+            InputArrival arrival, AppState state, LeadershipStateMachine leadership, PlanningResult.Change change) {
         Stamp stamp = leadership.next();
-        return Decision.change(stamp, leadership.term(), settings.systemId(), arrival.at(), settings.name())
-                .application(state.key, body.generation())
-                .deleted(body.deleted())
-                .copies(body.copies())
-                .pending(body.pending())
-                .trigger(body.trigger())
-                .cited(body.cited())
-                .choices(body.choices())
-                .kept(body.kept())
-                .homes(body.homes())
-                .failures(body.failures())
-                .objects(body.objects())
-                .trials(body.trials())
-                .pause(body.pause())
+        return change.content()
+                .writeTo(Decision.change(stamp, leadership.term(), settings.systemId(), arrival.at(), settings.name()))
+                .application(state.key)
+                .trigger(change.trigger())
+                .cited(change.cited())
                 .moves(LastMoveTracker.next(
                         state.decision,
-                        body,
+                        change.content(),
                         stamp.epoch(),
                         arrival.at(),
                         component -> Duration.ofNanos(arrival.nanos() - state.timestamps.placedSince(component))))
                 .build();
     }
 
-    private void failures(InputArrival arrival, AppState state, PlanningResult plan, List<LeadEffect> effects) {
+    private void reportFailures(InputArrival arrival, AppState state, PlanningResult plan, List<LeadEffect> effects) {
         plan.failures()
-                .forEach((component, byCluster) -> byCluster.forEach((cluster, reason) -> {
+                .forEach((component, byCluster) -> byCluster.forEach((cluster, failure) -> {
                     if (!isFailureReported(state, component, cluster)) {
                         effects.add(new LeadEffect.EmitEvent(decisionEvents.event(
                                 arrival.at(),
@@ -347,18 +335,16 @@ final class PlanningLoop {
                                 state.key,
                                 component,
                                 cluster,
-                                reason)));
+                                failure.message())));
                     }
                 }));
-        Map<String, Map<String, String>> copy = new TreeMap<>();
-        plan.failures().forEach((component, byCluster) -> copy.put(component, new TreeMap<>(byCluster)));
-        if (!copy.equals(state.failures)) {
-            state.failures = copy;
+        if (!plan.failures().equals(state.failures)) {
+            state.failures = plan.failures();
             countIncoming(state);
         }
     }
 
-    /** Whether this leader or an earlier one already reported that the component failed on the cluster. */
+    /** Whether this lead or an earlier one already reported that the component failed on the cluster. */
     private static boolean isFailureReported(AppState state, String component, String cluster) {
         Decision last = state.decision;
         return state.failures.getOrDefault(component, Map.of()).containsKey(cluster)

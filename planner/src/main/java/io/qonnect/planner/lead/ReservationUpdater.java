@@ -73,8 +73,8 @@ final class ReservationUpdater {
     }
 
     /**
-     * Applies a new application version (wish), which may change the request of a component that is moving to a
-     * cluster. Returns the clusters on which capacity may have been released.
+     * Applies a new wish, which may change the request of a component that is moving to a cluster. Returns the clusters
+     * on which capacity may have been released.
      */
     static Set<String> followWish(CapacityLedger ledger, AppState state) {
         expect(ledger, state, null, state.decision, new TreeSet<>());
@@ -125,9 +125,7 @@ final class ReservationUpdater {
         return clusters;
     }
 
-    /**
-     * Returns the future request of a component. The newest application version may request more than the running copy.
-     */
+    /** Returns the future request of a component. The newest wish may request more than the running copy. */
     private static Resources futureRequest(AppState state, Decision decision, String component) {
         Resources desired = Optional.ofNullable(state.wish)
                 .flatMap(Wish::wanted)
@@ -165,7 +163,7 @@ final class ReservationUpdater {
      * counts until the cluster has applied the reduction.
      */
     private static Resources maxRequest(Copy copy) {
-        ComponentSize previousSize = copy.had();
+        ComponentSize previousSize = copy.previousSize();
         return previousSize == null ? copy.request() : copy.request().maxWith(previousSize.request());
     }
 

@@ -49,7 +49,7 @@ final class UnavailableCopyDetector {
         this.decisionEvents = decisionEvents;
     }
 
-    void reported(String cluster, ComponentReport report, long nanos) {
+    void onReport(String cluster, ComponentReport report, long nanos) {
         if (report.condition() == CopyCondition.Available
                 || report.condition() == CopyCondition.Gone
                 || report.deadlinePaused()) {

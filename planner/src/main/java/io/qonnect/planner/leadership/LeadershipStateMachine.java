@@ -87,18 +87,18 @@ public final class LeadershipStateMachine {
         return Optional.of(new TermEnd(TermEnd.Reason.EpochFloor, detail));
     }
 
-    /** Returns the epoch and sequence number for the next record that this leader appends. */
+    /** Returns the epoch and sequence number for the next record that this lead appends. */
     public Stamp next() {
         return new Stamp(epoch, nextSeq);
     }
 
     /** Records that the next record is being appended. */
-    public void appended(long nanos) {
+    public void onAppended(long nanos) {
         unacked.put(nextSeq, nanos);
         nextSeq++;
     }
 
-    public void acked(Stamp stamp, long nanos) {
+    public void onAcked(Stamp stamp, long nanos) {
         if (stamp.epoch() == epoch) {
             unacked.remove(stamp.seq());
             ackedAt = nanos;
@@ -149,7 +149,7 @@ public final class LeadershipStateMachine {
      * Records that the newly elected replica has caught up on its input topics. This is one of the two conditions of
      * {@link #tryStartLeading}, which may be met in either order.
      */
-    public void caughtUp() {
+    public void onCaughtUp() {
         caughtUp = phase != Phase.Follower;
     }
 
@@ -166,7 +166,7 @@ public final class LeadershipStateMachine {
     }
 
     /** Sets the time until which the lease allows acting. A later renewal resumes a paused term. */
-    public void renewed(long until) {
+    public void onRenewed(long until) {
         mayActUntil = until;
     }
 
@@ -238,8 +238,8 @@ public final class LeadershipStateMachine {
     }
 
     /**
-     * Whether another barrier (the leader's periodic marker in the decision log) must be appended now. Returns true
-     * once per interval.
+     * Whether another barrier (the lead's periodic marker in the decision log) must be appended now. Returns true once
+     * per interval.
      */
     public boolean barrierDue(long nanos) {
         if (phase != Phase.Leading || nanos - barrierAt < times.barrierEvery()) {

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  * not thread safe.
  *
  * <p>The timeout until Lost is extended in three cases. First, while heartbeats of live clusters arrive late
- * ({@link HeartbeatDelayTracker}). Second, while the reports of a Suspected cluster cannot be read ({@link #readTo}), so that
- * a broker failure does not make clusters Lost. Third, after an agent has announced a clean shutdown
+ * ({@link HeartbeatDelayTracker}). Second, while the reports of a Suspected cluster cannot be read ({@link #readTo}),
+ * so that a broker failure does not make clusters Lost. Third, after an agent has announced a clean shutdown
  * ({@link #awaitAgent}).
  *
  * <p>Two mechanisms prevent needless moves: the {@link FailoverCircuitBreaker}, and the hold time, for which a returned
@@ -76,7 +76,7 @@ public final class ClusterLivenessTracker {
      * Records a heartbeat that was written before this process started. It shows only that the cluster was once alive,
      * so the cluster is Suspected until a fresh heartbeat arrives.
      */
-    public void remembered(String cluster, long nanos) {
+    public void markRemembered(String cluster, long nanos) {
         add(cluster, nanos);
         ClusterLiveness member = member(cluster);
         if (!member.state.receivesHeartbeats()) {
@@ -105,19 +105,19 @@ public final class ClusterLivenessTracker {
      * Records that a cluster's agent cannot reach its API server. The cluster times out as if no heartbeat had arrived,
      * but the events name this cause.
      */
-    public void unanswered(String cluster, long nanos) {
-        fails(cluster, "the API server of " + cluster + " has not answered its agent", nanos);
+    public void markUnanswered(String cluster, long nanos) {
+        markFailing(cluster, "the API server of " + cluster + " has not answered its agent", nanos);
     }
 
     /**
      * Records that a cluster has no ready node. The cluster times out as if no heartbeat had arrived, but the events
      * name this cause.
      */
-    public void unready(String cluster, long nanos) {
-        fails(cluster, cluster + " has had no ready node", nanos);
+    public void markUnready(String cluster, long nanos) {
+        markFailing(cluster, cluster + " has had no ready node", nanos);
     }
 
-    private void fails(String cluster, String what, long nanos) {
+    private void markFailing(String cluster, String what, long nanos) {
         add(cluster, nanos);
         member(cluster).recordFailure(what, nanos);
     }

@@ -4,10 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.ObjectIds;
-import io.qonnect.kb.application.reading.manifest.ManifestKind;
+import io.qonnect.kb.application.manifest.ManifestKind;
 import io.qonnect.kb.camel.CamelManifestInspector;
 import io.qonnect.kb.cluster.ServedApi;
-import io.qonnect.planner.selection.ClusterAvailability.ExclusionReason;
+import io.qonnect.kb.report.MissingKindMessage;
+import io.qonnect.planner.selection.ExclusionReason;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ComponentRequirementCheck {
     /** Reason codes for a missing requirement, as written in records. */
-    public static final String NO_KIND = "KindNotServed";
+    public static final String NO_KIND = MissingKindMessage.REASON;
 
     public static final String NO_OPERATOR = "NoOperator";
     public static final String NO_KAMELET = "NoKamelet";

@@ -33,8 +33,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class ApplicationRoutingState {
     /**
-     * Number of most recent application versions that are kept even if no copy runs them, because the decisions on
-     * these versions may not have been read yet.
+     * Number of most recent wishes that are kept even if no copy runs them, because the decisions on these versions may
+     * not have been read yet.
      */
     private static final int NEWEST = 3;
 
@@ -45,7 +45,7 @@ final class ApplicationRoutingState {
     private boolean deleted;
     private @Nullable Decision decision;
 
-    void wish(Wish wish) {
+    void setWish(Wish wish) {
         wish.wanted().ifPresent(spec -> wishes.put(wish.generation(), spec));
         if (wish.generation() > newestWish) {
             newestWish = wish.generation();
@@ -54,7 +54,7 @@ final class ApplicationRoutingState {
         forgetUnusedWishes();
     }
 
-    void decision(Decision effective) {
+    void setDecision(Decision effective) {
         decision = effective.isLast() ? null : effective;
         forgetUnusedWishes();
     }
@@ -91,22 +91,22 @@ final class ApplicationRoutingState {
         return decision == null && reports.isEmpty() && (deleted || wishes.isEmpty());
     }
 
-    /** Whether the application spec (wish) that the newest decision cites has been read. */
+    /** Whether the wish that the newest decision cites has been read. */
     private boolean hasReadDecidedWish() {
         return decision == null || newestWish >= decision.generation();
     }
 
     /**
-     * Whether this replica has the exact application version (wish) that the newest decision was based on. After
-     * compaction, the topic may hold only a newer version, whose components need not match the decision's copies. Links
-     * are then planned once the lead has decided on the newer version.
+     * Whether this replica has the exact wish that the newest decision was based on. After compaction, the topic may
+     * hold only a newer version, whose components need not match the decision's copies. Links are then planned once the
+     * lead has decided on the newer version.
      */
     boolean knowsDecidedWish() {
         return hasReadDecidedWish()
                 && (decision == null || decision.deleted() || wishes.containsKey(decision.generation()));
     }
 
-    /** Whether copies are running while the application spec (wish) of the newest decision has not been read. */
+    /** Whether copies are running while the wish of the newest decision has not been read. */
     boolean runsUnreadWish() {
         return !hasReadDecidedWish()
                 && copies().stream().anyMatch(copy -> copy.state().runs());
@@ -150,7 +150,7 @@ final class ApplicationRoutingState {
     }
 
     private CallGraph graph(long generation) {
-        // compaction may have removed the application version (wish) of an old copy; the next newer version is the
+        // compaction may have removed the wish of an old copy; the next newer version is the
         // closest match
         Map.Entry<Long, ApplicationSpec> next = wishes.ceilingEntry(generation);
         Map.Entry<Long, ApplicationSpec> wish = next == null ? Objects.requireNonNull(wishes.lastEntry()) : next;

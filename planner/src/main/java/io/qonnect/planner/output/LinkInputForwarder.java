@@ -11,17 +11,17 @@ public final class LinkInputForwarder {
 
     public static void forward(LeadInput input, LinkReconciler links) {
         if (input instanceof LeadInput.WishRead read) {
-            links.wish(read.wish());
+            links.onWish(read.wish());
         } else if (input instanceof LeadInput.RegistrationRead read) {
-            links.registration(read.cluster(), read.registration());
+            links.onRegistration(read.cluster(), read.registration());
         } else if (input instanceof LeadInput.ReportRead read) {
             links.report(read.cluster(), read.report());
         } else if (input instanceof LeadInput.LinksForgotten read) {
-            links.forgotten(read.cluster(), read.application());
+            links.onForgotten(read.cluster(), read.application());
         } else if (input instanceof LeadInput.ReportsCaughtUp caught) {
-            links.caughtUp(caught.cluster());
+            links.onCaughtUp(caught.cluster());
         } else if (input instanceof LeadInput.TermGranted) {
-            links.termStarts();
+            links.startTerm();
         }
     }
 }

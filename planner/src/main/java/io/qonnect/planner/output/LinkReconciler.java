@@ -75,23 +75,23 @@ public final class LinkReconciler {
     private boolean peersDirty;
 
     /** Stores a version of an application, whose spec determines the calls to route and the addresses to probe. */
-    public void wish(Wish wish) {
-        change(wish.application(), application -> application.wish(wish));
+    public void onWish(Wish wish) {
+        change(wish.application(), application -> application.setWish(wish));
         peersDirty |= addressIndex.put(
                 wish.application(),
                 wish.wanted().map(ApplicationSpec::addresses).orElse(Set.of()));
     }
 
     /** Stores where an application's components run, so that {@link #next} updates the routing of their calls. */
-    public void decision(Decision effective) {
+    public void onDecision(Decision effective) {
         AppKey key = effective.application();
         if (key != null) {
-            change(key, application -> application.decision(effective));
+            change(key, application -> application.setDecision(effective));
         }
     }
 
     /** Stores the network settings from a cluster's registration; null = the cluster was removed. */
-    public void registration(String cluster, @Nullable ClusterRegistration registration) {
+    public void onRegistration(String cluster, @Nullable ClusterRegistration registration) {
         ClusterNetwork before = network(cluster);
         if (registration == null) {
             networks.remove(cluster);
@@ -124,20 +124,21 @@ public final class LinkReconciler {
     }
 
     /** Drops the endpoints and routes that a cluster reported for an application, after a tombstone from its agent. */
-    public void forgotten(String cluster, AppKey key) {
+    public void onForgotten(String cluster, AppKey key) {
         change(key, application -> application.report(cluster, null));
     }
 
     /** Marks a cluster's reports as read to the end, so that records which depend on its endpoints can be sent. */
-    public void caughtUp(String cluster) {
+    public void onCaughtUp(String cluster) {
         caughtUp.add(cluster);
         touch(cluster);
     }
 
     /**
-     * Holds records back after this replica was elected, until {@link #caughtUp(String)} is called for their clusters.
+     * Holds records back after this replica was elected, until {@link #onCaughtUp(String)} is called for their
+     * clusters.
      */
-    public void termStarts() {
+    public void startTerm() {
         caughtUp.clear();
     }
 
@@ -145,7 +146,7 @@ public final class LinkReconciler {
      * Notes a record read from {@code commands.<cluster>}; a null value is a tombstone. Unless it is the record that
      * this replica expects to read back, {@link #next} checks the key again and corrects it if needed.
      */
-    public void tail(String cluster, String key, byte @Nullable [] value) {
+    public void onTail(String cluster, String key, byte @Nullable [] value) {
         List<String> place = List.of(cluster, key);
         Deque<String> own = unread.get(place);
         if (own != null && hash(value).equals(own.pollFirst())) {
@@ -163,14 +164,14 @@ public final class LinkReconciler {
      * Forgets what a cluster's command topic held, so that its records are sent again. Called for a new topic, which
      * may replace a deleted one of the same name.
      */
-    public void commandTopic(String cluster) {
+    public void onCommandTopic(String cluster) {
         newest.values().forEach(byCluster -> byCluster.remove(cluster));
         unread.keySet().removeIf(place -> place.get(0).equals(cluster));
         touch(cluster);
     }
 
     /** Makes {@link #next} send a record's key again, after the send failed or its outcome is unknown. */
-    public void failed(NetworkingOutputRecord record) {
+    public void onSendFailed(NetworkingOutputRecord record) {
         forgetSent(List.of(record.cluster(), record.recordKey()));
     }
 
@@ -216,12 +217,12 @@ public final class LinkReconciler {
             }
         }
         while (out.size() < max && !dirty.isEmpty()) {
-            links(Objects.requireNonNull(dirty.pollFirst()), out);
+            queueLinks(Objects.requireNonNull(dirty.pollFirst()), out);
         }
         return out;
     }
 
-    private void links(AppKey key, List<NetworkingOutputRecord> out) {
+    private void queueLinks(AppKey key, List<NetworkingOutputRecord> out) {
         ApplicationRoutingState application = applications.getOrDefault(key, new ApplicationRoutingState());
         List<Copy> copies = application.copies();
         List<CrossAppCaller> externalCallers = new ArrayList<>();

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>A command is sent if the topic's record is from an older decision, as their {@link Stamp}s show.
  *   <li>It is also sent if the record is from the same decision but has other content.
- *   <li>A command to run a component waits until the spec of its application version has been read.
+ *   <li>A command to run a component waits until the spec of its wish has been read.
  *   <li>A command for a superseded version is sent only to suspend or resume CronJobs.
  *   <li>A key gets a tombstone once the newest decision no longer lists the component in that cluster.
  * </ul>
@@ -88,7 +88,7 @@ public final class OutputReconciler {
     }
 
     /** Stores the newest version of an application, from which its commands are rendered, and rechecks its keys. */
-    public void wish(Wish wish) {
+    public void onWish(Wish wish) {
         ApplicationRecords subject = subject(wish.application());
         if (wish.deleted() && subject.decision == null) {
             subjects.remove(wish.application()); // no copy is left; keeping deleted applications would leak memory
@@ -106,7 +106,7 @@ public final class OutputReconciler {
      *
      * @param trace trace context that the resulting records continue; null = none
      */
-    public void decision(Decision effective, @Nullable String trace) {
+    public void onDecision(Decision effective, @Nullable String trace) {
         AppKey key = effective.application();
         if (key == null) {
             return;
@@ -132,7 +132,7 @@ public final class OutputReconciler {
      * Forgets what a cluster's command topic held, so that its commands are sent again. Called for a new topic, which
      * may replace a deleted one of the same name.
      */
-    public void commandTopic(String cluster) {
+    public void onCommandTopic(String cluster) {
         Set<OutputKey> existingKeys = new TreeSet<>(tails.keySet());
         existingKeys.addAll(sent.keySet());
         existingKeys.removeIf(outputKey -> !outputKey.cluster().equals(cluster));
@@ -147,23 +147,23 @@ public final class OutputReconciler {
      * Notes a record read from {@code commands.<cluster>}, so that {@link #next} can tell whether the topic matches the
      * decisions. A null value is a tombstone.
      */
-    public void commandTail(String cluster, ComponentKey key, byte @Nullable [] value) {
+    public void onCommandTail(String cluster, ComponentKey key, byte @Nullable [] value) {
         OutputKey outputKey = new OutputKey(key, cluster);
         if (value == null) {
             withCronJobs.remove(outputKey);
-            tail(outputKey, null);
+            onTail(outputKey, null);
             return;
         }
         String hash = RecordFingerprint.hash(value);
         RecordFingerprint awaited = sent.get(outputKey);
         boolean own = awaited != null && awaited.hash().equals(hash);
         if (own) {
-            tail(outputKey, awaited);
+            onTail(outputKey, awaited);
             return;
         }
         Optional<Command> command = Json.tryRead(value, Command.class);
         command.ifPresent(read -> remember(outputKey, read));
-        tail(outputKey, new RecordFingerprint(command.map(Command::stamp).orElse(Stamp.NONE), hash));
+        onTail(outputKey, new RecordFingerprint(command.map(Command::stamp).orElse(Stamp.NONE), hash));
     }
 
     private void remember(OutputKey outputKey, Command command) {
@@ -178,16 +178,16 @@ public final class OutputReconciler {
      * Notes a record read from the {@code placements} topic, so that {@link #next} can tell whether the topic matches
      * the decisions. A null value is a tombstone.
      */
-    public void placementTail(ComponentKey key, byte @Nullable [] value) {
+    public void onPlacementTail(ComponentKey key, byte @Nullable [] value) {
         Placement placement =
                 value == null ? null : Json.tryRead(value, Placement.class).orElse(null);
         RecordFingerprint tail = placement == null
                 ? (value == null ? null : new RecordFingerprint(Stamp.NONE, ""))
                 : new RecordFingerprint(placement.stamp(), RecordFingerprint.hash(placement));
-        tail(new OutputKey(key, ""), tail);
+        onTail(new OutputKey(key, ""), tail);
     }
 
-    private void tail(OutputKey outputKey, @Nullable RecordFingerprint tail) {
+    private void onTail(OutputKey outputKey, @Nullable RecordFingerprint tail) {
         RecordFingerprint now = tail == null ? RecordFingerprint.NONE : tail;
         RecordFingerprint awaited = sent.get(outputKey);
         if (tail == null) {
@@ -259,7 +259,7 @@ public final class OutputReconciler {
     }
 
     /**
-     * Returns at most {@code max} records to send now. They count as sent until {@link #failed} is called or the topic
+     * Returns at most {@code max} records to send now. They count as sent until {@link #onSendFailed} is called or the topic
      * shows otherwise. One call checks only some of the keys, so call again while {@link #hasPendingWork} is true, even
      * after an empty result.
      */
@@ -299,7 +299,7 @@ public final class OutputReconciler {
     }
 
     /** Makes {@link #next} check a record's key again, after the send failed or its outcome is unknown. */
-    public void failed(ComponentOutputRecord outgoing) {
+    public void onSendFailed(ComponentOutputRecord outgoing) {
         OutputKey outputKey = new OutputKey(outgoing.key(), outgoing.cluster() == null ? "" : outgoing.cluster());
         sent.remove(outputKey);
         verified.remove(outputKey);

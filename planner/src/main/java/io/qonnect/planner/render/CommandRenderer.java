@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.manifest.ConfigReferenceFinder;
 import io.qonnect.kb.application.manifest.ExternalDnsAnnotations;
-import io.qonnect.kb.application.reading.manifest.ManifestKind;
+import io.qonnect.kb.application.manifest.ManifestKind;
 import io.qonnect.kb.camel.CamelManifestInspector;
 import io.qonnect.kb.camel.StoppableIntegrationConfigurer;
 import io.qonnect.kb.command.Command;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Renders the command that tells a cluster's agent to run or stop a component. The result depends only on one decision
- * and the application version that it names. The manifests are changed as follows:
+ * and the wish that it names. The manifests are changed as follows:
  *
  * <ul>
  *   <li>Placeholders such as {@code ${db.host}} are replaced by the address of the called component.
@@ -58,14 +58,14 @@ public final class CommandRenderer {
                 0,
                 null,
                 List.of(),
-                copy.forGood());
+                copy.permanent());
     }
 
     /**
      * Returns the command that runs a copy.
      *
      * @param component component as specified in the copy's generation
-     * @param exclusive whether the application spec forbids a second running copy elsewhere
+     * @param exclusive whether the wish forbids a second running copy elsewhere
      */
     public static Command run(AppKey application, Copy copy, ComponentSpec component, boolean exclusive) {
         BindingValues values = new BindingValues(copy.bindings());
@@ -84,10 +84,10 @@ public final class CommandRenderer {
                 if (SCALED.contains(object.path("kind").asText())) {
                     scale(object, component, copy, autoscaled);
                 }
-                workload(object, component.manifests().get(i), values, reads, autoscaled);
+                renderWorkload(object, component.manifests().get(i), values, reads, autoscaled);
                 keepClaims(object, exclusive);
                 rollWithConfig(object, component.manifests());
-                defaultPolicyTypes(object);
+                setDefaultPolicyTypes(object);
                 CronJobCommandEditor.mark(object, copy);
                 if (copy.unannounced()) {
                     ExternalDnsAnnotations.hide(object);
@@ -103,7 +103,7 @@ public final class CommandRenderer {
                         copy.generation(),
                         Command.Action.Run,
                         copy.replicas(),
-                        copy.heard(),
+                        copy.lastReport(),
                         objects,
                         false,
                         component.adopt(),
@@ -140,7 +140,7 @@ public final class CommandRenderer {
         spec.remove("replicas");
     }
 
-    private static void workload(
+    private static void renderWorkload(
             ObjectNode object,
             JsonNode manifest,
             BindingValues values,
@@ -170,7 +170,8 @@ public final class CommandRenderer {
     }
 
     /**
-     * Makes a StatefulSet retain its volume claims when a move deletes it. docs/decisions.md gives the rationale.
+     * Makes a StatefulSet retain its volume claims when a move deletes it. docs/development/decisions.md gives the
+     * rationale.
      *
      * @param exclusive whether the component must never run twice. It is then scaled to zero when its cluster is cut
      *     off, so the claims must survive scaling too
@@ -187,10 +188,10 @@ public final class CommandRenderer {
 
     /**
      * Sets {@code policyTypes} on a NetworkPolicy that omits the field, as an API server would. The API server sets the
-     * default only at creation. Egress rules that a later application version adds would then have no effect, and
-     * removing all egress rules would block all egress.
+     * default only at creation. Egress rules that a later wish adds would then have no effect, and removing all egress
+     * rules would block all egress.
      */
-    private static void defaultPolicyTypes(ObjectNode object) {
+    private static void setDefaultPolicyTypes(ObjectNode object) {
         if (object.path("kind").asText().equals("NetworkPolicy")
                 && object.path("spec") instanceof ObjectNode spec
                 && spec.path("policyTypes").isEmpty()) {

@@ -2,7 +2,6 @@ package io.qonnect.planner.selection;
 
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.planner.capacity.FreeCapacity;
-import io.qonnect.qos.filter.RejectionCode;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,16 +22,4 @@ public interface ClusterAvailability {
 
     /** Returns the capacity of the cluster for a component. */
     FreeCapacity free(String cluster, String component);
-
-    /**
-     * The reason why a cluster accepts no new copies.
-     *
-     * @param code reason code, as in the rejections of a score sheet
-     * @param text one sentence
-     */
-    record ExclusionReason(String code, String text) {
-        public ExclusionReason(RejectionCode code, String text) {
-            this(code.text(), text);
-        }
-    }
 }

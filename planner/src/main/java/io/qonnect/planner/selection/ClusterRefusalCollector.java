@@ -2,7 +2,6 @@ package io.qonnect.planner.selection;
 
 import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.kb.score.ComponentScores;
-import io.qonnect.planner.selection.ClusterAvailability.ExclusionReason;
 import io.qonnect.qos.filter.RejectionCode;
 import java.util.Map;
 import java.util.Set;
@@ -33,7 +32,7 @@ final class ClusterRefusalCollector {
             Function<String, @Nullable ExclusionReason> refuses) {
         reasons = new TreeMap<>(scores.reasons());
         unlisted = scores.feasible() > scores.candidates().size();
-        // only the leader that asked the Score stage to omit clusters knows their names, so a new leader asks Score to
+        // only the lead that asked the Score stage to omit clusters knows their names, so a new lead asks Score to
         // list those clusters again
         needsRelisting = failedAttempts.full().isEmpty() && reasons.containsKey(PASSED_OVER);
         for (CandidateCluster candidate : scores.candidates()) {

@@ -2,16 +2,17 @@ package io.qonnect.planner.selection;
 
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.score.CandidateCluster;
-import io.qonnect.kb.score.ClusterRejection;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.kb.score.MoveProposals;
 import io.qonnect.planner.selection.SelectionResult.Kind;
-import io.qonnect.qos.explain.RelativeGainCalculator;
 import io.qonnect.qos.filter.RejectionCode;
+import io.qonnect.qos.gain.MinimumGain;
+import io.qonnect.qos.gain.RelativeGainCalculator;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,13 +31,13 @@ public final class ClusterSelector {
     private final ComponentScores scores;
     private final RemainingCapacity remainingCapacity;
     private final FailedPlacementAttempts failedAttempts;
-    private final double minImprovementPercent;
+    private final MinimumGain minimum;
     private final Map<String, String> refused = new TreeMap<>();
 
     /**
      * Creates a selector for one component.
      *
-     * @param component the component as the application spec specifies it
+     * @param component the component as the wish specifies it
      * @param scores scores for that spec
      * @param remainingCapacity capacity left on the clusters
      * @param failedAttempts results of earlier choices
@@ -52,7 +53,7 @@ public final class ClusterSelector {
         this.scores = scores;
         this.remainingCapacity = remainingCapacity;
         this.failedAttempts = failedAttempts;
-        this.minImprovementPercent = minImprovementPercent;
+        this.minimum = new MinimumGain(minImprovementPercent);
     }
 
     /**
@@ -73,10 +74,12 @@ public final class ClusterSelector {
 
     /** Decides whether a placed component stays on its cluster. */
     public SelectionResult keep(CurrentPlacement present) {
-        String broken = broken(present);
-        if (broken != null) {
+        Optional<LeaveReason> leave = reasonToLeave(present);
+        if (leave.isPresent()) {
             CandidateCluster best = best(Map.of(present.cluster(), ""));
-            return best == null ? stuck(present, broken) : chosen(Kind.Leave, best, broken);
+            return best == null
+                    ? stuck(present, leave.get().text())
+                    : chosen(Kind.Leave, best, leave.get().text());
         }
         SelectionResult offer = present.mayMove() ? findBetterCluster(present) : null;
         return offer != null
@@ -105,9 +108,10 @@ public final class ClusterSelector {
             if (candidate.equals(now)) {
                 return null;
             }
-            String better = isOpen(candidate, failedAttempts.failed()) ? better(candidate, now, present) : null;
-            if (better != null) {
-                return chosen(Kind.Offer, candidate, better);
+            Optional<String> advantage = passOverRefused(Stream.of(candidate), failedAttempts.failed())
+                    .map(open -> better(open, now, present));
+            if (advantage.isPresent()) {
+                return chosen(Kind.Offer, candidate, advantage.get());
             }
         }
         return null;
@@ -116,8 +120,10 @@ public final class ClusterSelector {
     /** Returns the first move that the Score stage found worthwhile and whose target cluster can take the component. */
     private @Nullable SelectionResult firstFeasibleOffer(MoveProposals evaluatedOffers, CandidateCluster present) {
         for (MoveProposals.Offer offer : evaluatedOffers.of(present.cluster())) {
-            CandidateCluster candidate = candidate(offer.cluster());
-            if (candidate != null && isOpen(candidate, failedAttempts.failed())) {
+            CandidateCluster candidate = passOverRefused(
+                            Stream.ofNullable(candidate(offer.cluster())), failedAttempts.failed())
+                    .orElse(null);
+            if (candidate != null) {
                 return chosen(
                         Kind.Offer,
                         candidate,
@@ -142,40 +148,32 @@ public final class ClusterSelector {
      * merely lacks the capacity for the component to grow, the component also waits for that capacity.
      */
     private SelectionResult stuck(CurrentPlacement present, String broken) {
-        ClusterAvailability.ExclusionReason full = remainingCapacity.growthRejection(present, component);
+        ExclusionReason full = remainingCapacity.growthRejection(present, component);
         if (full != null) {
             refused.put(present.cluster(), full.text());
         }
         return noClusterPick(Kind.Stuck, present.cluster(), broken + "; no other cluster can take it now");
     }
 
-    /** Returns why the component must leave; null = it may stay. */
-    public @Nullable String broken(CurrentPlacement present) {
-        if (present.leave() != null) {
-            return present.leave();
-        }
-        String excluded = exclusionReason(scores, present.cluster());
-        if (excluded != null) {
-            return excluded;
-        }
-        ClusterAvailability.ExclusionReason full = remainingCapacity.growthRejection(present, component);
-        return full == null ? null : full.text();
+    /** Returns why the component must leave; empty = it may stay. */
+    public Optional<LeaveReason> reasonToLeave(CurrentPlacement present) {
+        return Optional.ofNullable(present.leave())
+                .or(() -> exclusion(scores, present.cluster()))
+                .or(() -> Optional.ofNullable(remainingCapacity.growthRejection(present, component))
+                        .map(full -> new LeaveReason(LeaveReason.Kind.Capacity, full.text())));
     }
 
-    /**
-     * Returns why the score sheet excludes a cluster even for a component that already runs there; null = it is not
-     * excluded.
-     */
-    public static @Nullable String exclusionReason(ComponentScores scores, String cluster) {
+    /** Returns why the score sheet excludes a cluster even for a component that already runs there. */
+    public static Optional<LeaveReason> exclusion(ComponentScores scores, String cluster) {
         return scores.rejections().stream()
                 .filter(r -> r.cluster().equals(cluster) && !RejectionCode.isOnlyForNew(r.code()))
-                .map(ClusterRejection::text)
-                .findFirst()
-                .orElse(null);
+                .map(rejection -> new LeaveReason(LeaveReason.Kind.Excluded, rejection.text()))
+                .findFirst();
     }
 
     /**
-     * Whether pods of the component may go on running in a cluster. The cluster must be a candidate, or be rejected for a reason that applies only to new placements.
+     * Whether pods of the component may go on running in a cluster. The cluster must be a candidate, or be rejected for
+     * a reason that applies only to new placements.
      */
     public static boolean mayStayIn(ComponentScores scores, String cluster) {
         return scores.candidates().stream()
@@ -195,10 +193,8 @@ public final class ClusterSelector {
     }
 
     private @Nullable CandidateCluster bestOf(Map<String, String> leave) {
-        CandidateCluster best = scores.candidates().stream()
-                .filter(candidate -> isOpen(candidate, leave))
-                .findFirst()
-                .orElse(null);
+        CandidateCluster best =
+                passOverRefused(scores.candidates().stream(), leave).orElse(null);
         return best == null || remainingCapacity.fitsExistingNodes(best.cluster(), component)
                 ? best
                 : preferWithoutScaleUp(best, leave);
@@ -209,25 +205,29 @@ public final class ClusterSelector {
      * candidate if there is no such tie.
      */
     private CandidateCluster preferWithoutScaleUp(CandidateCluster best, Map<String, String> leave) {
-        Optional<CandidateCluster> other = scores.candidates().stream()
-                .filter(c -> CandidateCluster.RANK.compare(c, best) == 0 && c.total() == best.total())
-                .filter(c -> remainingCapacity.fitsExistingNodes(c.cluster(), component) && isOpen(c, leave))
-                .findFirst();
+        Optional<CandidateCluster> other = passOverRefused(
+                scores.candidates().stream()
+                        .filter(c -> CandidateCluster.RANK.compare(c, best) == 0 && c.total() == best.total())
+                        .filter(c -> remainingCapacity.fitsExistingNodes(c.cluster(), component)),
+                leave);
         other.ifPresent(o -> refused.put(
                 best.cluster(),
                 best.cluster() + " would have to add a node, and " + o.cluster() + " is as good and has room now"));
         return other.orElse(best);
     }
 
-    private boolean isOpen(CandidateCluster candidate, Map<String, String> leave) {
-        if (leave.containsKey(candidate.cluster())) {
-            return false;
-        }
-        ClusterAvailability.ExclusionReason exclusion = remainingCapacity.refuses(candidate.cluster(), component);
-        if (exclusion != null) {
+    /** Returns the first candidate that can take the component, and records why those before it cannot. */
+    private Optional<CandidateCluster> passOverRefused(
+            Stream<CandidateCluster> candidates, Map<String, String> skipped) {
+        for (CandidateCluster candidate :
+                candidates.filter(one -> !skipped.containsKey(one.cluster())).toList()) {
+            ExclusionReason exclusion = remainingCapacity.refuses(candidate.cluster(), component);
+            if (exclusion == null) {
+                return Optional.of(candidate);
+            }
             refused.put(candidate.cluster(), exclusion.text());
         }
-        return exclusion == null;
+        return Optional.empty();
     }
 
     /**
@@ -250,26 +250,13 @@ public final class ClusterSelector {
                             + present.cluster() + " " + present.broken()
                     : null;
         }
-        if (offer.total() <= present.total() || !gainsEnough(offer, present, place)) {
+        if (offer.total() <= present.total() || !minimum.justifiesMove(offer, present, place.newWish())) {
             return null;
         }
         return comparison(offer, present)
                 + (present.terms().isEmpty()
                         ? ""
                         : ", for " + RelativeGainCalculator.text(RelativeGainCalculator.percent(offer, present)));
-    }
-
-    /**
-     * Whether a better cluster is enough of an improvement to justify a move. Normally the raw values, such as prices,
-     * must improve by {@code minImprovementPercent}. Scores can exaggerate: prices of 1.00 and 1.01 may score 1 and 0.
-     * An improvement of the score suffices only if the application spec is new or neither candidate has raw values.
-     */
-    private boolean gainsEnough(CandidateCluster offer, CandidateCluster present, CurrentPlacement place) {
-        boolean byScore = 100 * (offer.total() - present.total()) >= minImprovementPercent * present.total();
-        return RelativeGainCalculator.percent(offer, present) >= minImprovementPercent
-                || (byScore
-                        && (place.newWish()
-                                || (offer.terms().isEmpty() && present.terms().isEmpty())));
     }
 
     private SelectionResult chosen(Kind kind, CandidateCluster candidate, String text) {

@@ -20,7 +20,7 @@ public record CurrentPlacement(
         int replicas,
         boolean mayMove,
         boolean newWish,
-        @Nullable String leave) {
+        @Nullable LeaveReason leave) {
     /**
      * Returns the resources that one replica and the component's Jobs request together.
      *

@@ -18,7 +18,8 @@ public final class RemainingCapacity {
     /** An additional check, such as a latency limit, for a cluster that could otherwise take the component. */
     public interface ExclusionCheck {
         /** Returns why the component cannot be placed on the cluster; null = it can. */
-        ClusterAvailability.@Nullable ExclusionReason exclusionReason(String cluster, String component);
+        @Nullable
+        ExclusionReason exclusionReason(String cluster, String component);
     }
 
     /**
@@ -41,12 +42,12 @@ public final class RemainingCapacity {
     }
 
     /** Returns why the component cannot be placed on the cluster; null = it can. */
-    public ClusterAvailability.@Nullable ExclusionReason refuses(String cluster, ComponentSpec component) {
-        ClusterAvailability.ExclusionReason exclusion = availability.closed(cluster);
+    public @Nullable ExclusionReason refuses(String cluster, ComponentSpec component) {
+        ExclusionReason exclusion = availability.closed(cluster);
         if (exclusion != null) {
             return exclusion;
         }
-        ClusterAvailability.ExclusionReason missingRequirement = missingRequirement(cluster, component);
+        ExclusionReason missingRequirement = missingRequirement(cluster, component);
         if (missingRequirement != null) {
             return missingRequirement;
         }
@@ -58,7 +59,7 @@ public final class RemainingCapacity {
     }
 
     /** Returns what the cluster lacks to run the component; null = nothing is known to be missing. */
-    public ClusterAvailability.@Nullable ExclusionReason missingRequirement(String cluster, ComponentSpec component) {
+    public @Nullable ExclusionReason missingRequirement(String cluster, ComponentSpec component) {
         return availability.missingRequirement(cluster, component);
     }
 
@@ -78,8 +79,7 @@ public final class RemainingCapacity {
     }
 
     /** Returns why the component cannot grow to its new request on its cluster; null = it can. */
-    public ClusterAvailability.@Nullable ExclusionReason growthRejection(
-            CurrentPlacement present, ComponentSpec component) {
+    public @Nullable ExclusionReason growthRejection(CurrentPlacement present, ComponentSpec component) {
         Resources more = component.totalRequest().minus(present.request()).maxWith(Resources.ZERO);
         // a replaced pod frees its capacity for its successor; an additional pod needs a node for its full request
         Resources left = component.replicas() > present.replicas()
@@ -104,14 +104,13 @@ public final class RemainingCapacity {
         return availability.free(cluster, component.name()).minus(taken.getOrDefault(cluster, Resources.ZERO));
     }
 
-    private static ClusterAvailability.ExclusionReason full(String cluster, ComponentSpec component) {
+    private static ExclusionReason full(String cluster, ComponentSpec component) {
         Resources once = component.requestOnce();
         String what = component.hasOwnReplicas()
                 ? component.replicas() + " replicas of together " + amount(component.request())
                 : component.replicas() + " x " + amount(component.perReplica())
                         + (once == null ? "" : " and Jobs of " + amount(once));
-        return new ClusterAvailability.ExclusionReason(
-                RejectionCode.INSUFFICIENT_CAPACITY, cluster + " cannot take " + what + " now");
+        return new ExclusionReason(RejectionCode.INSUFFICIENT_CAPACITY, cluster + " cannot take " + what + " now");
     }
 
     private static String amount(Resources request) {

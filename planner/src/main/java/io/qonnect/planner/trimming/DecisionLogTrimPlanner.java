@@ -103,7 +103,7 @@ public final class DecisionLogTrimPlanner {
      * Forgets the planned trim and the log's start offset when this replica is elected, because another leader may have
      * trimmed the log meanwhile.
      */
-    public void termStarts() {
+    public void startTerm() {
         start = NONE;
         target = NONE;
         barrierRequested = false;
@@ -119,7 +119,7 @@ public final class DecisionLogTrimPlanner {
         barriers.headMap(start).clear();
         deletions.headSet(start).clear();
         barriersByBytes.values().removeIf(barrier -> barrier < start);
-        // The leader cuts the log only at its marker records (barriers). If the log starts at another record, something
+        // The lead cuts the log only at its marker records (barriers). If the log starts at another record, something
         // else truncated it, such as retention. If the first record is still unread, a later call repeats this check.
         cut = start > 0 && start < end && !barriers.containsKey(start);
         boolean reached = target != NONE && start >= target;
@@ -129,7 +129,7 @@ public final class DecisionLogTrimPlanner {
         return reached && trimRequested && !cut;
     }
 
-    /** Whether something other than a leader, such as topic retention, cut the log at its current start offset. */
+    /** Whether something other than a lead, such as topic retention, cut the log at its current start offset. */
     public boolean isTruncated() {
         return cut;
     }
@@ -161,8 +161,8 @@ public final class DecisionLogTrimPlanner {
 
     /**
      * Whether the log has grown by more than a quarter of its record or byte limit since the last point at which it may
-     * be cut. If the limits can shrink, their lowest values are used, because such points cannot be inserted
-     * afterwards.
+     * be cut. Limits that can shrink count with their lowest values. The log can be cut only at a barrier, so the
+     * barriers must already be close enough together when the limits shrink.
      */
     private boolean isFarFrom(long barrierOffset, long bytesBeforeBarrier) {
         long recordLimit = limits.adaptive() ? limits.shrunk().records() : maxRecords();

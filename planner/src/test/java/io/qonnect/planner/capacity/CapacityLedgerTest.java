@@ -41,7 +41,7 @@ class CapacityLedgerTest {
     }
 
     private void shown(long sequence, Stamp stamp, boolean scheduled) {
-        ledger.component(
+        ledger.onComponent(
                 "a",
                 "i",
                 sequence,
@@ -397,7 +397,8 @@ class CapacityLedgerTest {
         shown(4, STAMP, true);
         ledger.node("a", "i", 5, node("n1", true, false, 1_000, 0));
         assertThat(ledger.isDown("a")).isTrue();
-        ledger.component("a", "i", 6, new ComponentReport(FRONT, STAMP, 1, CopyCondition.Gone, true, 0, 0, null, null));
+        ledger.onComponent(
+                "a", "i", 6, new ComponentReport(FRONT, STAMP, 1, CopyCondition.Gone, true, 0, 0, null, null));
         assertThat(ledger.isDown("a")).isFalse();
     }
 }

@@ -12,15 +12,15 @@ import io.qonnect.kb.fixture.SpecBuilder;
 import java.util.List;
 
 /** The objects of Bookinfo's components, from which tests build other components. */
-final class Parts {
+public final class Parts {
     private Parts() {}
 
-    static ObjectNode service(String name) {
+    public static ObjectNode service(String name) {
         return (ObjectNode) Bookinfo.component(name, Tier.fog).manifests().get(1);
     }
 
     /** Returns a Deployment whose pods the Service of that name selects. */
-    static ObjectNode pods(String service, String deployment) {
+    public static ObjectNode pods(String service, String deployment) {
         ObjectNode pods =
                 (ObjectNode) Bookinfo.component(service, Tier.fog).manifests().get(2);
         pods.withObject("/metadata").put("name", deployment);
@@ -28,7 +28,7 @@ final class Parts {
     }
 
     /** Returns a Deployment whose container is started with an argument. */
-    static ObjectNode caller(String argument) {
+    public static ObjectNode caller(String argument) {
         ObjectNode pods = pods("productpage", "productpage");
         ((ObjectNode) pods.at("/spec/template/spec/containers/0"))
                 .putArray("args")
@@ -36,16 +36,16 @@ final class Parts {
         return pods;
     }
 
-    static ComponentSpec component(String name, JsonNode... manifests) {
+    public static ComponentSpec component(String name, JsonNode... manifests) {
         return component(name, List.of(), manifests);
     }
 
-    static ComponentSpec component(String name, List<Dependency> dependencies, JsonNode... manifests) {
+    public static ComponentSpec component(String name, List<Dependency> dependencies, JsonNode... manifests) {
         return new ComponentSpec(
                 name, List.of(), 1, Bookinfo.REQUEST, ClusterAffinity.ANY, dependencies, List.of(manifests));
     }
 
-    static ApplicationSpec spec(ComponentSpec... components) {
+    public static ApplicationSpec spec(ComponentSpec... components) {
         return new SpecBuilder().components(List.of(components)).build();
     }
 }

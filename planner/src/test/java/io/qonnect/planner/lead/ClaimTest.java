@@ -387,7 +387,7 @@ class ClaimTest {
         lead.drain();
 
         assertThat(lead.states()).containsExactly("front@a:Retired", "front@b:Retired");
-        assertThat(lead.the("front", "a").forGood()).isTrue();
+        assertThat(lead.the("front", "a").permanent()).isTrue();
         assertThat(lead.the("front", "a").stamp()).isEqualTo(lead.decision().stamp());
 
         lead.says("front", "b", CopyCondition.Gone);
@@ -410,7 +410,7 @@ class ClaimTest {
 
         lead.leaves("front", "a", "data");
         assertThat(lead.states()).containsExactly("front@a:Retired");
-        assertThat(lead.the("front", "a").forGood()).isTrue();
+        assertThat(lead.the("front", "a").permanent()).isTrue();
 
         lead.says("front", "a", CopyCondition.Gone);
         assertThat(lead.decision().isLast()).isTrue();
@@ -422,7 +422,7 @@ class ClaimTest {
         lead.wish(ShopWishes.wish(backAlone(), 3));
         lead.sheet("back b=0.9");
 
-        assertThat(lead.the("front", "a").forGood()).isTrue();
+        assertThat(lead.the("front", "a").permanent()).isTrue();
         assertThat(lead.decision().kept()).isEmpty();
     }
 
@@ -434,7 +434,7 @@ class ClaimTest {
     void ignoresClaimsThatRemainAfterDeletion() {
         lead.wish(ShopWishes.wish(backAlone(), 2));
         lead.sheet("back b=0.9");
-        assertThat(lead.the("front", "a").forGood()).isTrue();
+        assertThat(lead.the("front", "a").permanent()).isTrue();
 
         lead.leaves("front", "a", "data");
 

@@ -1,10 +1,10 @@
 package io.qonnect.planner.lead;
 
-import static io.qonnect.kb.fixture.Documents.claim;
-import static io.qonnect.kb.fixture.Documents.component;
-import static io.qonnect.kb.fixture.Documents.cronJob;
-import static io.qonnect.kb.fixture.Documents.deployment;
-import static io.qonnect.kb.fixture.Documents.spec;
+import static io.qonnect.admission.fixture.Documents.claim;
+import static io.qonnect.admission.fixture.Documents.component;
+import static io.qonnect.admission.fixture.Documents.cronJob;
+import static io.qonnect.admission.fixture.Documents.deployment;
+import static io.qonnect.admission.fixture.Documents.spec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.kb.application.ApplicationSpec;
@@ -196,7 +196,7 @@ class ClaimUseTest {
         serves(spec("", STORE, BACKUP), "store a=0.9 b=0.1", "backup a=0.9 b=0.1");
 
         shop.publish(spec("", BACKUP), "backup b=0.9 a=0.1");
-        assertThat(shop.lead.the("store", "a").forGood()).isFalse();
+        assertThat(shop.lead.the("store", "a").permanent()).isFalse();
         shop.lead.leaves("store", "a", "data");
 
         assertThat(shop.states()).containsExactly("backup@a:Serving");

@@ -38,8 +38,8 @@ class ClusterStoreTest {
     @Test
     void ignoresHeartbeatsFromBeforeLoss() {
         says(1, CopyCondition.Available);
-        book.at(10);
-        book.lostElsewhere("fog-1");
+        book.advanceTo(10);
+        book.markLostElsewhere("fog-1");
         beats(2, 4);
         assertThat(isPresent()).isFalse();
 

@@ -418,11 +418,11 @@ class CronJobMoveTest {
 
     private void publish(Wish wish, OutputReconciler output) {
         lead.wish(wish);
-        output.wish(wish);
+        output.onWish(wish);
     }
 
     private Command commandOfA(OutputReconciler output) throws UnreadableRecordException {
-        output.decision(lead.decision(), null);
+        output.onDecision(lead.decision(), null);
         ComponentOutputRecord sent = output.next(10).stream()
                 .filter(record -> "a".equals(record.cluster()))
                 .findFirst()
@@ -584,9 +584,9 @@ class CronJobMoveTest {
                 .components()
                 .get(0);
         OutputReconciler output = new OutputReconciler();
-        output.commandTail("a", front, Json.bytes(CommandRenderer.run(LeadFixture.APP, first, old, false)));
-        output.wish(JobWishes.wish(2, JobWishes.cronJob("bill", "Allow")));
-        output.decision(lead.decision(), null);
+        output.onCommandTail("a", front, Json.bytes(CommandRenderer.run(LeadFixture.APP, first, old, false)));
+        output.onWish(JobWishes.wish(2, JobWishes.cronJob("bill", "Allow")));
+        output.onDecision(lead.decision(), null);
 
         ComponentOutputRecord sent = output.next(10).stream()
                 .filter(record -> "a".equals(record.cluster()))

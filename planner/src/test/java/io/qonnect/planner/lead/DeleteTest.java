@@ -31,7 +31,7 @@ class DeleteTest {
         delete();
         assertThat(lead.states()).containsExactly("back@a:Retired", "front@a:Retired");
         assertThat(lead.the("back", "a").reason()).isEqualTo("the application was deleted");
-        assertThat(lead.the("back", "a").forGood()).isTrue();
+        assertThat(lead.the("back", "a").permanent()).isTrue();
 
         lead.says("back", "a", CopyCondition.Gone);
         assertThat(lead.states()).containsExactly("front@a:Retired");
@@ -77,7 +77,7 @@ class DeleteTest {
 
         assertThat(lead.states()).containsExactly("back@a:Preparing", "front@a:Preparing");
         assertThat(lead.the("back", "a").stamp()).isGreaterThan(retired);
-        assertThat(lead.the("back", "a").forGood()).isFalse();
+        assertThat(lead.the("back", "a").permanent()).isFalse();
         lead.settle();
         assertThat(lead.states()).containsExactly("back@a:Serving", "front@a:Serving");
     }

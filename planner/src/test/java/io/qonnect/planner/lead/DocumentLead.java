@@ -1,7 +1,7 @@
 package io.qonnect.planner.lead;
 
-import static io.qonnect.kb.fixture.Documents.component;
-import static io.qonnect.kb.fixture.Documents.spec;
+import static io.qonnect.admission.fixture.Documents.component;
+import static io.qonnect.admission.fixture.Documents.spec;
 
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.ApplicationSpec;
@@ -69,8 +69,8 @@ final class DocumentLead {
 
     static Command command(Wish wish, Decision decision, String component, String cluster) {
         OutputReconciler output = new OutputReconciler();
-        output.decision(decision, null);
-        output.wish(wish);
+        output.onDecision(decision, null);
+        output.onWish(wish);
         return output.next(100).stream()
                 .filter(record -> cluster.equals(record.cluster())
                         && record.key().component().equals(component))

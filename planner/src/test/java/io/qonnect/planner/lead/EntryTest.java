@@ -3,10 +3,10 @@ package io.qonnect.planner.lead;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.admission.application.ApplicationReader;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSpec;
-import io.qonnect.kb.application.reading.ApplicationReader;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;

@@ -111,10 +111,10 @@ class ExclusiveTest {
 
         assertThat(lead.states()).containsExactly("front@a:Preparing");
         assertThat(lead.the("front", "a").stamp()).isGreaterThan(before.stamp());
-        assertThat(lead.the("front", "a").heard())
+        assertThat(lead.the("front", "a").lastReport())
                 .as("it answers what was said after the silence")
                 .isNotNull()
-                .isNotEqualTo(before.heard());
+                .isNotEqualTo(before.lastReport());
         int decided = lead.log.size();
         lead.saysAt("front", "a", before.stamp(), CopyCondition.Fenced);
         assertThat(lead.log).hasSize(decided);

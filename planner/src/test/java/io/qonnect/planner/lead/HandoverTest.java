@@ -192,7 +192,7 @@ class HandoverTest {
         lead.lasts("db", "b");
         lead.pass(lead.drainGrace());
         assertThat(lead.state("old", "a")).isEqualTo(CopyState.Retired);
-        assertThat(lead.the("old", "a").forGood()).isFalse();
+        assertThat(lead.the("old", "a").permanent()).isFalse();
 
         lead.leaves("old", "a", "data");
         assertThat(lead.states()).containsExactly("db@b:Serving");

@@ -80,7 +80,8 @@ class LargeWishTest {
     void countsObjectsInSizeOfDecision() {
         List<String> ids = Collections.nCopies(20_000, "x".repeat(250));
         Decision large = Decision.change(new Stamp(5, 1), "term", "system", Instant.EPOCH, "lead")
-                .application(LeadFixture.APP, 1)
+                .application(LeadFixture.APP)
+                .generation(1)
                 .objects(List.of(new CopyObjects("front", "a", ids, List.of(), false)))
                 .build();
 

@@ -8,7 +8,7 @@ import io.qonnect.kb.decision.LastMove;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.placement.Placement;
 import io.qonnect.kb.report.CopyCondition;
-import io.qonnect.planner.copies.draft.StateTimestamps;
+import io.qonnect.planner.copies.input.StateTimestamps;
 import io.qonnect.planner.render.PlacementRenderer;
 import java.time.Duration;
 import java.time.Instant;
@@ -71,7 +71,8 @@ class LastMoveTest {
     @Test
     void countsFromADecisionThatRecordsNoMoves() {
         Decision released = Decision.change(new Stamp(1, 1), "term", "qonnect", Instant.EPOCH, "lead-1")
-                .application(LeadFixture.APP, 1)
+                .application(LeadFixture.APP)
+                .generation(1)
                 .choices(fixture.decision().choices())
                 .build();
         StateTimestamps times = new StateTimestamps(0);

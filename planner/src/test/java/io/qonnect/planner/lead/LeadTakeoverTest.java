@@ -73,7 +73,7 @@ class LeadTakeoverTest {
     }
 
     /**
-     * Bindings that an earlier QONNECT version wrote must keep their addresses. Otherwise the first leader of a newer
+     * Bindings that an earlier QONNECT version wrote must keep their addresses. Otherwise the first lead of a newer
      * version would roll out every consumer.
      */
     @Test
@@ -303,13 +303,14 @@ class LeadTakeoverTest {
         assertThat(lead.states()).containsExactly("front@a:Serving");
     }
 
-    /** Appends the records with which another leader declares every cluster of an application Lost. */
+    /** Appends the records with which another lead declares every cluster of an application Lost. */
     private void strand(Decision decision) {
         Decision barrier = Decision.barrier(new Stamp(6, 0), "term-b", "qonnect", decision.at(), "lead-2");
         List<Copy> copies = decision.copies().stream()
                 .map(c -> Copy.builder(c.component(), c.cluster(), CopyState.Stranded, c.stamp())
                         .generation(c.generation())
-                        .size(c.replicas(), c.request())
+                        .replicas(c.replicas())
+                        .request(c.request())
                         .bindings(c.bindings())
                         .wasAvailable(c.wasAvailable())
                         .reason(c.cluster() + " is Lost")
@@ -317,7 +318,8 @@ class LeadTakeoverTest {
                 .toList();
         Decision stranded = Decision.change(
                         new Stamp(6, 1), barrier.term(), decision.systemId(), decision.at(), barrier.lead())
-                .application(decision.application(), decision.generation())
+                .application(decision.application())
+                .generation(decision.generation())
                 .copies(copies)
                 .trigger(decision.trigger())
                 .cited(decision.cited())
@@ -386,7 +388,7 @@ class LeadTakeoverTest {
     }
 
     /**
-     * If no cluster sends heartbeats, the lead must replace no copy, because the fault is more likely on the leader's
+     * If no cluster sends heartbeats, the lead must replace no copy, because the fault is more likely on the lead's
      * side.
      */
     @Test

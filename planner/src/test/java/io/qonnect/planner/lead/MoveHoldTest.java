@@ -1,9 +1,9 @@
 package io.qonnect.planner.lead;
 
-import static io.qonnect.kb.fixture.Documents.component;
-import static io.qonnect.kb.fixture.Documents.cronJob;
-import static io.qonnect.kb.fixture.Documents.deployment;
-import static io.qonnect.kb.fixture.Documents.spec;
+import static io.qonnect.admission.fixture.Documents.component;
+import static io.qonnect.admission.fixture.Documents.cronJob;
+import static io.qonnect.admission.fixture.Documents.deployment;
+import static io.qonnect.admission.fixture.Documents.spec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;

@@ -9,14 +9,15 @@ import io.qonnect.kb.decision.ClusterChoice;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.Failure;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.kb.report.NodeReport;
 import io.qonnect.kb.report.Report;
-import io.qonnect.planner.copies.draft.MoveQueueKey;
-import io.qonnect.planner.copies.draft.MoveReason;
+import io.qonnect.planner.copies.input.MoveQueueKey;
+import io.qonnect.planner.copies.input.MoveReason;
 import io.qonnect.planner.liveness.ClusterLivenessTracker;
 import io.qonnect.planner.liveness.LivenessTimeouts;
 import java.time.Instant;
@@ -128,7 +129,8 @@ class MoveLimiterTest {
     void doesNotCountAnOldEntryThatPassesCallsOn() {
         Copy old = Copy.builder("web", "a", CopyState.Draining, new Stamp(1, 1))
                 .generation(1)
-                .size(1, Resources.ZERO)
+                .replicas(1)
+                .request(Resources.ZERO)
                 .unannounced(true)
                 .build();
         update(ONE, CopyState.Serving, "b");
@@ -211,11 +213,11 @@ class MoveLimiterTest {
             assertThat(limiter.mayMove(THREE, OFFER)).isEqualTo(key.equals(ONE));
         }
         Decision failed = decision(TWO, List.of(exclusive("b", CopyState.Preparing)), "a", "b");
-        count(TWO, failed, Map.of("web", Map.of("b", "it crashes")));
+        count(TWO, failed, Map.of("web", Map.of("b", Failure.own("it crashes"))));
         assertThat(limiter.mayMove(THREE, OFFER)).isTrue();
     }
 
-    private void count(AppKey key, @Nullable Decision decision, Map<String, Map<String, String>> failures) {
+    private void count(AppKey key, @Nullable Decision decision, Map<String, Map<String, Failure>> failures) {
         limiter.update(key, IncomingCopyCounter.of(decision, failures, clusters));
     }
 
@@ -242,7 +244,8 @@ class MoveLimiterTest {
     private static Copy copy(String cluster, CopyState state) {
         return Copy.builder("web", cluster, state, new Stamp(1, 1))
                 .generation(1)
-                .size(1, Resources.ZERO)
+                .replicas(1)
+                .request(Resources.ZERO)
                 .wasAvailable(true)
                 .build();
     }
@@ -251,15 +254,18 @@ class MoveLimiterTest {
         Stamp stamp = new Stamp(1, 1);
         return Copy.builder("web", cluster, state, stamp)
                 .generation(1)
-                .size(1, Resources.ZERO)
+                .replicas(1)
+                .request(Resources.ZERO)
                 .wasAvailable(true)
-                .exclusive(30, null)
+                .graceSeconds(30)
+                .lastReport(null)
                 .build();
     }
 
     private static Decision decision(AppKey key, List<Copy> copies, @Nullable String previous, String chosen) {
         return Decision.change(new Stamp(1, 1), "term", "qonnect", Instant.EPOCH, "lead-1")
-                .application(key, 1)
+                .application(key)
+                .generation(1)
                 .copies(copies)
                 .choices(List.of(new ClusterChoice("web", chosen, previous, 1, List.of())))
                 .build();

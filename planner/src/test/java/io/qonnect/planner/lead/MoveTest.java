@@ -280,7 +280,7 @@ class MoveTest {
         lead.pass(lead.drainGrace().multipliedBy(2));
         Copy retired = lead.the("back", "a");
         assertThat(retired.state()).isEqualTo(CopyState.Retired);
-        assertThat(retired.forGood()).as("it may come back").isFalse();
+        assertThat(retired.permanent()).as("it may come back").isFalse();
 
         lead.wish(ShopWishes.wish(ShopWishes.two(), 3));
         lead.sheet("front a=0.9 b=0.5", "back a=0.9 b=0.5");

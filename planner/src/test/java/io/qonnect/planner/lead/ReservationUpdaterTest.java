@@ -86,8 +86,10 @@ class ReservationUpdaterTest {
     private static Decision exclusive(CopyState state, Stamp stamp, long millis) {
         return of(state, stamp, millis)
                 .copies(List.of(Copy.builder("web", "a", state, stamp)
-                        .size(1, cpu(millis))
-                        .exclusive(30, null)
+                        .replicas(1)
+                        .request(cpu(millis))
+                        .graceSeconds(30)
+                        .lastReport(null)
                         .build()))
                 .build();
     }
@@ -108,10 +110,12 @@ class ReservationUpdaterTest {
 
     private static DecisionBuilder of(CopyState state, Stamp stamp, long millis) {
         return Decision.change(stamp, "t", "s", Instant.EPOCH, "lead-1")
-                .application(SHOP, stamp.seq())
+                .application(SHOP)
+                .generation(stamp.seq())
                 .copies(List.of(Copy.builder("web", "a", state, stamp)
                         .generation(stamp.seq())
-                        .size(1, cpu(millis))
+                        .replicas(1)
+                        .request(cpu(millis))
                         .build()));
     }
 

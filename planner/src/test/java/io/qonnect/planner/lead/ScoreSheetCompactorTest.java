@@ -63,7 +63,8 @@ class ScoreSheetCompactorTest {
         ComponentScores scores = new ComponentScores("web", candidates, candidates.size(), Map.of(), List.of());
         Copy copy = Copy.builder("web", present, CopyState.Serving, Stamp.NONE)
                 .generation(1)
-                .size(1, Resources.ZERO)
+                .replicas(1)
+                .request(Resources.ZERO)
                 .reason("it is best")
                 .build();
         return Objects.requireNonNull(ScoreSheetCompactor.compact(

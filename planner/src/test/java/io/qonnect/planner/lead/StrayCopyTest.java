@@ -50,7 +50,7 @@ class StrayCopyTest {
         lead.pass(Duration.ofSeconds(1));
         assertThat(lead.states()).containsExactly("front@a:Retired", "front@b:Serving");
         assertThat(lead.the("front", "a").stamp()).isGreaterThan(onA);
-        assertThat(lead.the("front", "a").forGood()).as("its data stays").isFalse();
+        assertThat(lead.the("front", "a").permanent()).as("its data stays").isFalse();
 
         lead.settle();
         assertThat(lead.states()).containsExactly("front@b:Serving");
@@ -81,7 +81,7 @@ class StrayCopyTest {
         lead.pass(DEADLINE);
         assertThat(lead.log).hasSizeGreaterThan(decided);
         assertThat(lead.states()).containsExactly("front@a:Retired");
-        assertThat(lead.the("front", "a").forGood())
+        assertThat(lead.the("front", "a").permanent())
                 .as("somebody may have restored its data on purpose")
                 .isFalse();
 

@@ -33,12 +33,12 @@ class LeadershipStateMachineTest {
 
     private void lead(long epoch, String term) {
         assertThat(leadership.granted(epoch, term, fold, 0)).isEmpty();
-        leadership.appended(0);
-        leadership.acked(new Stamp(epoch, 0), 0);
+        leadership.onAppended(0);
+        leadership.onAcked(new Stamp(epoch, 0), 0);
         read(epoch, 0, term);
-        leadership.caughtUp();
+        leadership.onCaughtUp();
         leadership.tryStartLeading();
-        leadership.renewed(SECOND);
+        leadership.onRenewed(SECOND);
     }
 
     /** Lets time pass, with a check every half second. */
@@ -54,9 +54,9 @@ class LeadershipStateMachineTest {
     @Test
     void decidesOnlyAfterBarrierAndInputsAreRead() {
         leadership.granted(5, "a", fold, 0);
-        leadership.renewed(SECOND);
+        leadership.onRenewed(SECOND);
         assertThat(leadership.next()).isEqualTo(new Stamp(5, 0));
-        leadership.appended(0);
+        leadership.onAppended(0);
         assertThat(leadership.tryStartLeading()).isFalse();
         assertThat(leadership.maySend(0)).isFalse();
 
@@ -65,7 +65,7 @@ class LeadershipStateMachineTest {
         assertThat(leadership.maySend(0)).isTrue();
         assertThat(leadership.mayDecide(0)).isFalse();
 
-        leadership.caughtUp();
+        leadership.onCaughtUp();
         assertThat(leadership.tryStartLeading()).isTrue();
         assertThat(leadership.mayDecide(0)).isTrue();
         assertThat(leadership.next()).isEqualTo(new Stamp(5, 1));
@@ -74,8 +74,8 @@ class LeadershipStateMachineTest {
     @Test
     void leadsWhenInputsAreReadBeforeBarrier() {
         leadership.granted(5, "a", fold, 0);
-        leadership.appended(0);
-        leadership.caughtUp();
+        leadership.onAppended(0);
+        leadership.onCaughtUp();
         assertThat(leadership.tryStartLeading()).isFalse();
         read(5, 0, "a");
         assertThat(leadership.tryStartLeading()).isTrue();
@@ -121,7 +121,7 @@ class LeadershipStateMachineTest {
     @Test
     void endsWhenBarrierIsStale() {
         leadership.granted(5, "a", fold, 0);
-        leadership.appended(0);
+        leadership.onAppended(0);
         assertThat(read(6, 0, "b").orElseThrow().reason()).isEqualTo(Reason.HigherEpoch);
 
         LeadershipStateMachine late =
@@ -138,7 +138,7 @@ class LeadershipStateMachineTest {
     @Test
     void endsOnForeignBarrierOfSameEpoch() {
         leadership.granted(5, "a", fold, 0);
-        leadership.appended(0);
+        leadership.onAppended(0);
         TermEnd end = read(5, 0, "b").orElseThrow();
         assertThat(end.reason()).isEqualTo(Reason.ForeignBarrier);
         assertThat(end.detail()).isEqualTo("the barrier of epoch 5 is that of lead-b");
@@ -147,10 +147,10 @@ class LeadershipStateMachineTest {
     @Test
     void toleratesSlowLogDuringBurst() {
         lead(5, "a");
-        leadership.appended(0);
-        leadership.appended(0);
+        leadership.onAppended(0);
+        leadership.onAppended(0);
         leadership.logEnd(1, 1, 3 * SECOND);
-        leadership.acked(new Stamp(5, 1), 3 * SECOND / 2);
+        leadership.onAcked(new Stamp(5, 1), 3 * SECOND / 2);
         assertThat(pass(3 * SECOND)).isEmpty();
         assertThat(pass(7 * SECOND / 2).orElseThrow().detail()).isEqualTo("record 5.2 is not acknowledged for 2000 ms");
     }
@@ -158,7 +158,7 @@ class LeadershipStateMachineTest {
     @Test
     void keepsTermAfterOwnPause() {
         lead(5, "a");
-        leadership.appended(0);
+        leadership.onAppended(0);
         pass(SECOND);
         now = 3 * SECOND;
         assertThat(leadership.advance(now)).isEmpty();
@@ -169,8 +169,8 @@ class LeadershipStateMachineTest {
     @Test
     void countsAcknowledgementAsAnswerOfLog() {
         lead(5, "a");
-        leadership.appended(SECOND);
-        leadership.acked(new Stamp(5, 1), 3 * SECOND / 2);
+        leadership.onAppended(SECOND);
+        leadership.onAcked(new Stamp(5, 1), 3 * SECOND / 2);
         assertThat(pass(3 * SECOND)).isEmpty();
         assertThat(leadership.wakeAt()).isEqualTo(7 * SECOND / 2);
         assertThat(pass(7 * SECOND / 2).orElseThrow().detail())
@@ -202,7 +202,7 @@ class LeadershipStateMachineTest {
                 .isEqualTo("the leader of the log has not answered for 2000 ms");
 
         leadership.logEnd(1, 1, 2 * SECOND);
-        leadership.appended(SECOND);
+        leadership.onAppended(SECOND);
         assertThat(leadership.wakeAt()).isEqualTo(3 * SECOND);
         assertThat(pass(3 * SECOND).orElseThrow().detail()).isEqualTo("record 5.1 is not acknowledged for 2000 ms");
     }
@@ -213,7 +213,7 @@ class LeadershipStateMachineTest {
         assertThat(leadership.mayDecide(SECOND)).isFalse();
         assertThat(leadership.maySend(SECOND)).isFalse();
         assertThat(leadership.phase()).isEqualTo(Phase.Leading);
-        leadership.renewed(3 * SECOND);
+        leadership.onRenewed(3 * SECOND);
         assertThat(leadership.mayDecide(2 * SECOND)).isTrue();
     }
 

@@ -59,7 +59,7 @@ class ClusterLivenessTrackerTest {
     private void passWithoutTheApiServerOfA(int seconds) {
         for (int i = 0; i < seconds; i++) {
             now += SECOND;
-            liveness.unanswered("a", now);
+            liveness.markUnanswered("a", now);
             hear("b", "c");
             advance();
         }
@@ -112,8 +112,8 @@ class ClusterLivenessTrackerTest {
      */
     @Test
     void keepsWaitingTimeWhenClusterIsAddedLate() {
-        liveness.remembered("a", 2 * SECOND);
-        liveness.remembered("b", SECOND);
+        liveness.markRemembered("a", 2 * SECOND);
+        liveness.markRemembered("b", SECOND);
         assertThat(liveness.awaitsFirstHeartbeat(5 * SECOND - 1)).isTrue();
         assertThat(liveness.awaitsFirstHeartbeat(5 * SECOND)).isFalse();
     }
@@ -264,8 +264,8 @@ class ClusterLivenessTrackerTest {
         appear("a", "b", "c");
         for (int i = 0; i < 20; i++) {
             now += SECOND;
-            liveness.unanswered("a", now);
-            liveness.unanswered("b", now);
+            liveness.markUnanswered("a", now);
+            liveness.markUnanswered("b", now);
             hear("c");
             advance();
         }
@@ -373,7 +373,7 @@ class ClusterLivenessTrackerTest {
         appear("b", "c");
         for (int i = 0; i < 20; i++) {
             now += SECOND;
-            liveness.unready("a", now);
+            liveness.markUnready("a", now);
             hear("b", "c");
             advance();
         }
@@ -387,7 +387,7 @@ class ClusterLivenessTrackerTest {
 
     @Test
     void doesNotTreatOldHeartbeatAsSignOfLife() {
-        liveness.remembered("a", now);
+        liveness.markRemembered("a", now);
         assertThat(liveness.state("a")).isEqualTo(ClusterState.Suspected);
         assertThat(liveness.awaitsFirstHeartbeat(now)).isTrue();
 
@@ -398,7 +398,7 @@ class ClusterLivenessTrackerTest {
 
     @Test
     void limitsWaitForFirstHeartbeat() {
-        liveness.remembered("a", now);
+        liveness.markRemembered("a", now);
         pass(3, "b");
         assertThat(liveness.awaitsFirstHeartbeat(now)).isFalse();
     }

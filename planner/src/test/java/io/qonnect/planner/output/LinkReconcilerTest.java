@@ -38,19 +38,19 @@ class LinkReconcilerTest {
     @BeforeEach
     void callerInAAndProviderInB() {
         join(links);
-        links.wish(new SpecBuilder().components(Bookinfo.unconnected()).wish(Bookinfo.KEY, 1));
-        links.decision(LinkFixture.decision("productpage@a:Serving", "reviews@b:Serving"));
+        links.onWish(new SpecBuilder().components(Bookinfo.unconnected()).wish(Bookinfo.KEY, 1));
+        links.onDecision(LinkFixture.decision("productpage@a:Serving", "reviews@b:Serving"));
         reviewsAt("10.2.0.5");
     }
 
     private static void join(LinkReconciler links) {
         for (String cluster : List.of("a", "b")) {
-            links.registration(
+            links.onRegistration(
                     cluster,
                     ClusterRegistration.open(cluster, Tier.fog, null, null, Map.of(), Map.of())
                             .withConnectivity(new Connectivity(null, "flat", null, Map.of())));
             links.report(cluster, heartbeat(true));
-            links.caughtUp(cluster);
+            links.onCaughtUp(cluster);
         }
     }
 
@@ -87,7 +87,7 @@ class LinkReconcilerTest {
     }
 
     private void readBack(List<NetworkingOutputRecord> records) {
-        records.forEach(record -> links.tail(record.cluster(), record.recordKey(), record.value()));
+        records.forEach(record -> links.onTail(record.cluster(), record.recordKey(), record.value()));
     }
 
     @Test
@@ -138,12 +138,12 @@ class LinkReconcilerTest {
         List<NetworkingOutputRecord> sent = next();
         LinkReconciler restarted = new LinkReconciler();
         join(restarted);
-        sent.forEach(record -> restarted.tail(record.cluster(), record.recordKey(), record.value()));
+        sent.forEach(record -> restarted.onTail(record.cluster(), record.recordKey(), record.value()));
 
-        restarted.wish(new SpecBuilder()
+        restarted.onWish(new SpecBuilder()
                 .components(Bookinfo.unconnected().subList(0, 1))
                 .wish(Bookinfo.KEY, 2));
-        restarted.decision(LinkFixture.decision("productpage@a:Serving", "reviews@b:Serving"));
+        restarted.onDecision(LinkFixture.decision("productpage@a:Serving", "reviews@b:Serving"));
 
         assertThat(restarted.next(100))
                 .extracting(NetworkingOutputRecord::recordKey)
@@ -155,10 +155,10 @@ class LinkReconcilerTest {
         List<NetworkingOutputRecord> sent = next();
         LinkReconciler restarted = new LinkReconciler();
         join(restarted);
-        sent.forEach(record -> restarted.tail(record.cluster(), record.recordKey(), record.value()));
+        sent.forEach(record -> restarted.onTail(record.cluster(), record.recordKey(), record.value()));
 
-        restarted.wish(new Wish(Bookinfo.KEY, 2, ApplicationSpecHasher.DELETED, true, null));
-        restarted.decision(LinkFixture.decision("productpage@a:Serving", "reviews@b:Serving"));
+        restarted.onWish(new Wish(Bookinfo.KEY, 2, ApplicationSpecHasher.DELETED, true, null));
+        restarted.onDecision(LinkFixture.decision("productpage@a:Serving", "reviews@b:Serving"));
 
         assertThat(restarted.next(100))
                 .extracting(NetworkingOutputRecord::recordKey)
@@ -167,18 +167,18 @@ class LinkReconcilerTest {
 
     @Test
     void sendsFailedRecordAgain() {
-        links.failed(next().get(0));
+        links.onSendFailed(next().get(0));
 
         assertThat(next()).extracting(NetworkingOutputRecord::cluster).containsExactly("a");
     }
 
     @Test
     void waitsForReportsInNewTerm() {
-        links.termStarts();
-        links.caughtUp("a");
+        links.startTerm();
+        links.onCaughtUp("a");
         assertThat(next()).isEmpty();
 
-        links.caughtUp("b");
+        links.onCaughtUp("b");
         assertThat(next()).hasSize(2);
     }
 
@@ -195,7 +195,7 @@ class LinkReconcilerTest {
         List<ComponentSpec> changed = Bookinfo.unconnected();
         ((ObjectNode) changed.get(2).manifests().get(1).at("/spec/selector")).put("app", "green");
 
-        links.wish(new SpecBuilder().components(changed).wish(Bookinfo.KEY, 2));
+        links.onWish(new SpecBuilder().components(changed).wish(Bookinfo.KEY, 2));
 
         assertThat(next()).isEmpty();
     }
@@ -204,7 +204,7 @@ class LinkReconcilerTest {
     void removesLinksOfClusterWithoutCopy() {
         readBack(next());
 
-        links.decision(LinkFixture.decision("productpage@b:Serving", "reviews@b:Serving"));
+        links.onDecision(LinkFixture.decision("productpage@b:Serving", "reviews@b:Serving"));
 
         assertThat(next()).extracting(LinkReconcilerTest::text).contains("a tombstone");
     }
@@ -212,10 +212,10 @@ class LinkReconcilerTest {
     @Test
     void waitsForLastReportOfSilentClusterInNewTerm() {
         readBack(next());
-        links.decision(LinkFixture.decision("productpage@a:Serving", "reviews@b:Stranded"));
-        links.termStarts();
-        links.forgotten("b", Bookinfo.KEY);
-        links.caughtUp("a");
+        links.onDecision(LinkFixture.decision("productpage@a:Serving", "reviews@b:Stranded"));
+        links.startTerm();
+        links.onForgotten("b", Bookinfo.KEY);
+        links.onCaughtUp("a");
 
         assertThat(next()).isEmpty();
     }
@@ -223,10 +223,10 @@ class LinkReconcilerTest {
     /** Runs the application shop in cluster a. The application calls the Service reviews. */
     private Wish shopCallsReviews() {
         AppKey shop = AppKey.parse("shop");
-        links.decision(LinkFixture.decision("reviews@b:Serving"));
+        links.onDecision(LinkFixture.decision("reviews@b:Serving"));
         ObjectNode decision = Json.mapper().valueToTree(LinkFixture.decision("till@a:Serving"));
         decision.put("application", shop.toString());
-        links.decision(Json.tryRead(Json.bytes(decision), Decision.class).orElseThrow());
+        links.onDecision(Json.tryRead(Json.bytes(decision), Decision.class).orElseThrow());
         return new SpecBuilder()
                 .component(Bookinfo.component("till", Tier.fog)
                         .withForeignServices(List.of(new CrossAppServiceRef(Bookinfo.KEY, "reviews"))))
@@ -238,32 +238,32 @@ class LinkReconcilerTest {
         Wish shop = shopCallsReviews();
         readBack(next());
 
-        links.wish(shop);
+        links.onWish(shop);
         List<NetworkingOutputRecord> linked = next();
         assertThat(linked)
                 .extracting(LinkReconcilerTest::text)
                 .anyMatch(text -> text.startsWith("a ") && text.contains("10.2.0.5"));
 
         readBack(linked);
-        links.wish(new SpecBuilder()
+        links.onWish(new SpecBuilder()
                 .component(Bookinfo.component("till", Tier.fog))
                 .wish(shop.application(), 2));
         ObjectNode next = Json.mapper().valueToTree(LinkFixture.decision("till@a:Serving"));
         next.put("application", "shop/shop").put("generation", 2);
         ((ObjectNode) next.at("/copies/0")).put("generation", 2);
-        links.decision(Json.tryRead(Json.bytes(next), Decision.class).orElseThrow());
+        links.onDecision(Json.tryRead(Json.bytes(next), Decision.class).orElseThrow());
         assertThat(next()).extracting(LinkReconcilerTest::text).containsExactly("a tombstone", "b tombstone");
     }
 
     @Test
     void keepsLinksOfAnotherApplicationWhoseWishIsUnread() {
-        links.tail("a", KEY, "{}".getBytes(StandardCharsets.UTF_8));
+        links.onTail("a", KEY, "{}".getBytes(StandardCharsets.UTF_8));
         ServiceRoute route = new ServiceRoute("reviews", "reviews", "b", "pod addresses", false, true);
         links.report("a", Report.of("i", 3, new LinkReport(Bookinfo.KEY, List.of(route), Map.of(), null)));
         Wish shop = shopCallsReviews();
         assertThat(next()).isEmpty();
 
-        links.wish(shop);
+        links.onWish(shop);
         assertThat(next())
                 .extracting(LinkReconcilerTest::text)
                 .hasSize(2)
@@ -272,17 +272,17 @@ class LinkReconcilerTest {
 
     @Test
     void tellsAlsoAClusterWithoutDriverWhichAddressesToMeasure() throws UnreadableRecordException {
-        links.registration("c", ClusterRegistration.open("c", Tier.fog, null, null, Map.of(), Map.of()));
-        links.caughtUp("c");
+        links.onRegistration("c", ClusterRegistration.open("c", Tier.fog, null, null, Map.of(), Map.of()));
+        links.onCaughtUp("c");
         AppKey key = AppKey.parse("sensors");
         ComponentSpec filter = Bookinfo.component("filter", Tier.fog)
                 .withAddresses(List.of(new ExternalEndpoint("broker:9092", null)));
 
-        links.wish(new SpecBuilder().component(filter).wish(key, 2));
+        links.onWish(new SpecBuilder().component(filter).wish(key, 2));
         assertThat(Json.read(Objects.requireNonNull(peersOf("c")), ProbePeers.class))
                 .isEqualTo(new ProbePeers(List.of(ProbePeers.Peer.at("broker:9092")), true));
 
-        links.wish(SpecBuilder.deleted(key, 3));
+        links.onWish(SpecBuilder.deleted(key, 3));
         assertThat(peersOf("c")).isNull();
     }
 

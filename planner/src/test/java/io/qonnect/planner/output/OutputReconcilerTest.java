@@ -38,21 +38,21 @@ class OutputReconcilerTest {
         lead.cluster("c");
         lead.wish(ShopWishes.wish(ShopWishes.one(), 1));
         lead.sheet("front a=0.9 b=0.5");
-        reconciler.wish(ShopWishes.wish(ShopWishes.one(), 1));
+        reconciler.onWish(ShopWishes.wish(ShopWishes.one(), 1));
     }
 
     private List<ComponentOutputRecord> next() {
         for (; carried < lead.log.size(); carried++) {
-            reconciler.decision(lead.log.get(carried), "trace-" + carried);
+            reconciler.onDecision(lead.log.get(carried), "trace-" + carried);
         }
         return reconciler.next(100);
     }
 
     private void echo(ComponentOutputRecord outgoing) {
         if (outgoing.cluster() == null) {
-            reconciler.placementTail(outgoing.key(), outgoing.value());
+            reconciler.onPlacementTail(outgoing.key(), outgoing.value());
         } else {
-            reconciler.commandTail(outgoing.cluster(), outgoing.key(), outgoing.value());
+            reconciler.onCommandTail(outgoing.cluster(), outgoing.key(), outgoing.value());
         }
     }
 
@@ -85,13 +85,13 @@ class OutputReconcilerTest {
         OutputReconciler fresh = new OutputReconciler();
         sent.forEach(o -> {
             if (o.cluster() == null) {
-                fresh.placementTail(o.key(), o.value());
+                fresh.onPlacementTail(o.key(), o.value());
             } else {
-                fresh.commandTail(o.cluster(), o.key(), o.value());
+                fresh.onCommandTail(o.cluster(), o.key(), o.value());
             }
         });
-        fresh.wish(ShopWishes.wish(ShopWishes.one(), 1));
-        lead.log.forEach(d -> fresh.decision(d, null));
+        fresh.onWish(ShopWishes.wish(ShopWishes.one(), 1));
+        lead.log.forEach(d -> fresh.onDecision(d, null));
         assertThat(fresh.next(100)).isEmpty();
     }
 
@@ -100,11 +100,11 @@ class OutputReconcilerTest {
         List<ComponentOutputRecord> sent = next();
         sent.forEach(this::echo);
         Command stale = new Command(FRONT, new Stamp(2, 9), 0, Command.Action.Stop, 0, List.of());
-        reconciler.commandTail("a", FRONT, Json.bytes(stale));
+        reconciler.onCommandTail("a", FRONT, Json.bytes(stale));
         assertThat(texts(next())).containsExactly("a front 5.1");
 
         Command wrong = new Command(FRONT, new Stamp(5, 1), 1, Command.Action.Run, 9, List.of());
-        reconciler.commandTail("a", FRONT, Json.bytes(wrong));
+        reconciler.onCommandTail("a", FRONT, Json.bytes(wrong));
         assertThat(texts(next())).containsExactly("a front 5.1");
     }
 
@@ -112,14 +112,14 @@ class OutputReconcilerTest {
     void checksTopicsOnStandby() {
         List<ComponentOutputRecord> sent = next();
         OutputReconciler standby = new OutputReconciler();
-        standby.wish(ShopWishes.wish(ShopWishes.one(), 1));
-        lead.log.forEach(d -> standby.decision(d, null));
+        standby.onWish(ShopWishes.wish(ShopWishes.one(), 1));
+        lead.log.forEach(d -> standby.onDecision(d, null));
         assertThat(standby.hasDirtyKeys()).isTrue();
         standby.checkDirty(100);
         assertThat(standby.hasDirtyKeys()).isFalse();
         assertThat(standby.hasPendingWork()).isTrue();
 
-        sent.stream().filter(o -> o.cluster() == null).forEach(o -> standby.placementTail(o.key(), o.value()));
+        sent.stream().filter(o -> o.cluster() == null).forEach(o -> standby.onPlacementTail(o.key(), o.value()));
         standby.checkDirty(100);
         assertThat(texts(standby.next(100))).containsExactly("a front 5.1");
         assertThat(standby.hasPendingWork()).isFalse();
@@ -129,10 +129,10 @@ class OutputReconcilerTest {
     void findsWrongCommandAfterStandbyCheck() {
         next().forEach(this::echo);
         OutputReconciler standby = new OutputReconciler();
-        standby.wish(ShopWishes.wish(ShopWishes.one(), 1));
-        lead.log.forEach(d -> standby.decision(d, null));
+        standby.onWish(ShopWishes.wish(ShopWishes.one(), 1));
+        lead.log.forEach(d -> standby.onDecision(d, null));
         Command wrong = new Command(FRONT, new Stamp(5, 1), 1, Command.Action.Run, 9, List.of());
-        standby.commandTail("a", FRONT, Json.bytes(wrong));
+        standby.onCommandTail("a", FRONT, Json.bytes(wrong));
         standby.checkDirty(100);
 
         assertThat(texts(standby.next(100))).containsExactlyInAnyOrder("placements front 5.1", "a front 5.1");
@@ -141,14 +141,14 @@ class OutputReconcilerTest {
     @Test
     void rendersOnlyGenerationOfNewestWish() {
         OutputReconciler late = new OutputReconciler();
-        lead.log.forEach(d -> late.decision(d, null));
+        lead.log.forEach(d -> late.onDecision(d, null));
         assertThat(texts(late.next(100))).containsExactly("placements front 5.1");
-        late.wish(ShopWishes.wish(ShopWishes.one(), 1));
+        late.onWish(ShopWishes.wish(ShopWishes.one(), 1));
         assertThat(texts(late.next(100))).containsExactly("a front 5.1");
 
         OutputReconciler ahead = new OutputReconciler();
-        ahead.wish(ShopWishes.wish(ShopWishes.one(), 2));
-        lead.log.forEach(d -> ahead.decision(d, null));
+        ahead.onWish(ShopWishes.wish(ShopWishes.one(), 2));
+        lead.log.forEach(d -> ahead.onDecision(d, null));
         assertThat(texts(ahead.next(100))).containsExactly("placements front 5.1");
     }
 
@@ -190,7 +190,7 @@ class OutputReconcilerTest {
     @Test
     void keepsVersionPublishedBeforeLastDecisionIsRead() {
         deleteUntilLastDecision();
-        reconciler.wish(ShopWishes.wish(ShopWishes.one(), 3));
+        reconciler.onWish(ShopWishes.wish(ShopWishes.one(), 3));
         next().forEach(this::echo);
 
         lead.wish(ShopWishes.wish(ShopWishes.one(), 3));
@@ -200,7 +200,7 @@ class OutputReconcilerTest {
 
     private void deleteUntilLastDecision() {
         next().forEach(this::echo);
-        reconciler.wish(SpecBuilder.deleted(LeadFixture.APP, 2));
+        reconciler.onWish(SpecBuilder.deleted(LeadFixture.APP, 2));
         lead.wish(SpecBuilder.deleted(LeadFixture.APP, 2));
         lead.drain();
         next().forEach(this::echo);
@@ -210,7 +210,7 @@ class OutputReconcilerTest {
     @Test
     void resendsFailedRecord() {
         List<ComponentOutputRecord> sent = next();
-        reconciler.failed(sent.get(0));
+        reconciler.onSendFailed(sent.get(0));
         assertThat(texts(next())).containsExactly(texts(sent).get(0));
     }
 
@@ -226,7 +226,7 @@ class OutputReconcilerTest {
         next().forEach(this::echo);
         Decision same = lead.decision();
         Decision refresh = same.refreshed(new Stamp(same.epoch(), same.seq() + 1), same.term(), same.at(), same.lead());
-        reconciler.decision(refresh, null);
+        reconciler.onDecision(refresh, null);
         assertThat(reconciler.next(100)).isEmpty();
     }
 
@@ -235,10 +235,10 @@ class OutputReconcilerTest {
         next().forEach(this::echo);
         assertThat(next()).isEmpty();
 
-        reconciler.commandTopic("b");
+        reconciler.onCommandTopic("b");
         assertThat(next()).as("another cluster's").isEmpty();
 
-        reconciler.commandTopic("a");
+        reconciler.onCommandTopic("a");
         assertThat(texts(next())).singleElement().asString().startsWith("a front ");
     }
 
@@ -271,7 +271,7 @@ class OutputReconcilerTest {
                         + large.decision().pending().size())
                 .isEqualTo(components);
         OutputReconciler standby = new OutputReconciler();
-        large.log.forEach(d -> standby.decision(d, null));
+        large.log.forEach(d -> standby.onDecision(d, null));
 
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         long before = threads.getCurrentThreadAllocatedBytes();

@@ -42,7 +42,8 @@ class CommandRendererTest {
     private static Copy copy(int replicas, String host) {
         return Copy.builder("reviews", "fog-cost", CopyState.Serving, new Stamp(5, 3))
                 .generation(9)
-                .size(replicas, Resources.ZERO)
+                .replicas(replicas)
+                .request(Resources.ZERO)
                 .bindings(List.of(new ProviderBinding("ratings", "edge-cost", host, 9080)))
                 .reason("test")
                 .build();
@@ -231,7 +232,7 @@ class CommandRendererTest {
         Command command = CommandRenderer.stop(APP, copy(1, "r"));
         assertThat(command.action()).isEqualTo(Command.Action.Stop);
         assertThat(command.objects()).isEmpty();
-        assertThat(command.forGood()).isFalse();
+        assertThat(command.permanent()).isFalse();
     }
 
     private static final String WEB =

@@ -98,7 +98,7 @@ class RemainingCapacityTest {
     void countsJobOnceForAllReplicas() {
         assertThat(room.refuses("a", migrated(17, 1_000))).isNull();
         assertThat(room.refuses("a", migrated(18, 1_000)))
-                .isEqualTo(new ClusterAvailability.ExclusionReason(
+                .isEqualTo(new ExclusionReason(
                         "InsufficientCapacity",
                         "a cannot take 18 x 1000m CPU, 0 MiB and Jobs of 3000m CPU, 0 MiB now"));
     }
@@ -122,7 +122,7 @@ class RemainingCapacityTest {
     void countsAllPodsOfDifferentReplicas() {
         assertThat(room.refuses("a", own(20, 1_000))).isNull();
         assertThat(room.refuses("a", own(21, 1_000)))
-                .isEqualTo(new ClusterAvailability.ExclusionReason(
+                .isEqualTo(new ExclusionReason(
                         "InsufficientCapacity", "a cannot take 21 replicas of together 21000m CPU, 0 MiB now"));
         assertThat(room.growthRejection(one(POD, 4), own(4, 5_000))).isNull();
         assertThat(room.growthRejection(one(POD, 4), own(4, 6_000)))

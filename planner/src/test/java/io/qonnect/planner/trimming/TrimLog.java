@@ -16,7 +16,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 
-/** A decision log written by consecutive leaders, kept in both its complete and its trimmed form. */
+/** A decision log written by consecutive leads, kept in both its complete and its trimmed form. */
 final class TrimLog {
     private static final String SYSTEM = "qonnect";
 
@@ -44,7 +44,7 @@ final class TrimLog {
     void term() {
         epoch++;
         seq = 0;
-        trimming.termStarts();
+        trimming.startTerm();
         onTheWay.clear();
         barrier();
     }
@@ -142,7 +142,8 @@ final class TrimLog {
 
     private Decision decision(AppKey app, long of, boolean deleted) {
         return Decision.change(new Stamp(of, seq), term(of), SYSTEM, Instant.EPOCH, "lead")
-                .application(app, ++generation)
+                .application(app)
+                .generation(++generation)
                 .deleted(deleted)
                 .trigger(new DecisionTrigger("WishChanged", "new wish"))
                 .cited(new DecisionInputs(generation, 1, Map.of()))

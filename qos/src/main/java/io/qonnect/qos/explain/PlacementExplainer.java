@@ -6,6 +6,7 @@ import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.kb.score.MoveProposals;
 import io.qonnect.kb.score.ScoreTerm;
+import io.qonnect.qos.gain.RelativeGainCalculator;
 import io.qonnect.qos.objective.AmountFormatter;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -4,7 +4,8 @@ import io.qonnect.kb.cluster.FactState;
 import io.qonnect.kb.cluster.ValueTrend;
 import io.qonnect.kb.score.MoveProposals;
 import io.qonnect.kb.score.MoveProposals.Offer;
-import io.qonnect.qos.explain.RelativeGainCalculator;
+import io.qonnect.qos.gain.MinimumGain;
+import io.qonnect.qos.gain.RelativeGainCalculator;
 import io.qonnect.qos.objective.RawObjectiveValue;
 import io.qonnect.qos.sheet.ScoredCluster.ObjectiveScore;
 import java.time.Duration;
@@ -19,7 +20,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the clusters to which a running component should move. The leader cannot tell this from the scores alone if
+ * Finds the clusters to which a running component should move. The lead cannot tell this from the scores alone if
  * values vary over time, as electricity prices do, or if total scores tie.
  *
  * <p>A better-ranked cluster is a target if the move gains at least the application's {@code minImprovementPercent}. To
@@ -48,7 +49,7 @@ final class MoveTargetEvaluator {
 
     /**
      * Returns the clusters to which moving the component is worthwhile, best first. Returns null if no value varies
-     * over time and no tie needs breaking; the leader then decides from the scores alone.
+     * over time and no tie needs breaking; the lead then decides from the scores alone.
      *
      * @param ranked the clusters that can take the component, best first
      */
@@ -90,14 +91,14 @@ final class MoveTargetEvaluator {
     }
 
     private MoveProposals evaluate(List<ScoredCluster> better, List<ScoredCluster> alternatives) {
-        double minImprovement = request.spec().minImprovementPercent();
+        MinimumGain minimum = MinimumGain.of(request.spec());
         Map<String, Double> gains = new HashMap<>();
         better.forEach(cluster -> gains.put(cluster.cluster(), gain(cluster, null)));
         for (ScoredCluster alternative : alternatives) {
             upcomingChanges(alternative)
                     .forEach(time -> gains.merge(alternative.cluster(), gain(alternative, time), Math::max));
         }
-        gains.values().removeIf(gain -> gain < minImprovement || gain <= 0);
+        gains.values().removeIf(gain -> !minimum.isReachedBy(gain) || gain <= 0);
         List<ScoredCluster> gaining = alternatives.stream()
                 .filter(cluster -> gains.containsKey(cluster.cluster()))
                 .toList();
@@ -123,11 +124,11 @@ final class MoveTargetEvaluator {
 
     private @Nullable String heldBack(ScoredCluster best) {
         String head = best.cluster() + " scores better, but ";
-        double minImprovement = request.spec().minImprovementPercent();
-        if (gain(best, null) >= minImprovement) {
+        MinimumGain minimum = MinimumGain.of(request.spec());
+        if (minimum.isReachedBy(gain(best, null))) {
             return head + "a move of " + moveTime.toSeconds() + " s would not pay before the values turn.";
         }
-        if (RelativeGainCalculator.percent(best.candidate(true), present.candidate(true)) < minImprovement) {
+        if (!minimum.isReachedBy(best.candidate(true), present.candidate(true))) {
             return null;
         }
         if (Stream.concat(best.parts().stream(), present.parts().stream())

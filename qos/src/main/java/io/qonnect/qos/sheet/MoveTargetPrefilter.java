@@ -9,10 +9,11 @@ import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.FactState;
 import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.kb.score.ScoreTerm;
-import io.qonnect.qos.explain.RelativeGainCalculator;
 import io.qonnect.qos.filter.ConstraintFilter;
 import io.qonnect.qos.filter.FilterInput;
 import io.qonnect.qos.filter.TierFilter;
+import io.qonnect.qos.gain.MinimumGain;
+import io.qonnect.qos.gain.RelativeGainCalculator;
 import io.qonnect.qos.objective.ObjectiveCalculator;
 import io.qonnect.qos.objective.ObjectiveCalculators;
 import io.qonnect.qos.objective.RawObjectiveValue;
@@ -33,11 +34,6 @@ import java.util.Optional;
  * thread safe.
  */
 public final class MoveTargetPrefilter {
-    /**
-     * Tolerance in percentage points, so that a rounding error does not rule out a cluster whose gain just reaches the
-     * required minimum.
-     */
-    private static final double SLACK = 1e-6;
 
     private final List<ClusterProfile> profiles;
     private final Map<String, Integer> positions = new HashMap<>();
@@ -95,8 +91,7 @@ public final class MoveTargetPrefilter {
                 component.tiers().size() > 1 || qos.constraints().stream().anyMatch(Constraint::preferred);
         List<String> offers = new ArrayList<>();
         for (int i = 0; i < gains.length; i++) {
-            // without a minimum improvement, no cluster is ruled out, because any higher total score justifies a move
-            boolean tooLittle = spec.minImprovementPercent() > 0 && gains[i] < spec.minImprovementPercent() - SLACK;
+            boolean tooLittle = MinimumGain.of(spec).rulesOut(gains[i]);
             if (i != current
                     && (!tooLittle
                             || (ranks

@@ -16,7 +16,7 @@ import io.qonnect.kb.fixture.Bookinfo;
 import io.qonnect.kb.fixture.PaperTestbed;
 import io.qonnect.kb.fixture.SpecBuilder;
 import io.qonnect.kb.score.CandidateCluster;
-import io.qonnect.qos.explain.RelativeGainCalculator;
+import io.qonnect.qos.gain.RelativeGainCalculator;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;

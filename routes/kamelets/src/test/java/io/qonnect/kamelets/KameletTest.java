@@ -3,7 +3,7 @@ package io.qonnect.kamelets;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
-import io.qonnect.kb.application.reading.ApplicationReader;
+import io.qonnect.admission.application.ApplicationReader;
 import io.qonnect.kb.event.Event;
 import io.qonnect.kb.reading.Reading;
 import io.qonnect.kb.reading.ReadingParser;

@@ -1,6 +1,6 @@
 package io.qonnect.routes.camel;
 
-import io.qonnect.kb.access.LogThrottle;
+import io.qonnect.connections.LogThrottle;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

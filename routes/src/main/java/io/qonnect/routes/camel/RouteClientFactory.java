@@ -1,6 +1,6 @@
 package io.qonnect.routes.camel;
 
-import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
+import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import java.time.Duration;
 import java.util.Properties;
 import org.apache.camel.component.kafka.DefaultKafkaClientFactory;

@@ -1,6 +1,6 @@
 package io.qonnect.routes.camel;
 
-import io.qonnect.kb.access.LogThrottle;
+import io.qonnect.connections.LogThrottle;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package io.qonnect.routes.config;
 
-import io.qonnect.kb.access.TimeoutProfile;
-import io.qonnect.kb.access.etcd.EtcdConnectionSettings;
-import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
+import io.qonnect.connections.TimeoutProfile;
+import io.qonnect.connections.etcd.EtcdConnectionSettings;
+import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import io.qonnect.planner.lead.LeadCoreSettings;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;

@@ -1,10 +1,10 @@
 package io.qonnect.routes.config;
 
-import io.qonnect.kb.access.EnvironmentReader;
-import io.qonnect.kb.access.TimeoutProfile;
-import io.qonnect.kb.access.etcd.EtcdConnectionSettings;
-import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
-import io.qonnect.kb.topic.ApplicationTopicPartitionCount;
+import io.qonnect.connections.EnvironmentReader;
+import io.qonnect.connections.PartitionCountSetting;
+import io.qonnect.connections.TimeoutProfile;
+import io.qonnect.connections.etcd.EtcdConnectionSettings;
+import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import io.qonnect.planner.lead.LeadCoreSettings;
 import io.qonnect.planner.trimming.TrimLimits;
 import java.net.URI;
@@ -55,7 +55,7 @@ public final class ReplicaConfigReader {
         Path routes = folder(ROUTES);
         TrimLimits trim = trim();
         Path ready = environment.readyFile();
-        int partitions = ApplicationTopicPartitionCount.configured(environment);
+        int partitions = PartitionCountSetting.read(environment);
         if (!problems.isEmpty()) {
             return Optional.empty();
         }

@@ -1,7 +1,7 @@
 package io.qonnect.routes.etcd;
 
 import io.etcd.jetcd.ByteSequence;
-import io.qonnect.kb.access.etcd.LeaderElectionKeys;
+import io.qonnect.connections.etcd.LeaderElectionKeys;
 import io.qonnect.kb.name.DnsLabel;
 import java.nio.charset.StandardCharsets;
 

@@ -1,7 +1,7 @@
 package io.qonnect.routes.etcd;
 
 import io.etcd.jetcd.KeyValue;
-import io.qonnect.kb.access.etcd.EtcdConnectionSettings;
+import io.qonnect.connections.etcd.EtcdConnectionSettings;
 import io.qonnect.kb.record.Json;
 import io.qonnect.planner.leadership.LeaseGuard;
 import java.time.Duration;
@@ -91,7 +91,7 @@ public final class EtcdLease implements AutoCloseable {
 
     /**
      * Makes a few trial calls to etcd, so that connecting and class loading do not slow down the first election. Does
-     * not try to become the leader. Failures are only logged.
+     * not try to become the lead. Failures are only logged.
      */
     public void warmUp() {
         thread.execute(() -> {

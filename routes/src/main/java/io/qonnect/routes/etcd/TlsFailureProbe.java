@@ -1,7 +1,7 @@
 package io.qonnect.routes.etcd;
 
-import io.qonnect.kb.access.LogThrottle;
-import io.qonnect.kb.access.etcd.EtcdConnectionSettings;
+import io.qonnect.connections.LogThrottle;
+import io.qonnect.connections.etcd.EtcdConnectionSettings;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;

@@ -1,6 +1,6 @@
 package io.qonnect.routes.kafka;
 
-import io.qonnect.kb.access.kafka.AuthFailureExplainer;
+import io.qonnect.connections.kafka.AuthFailureExplainer;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.planner.lead.LeadInput;

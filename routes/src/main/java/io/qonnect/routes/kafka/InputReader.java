@@ -1,9 +1,9 @@
 package io.qonnect.routes.kafka;
 
-import io.qonnect.kb.access.kafka.AuthFailureExplainer;
+import io.qonnect.connections.kafka.AuthFailureExplainer;
+import io.qonnect.connections.kafka.topics.PartitionRewinder;
+import io.qonnect.connections.kafka.topics.SizeLimitedConsumer;
 import io.qonnect.kb.topic.Topics;
-import io.qonnect.kb.topic.kafka.PartitionRewinder;
-import io.qonnect.kb.topic.kafka.SizeLimitedConsumer;
 import io.qonnect.planner.lead.LeadInput;
 import io.qonnect.routes.process.LeadLoopAdapters;
 import io.qonnect.routes.process.LeadLoopMessage;
@@ -273,7 +273,7 @@ public final class InputReader implements LeadLoopAdapters.Inputs, AutoCloseable
 
     /**
      * Pauses after a poll that returned few records, so that the next fetch returns a larger batch. There is no pause
-     * after an empty poll or while a backlog is read. A standby pauses longer than the leader, because it makes no
+     * after an empty poll or while a backlog is read. A standby pauses longer than the lead, because it makes no
      * decisions. A submitted task ends the pause.
      */
     private void waitForMore() throws InterruptedException {

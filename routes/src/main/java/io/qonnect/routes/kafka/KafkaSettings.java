@@ -1,8 +1,8 @@
 package io.qonnect.routes.kafka;
 
-import io.qonnect.kb.access.TimeoutProfile;
-import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
-import io.qonnect.kb.topic.kafka.ProducerOrderingConfig;
+import io.qonnect.connections.TimeoutProfile;
+import io.qonnect.connections.kafka.KafkaConnectionSettings;
+import io.qonnect.connections.kafka.topics.ProducerOrderingConfig;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package io.qonnect.routes.kafka;
 
-import io.qonnect.kb.access.LogThrottle;
-import io.qonnect.kb.access.kafka.AuthFailureExplainer;
+import io.qonnect.connections.LogThrottle;
+import io.qonnect.connections.kafka.AuthFailureExplainer;
+import io.qonnect.connections.kafka.topics.SizeLimitedConsumer;
 import io.qonnect.kb.topic.Topics;
-import io.qonnect.kb.topic.kafka.SizeLimitedConsumer;
 import io.qonnect.routes.process.LeadLoopMessage;
 import io.qonnect.routes.process.Mailbox;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.qonnect.routes.kafka;
 
-import io.qonnect.kb.access.LogThrottle;
-import io.qonnect.kb.access.kafka.AuthFailureExplainer;
+import io.qonnect.connections.LogThrottle;
+import io.qonnect.connections.kafka.AuthFailureExplainer;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -22,8 +22,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lists the topics periodically for the readers of a replica. Asks once for the number of partitions of each partitioned
- * topic that the leader reads.
+ * Lists the topics periodically for the readers of a replica. Asks once for the number of partitions of each
+ * partitioned topic that the leader reads.
  */
 public final class TopicLister implements AutoCloseable {
 

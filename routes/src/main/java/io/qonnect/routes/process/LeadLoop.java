@@ -169,11 +169,11 @@ public final class LeadLoop {
                 dispatch(now(), caught.input());
             }
         } else if (item instanceof LeadLoopMessage.CommandTail tail) {
-            reconciler.commandTail(tail.cluster(), tail.key(), tail.value());
+            reconciler.onCommandTail(tail.cluster(), tail.key(), tail.value());
         } else if (item instanceof LeadLoopMessage.LinkTail tail) {
-            links.tail(tail.cluster(), tail.key(), tail.value());
+            links.onTail(tail.cluster(), tail.key(), tail.value());
         } else if (item instanceof LeadLoopMessage.PlacementTail tail) {
-            reconciler.placementTail(tail.key(), tail.value());
+            reconciler.onPlacementTail(tail.key(), tail.value());
         } else if (item instanceof LeadLoopMessage.SendResult sendResult) {
             sender.onSendResult(sendResult, System.nanoTime());
         } else if (item instanceof LeadLoopMessage.CommandTopics topics) {
@@ -183,8 +183,8 @@ public final class LeadLoop {
 
     /**
      * Whether the input should wait in the {@link ScoreSheetBatcher}. This is the case if this replica leads and the
-     * input updates the scores of an application version that already has scores. The first scores of a version bypass
-     * the batcher, so that its deployment is not delayed.
+     * input updates the scores of a wish that already has scores. The first scores of a version bypass the batcher, so
+     * that its deployment is not delayed.
      */
     private boolean isRescored(LeadInput input) {
         return input instanceof LeadInput.SheetRead read
@@ -201,7 +201,7 @@ public final class LeadLoop {
             nextOffsetRequestAt = arrival.nanos();
             adapters.log().beginTerm(epoch);
         } else if (input instanceof LeadInput.WishRead read) {
-            reconciler.wish(read.wish());
+            reconciler.onWish(read.wish());
         }
         LinkInputForwarder.forward(input, links);
         metrics.before(arrival, input);
@@ -213,8 +213,8 @@ public final class LeadLoop {
 
     /**
      * Applies a record of the topic {@code decisions} to {@link LeadCore}. The core may ignore the record, for example
-     * if a former leader wrote it. Otherwise the decision is also passed to the reconcilers, which derive the records
-     * to send to the clusters.
+     * if a former lead wrote it. Otherwise the decision is also passed to the reconcilers, which derive the records to
+     * send to the clusters.
      */
     private List<LeadEffect> fold(InputArrival arrival, LeadInput.DecisionRead read) {
         Decision decision = read.decision();
@@ -225,8 +225,8 @@ public final class LeadLoop {
         Stamp last = core.decisionLog().last();
         List<LeadEffect> effects = core.handle(arrival, read);
         if (application != null && !core.decisionLog().last().equals(last)) {
-            reconciler.decision(decision, arrival.trace());
-            links.decision(decision);
+            reconciler.onDecision(decision, arrival.trace());
+            links.onDecision(decision);
             metrics.decided(before, decision);
         }
         return effects;

@@ -26,7 +26,7 @@ final class OutputSender {
 
     /**
      * Maximum number of record keys for which a standby compares the decisions with the output topics in one iteration
-     * of the main loop. A standby sends nothing, but comparing in advance leaves less to do when it becomes the leader.
+     * of the main loop. A standby sends nothing, but comparing in advance leaves less to do when it becomes the lead.
      */
     private static final int STANDBY_CHECKS = 200;
 
@@ -72,8 +72,8 @@ final class OutputSender {
     void topics(Set<String> known, Set<String> withNewTopic) {
         clusters.clear();
         clusters.addAll(known);
-        withNewTopic.forEach(reconciler::commandTopic);
-        withNewTopic.forEach(links::commandTopic);
+        withNewTopic.forEach(reconciler::onCommandTopic);
+        withNewTopic.forEach(links::onCommandTopic);
         known.forEach(this::release);
     }
 
@@ -86,9 +86,9 @@ final class OutputSender {
 
     private void failed(LeadOutputRecord record) {
         if (record instanceof NetworkingOutputRecord link) {
-            links.failed(link);
+            links.onSendFailed(link);
         } else if (record instanceof ComponentOutputRecord outgoing) {
-            reconciler.failed(outgoing);
+            reconciler.onSendFailed(outgoing);
         }
     }
 

@@ -2,8 +2,8 @@ package io.qonnect.routes.camel;
 
 import static org.assertj.core.api.Assertions.assertThatCode;
 
-import io.qonnect.kb.access.TimeoutProfile;
-import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
+import io.qonnect.connections.TimeoutProfile;
+import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import io.qonnect.routes.kafka.KafkaSettings;
 import io.qonnect.routes.process.Mailbox;
 import java.nio.file.Files;

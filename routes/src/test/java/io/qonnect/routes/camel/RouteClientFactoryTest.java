@@ -2,7 +2,7 @@ package io.qonnect.routes.camel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
+import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import java.util.Map;
 import java.util.Properties;
 import org.junit.jupiter.api.Test;

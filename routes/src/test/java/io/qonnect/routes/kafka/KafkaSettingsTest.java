@@ -2,8 +2,8 @@ package io.qonnect.routes.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.qonnect.kb.access.TimeoutProfile;
-import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
+import io.qonnect.connections.TimeoutProfile;
+import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import java.time.Duration;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.Test;

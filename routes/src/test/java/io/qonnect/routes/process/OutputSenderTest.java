@@ -89,9 +89,9 @@ class OutputSenderTest {
     private void wish(int generation) {
         lead.wish(ShopWishes.wish(ShopWishes.two(), generation));
         lead.sheet("front a=0.9", "back b=0.9");
-        reconciler.wish(ShopWishes.wish(ShopWishes.two(), generation));
+        reconciler.onWish(ShopWishes.wish(ShopWishes.two(), generation));
         for (; decisions < lead.log.size(); decisions++) {
-            reconciler.decision(lead.log.get(decisions), null);
+            reconciler.onDecision(lead.log.get(decisions), null);
         }
         carry();
     }

@@ -1,7 +1,7 @@
 package io.qonnect.signals.kafka;
 
-import io.qonnect.kb.access.kafka.AuthFailureExplainer;
-import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
+import io.qonnect.connections.kafka.AuthFailureExplainer;
+import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import io.qonnect.kb.reading.Reading;
 import io.qonnect.kb.record.RecordHeaders;
 import io.qonnect.kb.topic.Topics;

@@ -8,8 +8,8 @@ import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.placement.Placement;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.record.UnreadableRecordException;
+import io.qonnect.qos.score.ScoreCore;
 import io.qonnect.streams.core.StreamEffect;
-import io.qonnect.streams.score.ScoreCore;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -66,7 +66,10 @@ public final class UsageEstimator {
         this.sampled = now;
     }
 
-    /** Restores a value written by {@link StreamEffect.StoreValue}. Keys that do not belong to the estimator are ignored. */
+    /**
+     * Restores a value written by {@link StreamEffect.StoreValue}. Keys that do not belong to the estimator are
+     * ignored.
+     */
     public void restore(String key, byte[] value) throws UnreadableRecordException {
         if (key.startsWith(COMPONENT)) {
             restored.put(

@@ -1,12 +1,13 @@
 package io.qonnect.streams.intake;
 
+import io.qonnect.admission.change.CompressedWish;
+import io.qonnect.admission.change.CurrentVersion;
 import io.qonnect.kb.application.Wish;
-import io.qonnect.kb.change.CompressedWish;
-import io.qonnect.kb.change.CurrentVersion;
 import io.qonnect.kb.record.Json;
 
 /**
- * An application's last accepted version, as Intake holds it in memory. The wish itself is compressed, because only a hand-over, a release or a repeated record needs it.
+ * An application's last accepted version, as Intake holds it in memory. The wish itself is compressed, because only a
+ * hand-over, a release or a repeated record needs it.
  *
  * @param kept key of the {@link Wish} in the state store
  */

@@ -1,15 +1,16 @@
 package io.qonnect.streams.intake;
 
+import io.qonnect.admission.application.ApplicationReader;
+import io.qonnect.admission.change.AdmissionResult;
+import io.qonnect.admission.change.ChangeAdmission;
+import io.qonnect.admission.change.ChangeCheck;
+import io.qonnect.admission.change.ChangeRequest;
+import io.qonnect.admission.change.CurrentVersion;
+import io.qonnect.admission.change.NamespaceState;
+import io.qonnect.admission.tenant.TenantDocumentCodec;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.Wish;
-import io.qonnect.kb.application.reading.ApplicationReader;
-import io.qonnect.kb.change.AdmissionResult;
-import io.qonnect.kb.change.ChangeAdmission;
-import io.qonnect.kb.change.ChangeCheck;
-import io.qonnect.kb.change.ChangeRequest;
-import io.qonnect.kb.change.CurrentVersion;
-import io.qonnect.kb.change.NamespaceState;
 import io.qonnect.kb.event.Event.Severity;
 import io.qonnect.kb.event.EventReasons;
 import io.qonnect.kb.name.AppKey;
@@ -23,7 +24,6 @@ import io.qonnect.kb.record.AuthorNameSanitizer;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.record.UnreadableRecordException;
 import io.qonnect.kb.tenant.Tenant;
-import io.qonnect.kb.tenant.TenantDocumentCodec;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.streams.core.IncomingRecord;
 import io.qonnect.streams.core.StreamEffect;
@@ -36,16 +36,16 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Validates the records of the topic {@code specs}. A valid record is accepted as an application version, a deletion or
- * a tenant, unless it changes nothing. An invalid record becomes a dead letter that lists every problem, and the last
- * accepted version stays in force. Does no I/O; not thread safe.
+ * Validates the records of the topic {@code specs}. A valid record is accepted as a wish, a deletion or a tenant,
+ * unless it changes nothing. An invalid record becomes a dead letter that lists every problem, and the last accepted
+ * version stays in force. Does no I/O; not thread safe.
  */
 public final class IntakeCore {
 
     /**
-     * Prefix of the state store keys of accepted application specs: {@code wish/namespace/name/generation}. An instance
-     * that has lost its task without noticing may still write an old spec to the changelog. The generation in the key
-     * keeps that write from overwriting a newer spec.
+     * Prefix of the state store keys of accepted wishes: {@code wish/namespace/name/generation}. An instance that has
+     * lost its task without noticing may still write an old spec to the changelog. The generation in the key keeps that
+     * write from overwriting a newer spec.
      */
     public static final String WISH = "wish/";
 
@@ -83,7 +83,7 @@ public final class IntakeCore {
         setCurrentWish(wish, key);
     }
 
-    /** Deletes the restored application versions and tenants that a newer version has superseded. */
+    /** Deletes the restored wishes and tenants that a newer version has superseded. */
     public List<StreamEffect> forgetSuperseded() {
         List<StreamEffect> effects = new ArrayList<>();
         superseded.forEach(key -> effects.add(new StreamEffect.StoreValue(key, null)));
@@ -218,7 +218,8 @@ public final class IntakeCore {
     }
 
     /**
-     * Writes the versions that a record has created again, since the crash after which it is read again may have lost them. They are taken as stored: this release might derive something else from the record.
+     * Writes the versions that a record has created again, since the crash after which it is read again may have lost
+     * them. They are taken as stored: this release might derive something else from the record.
      */
     private List<StreamEffect> repeat(NamespaceState namespace, long offset) {
         List<StreamEffect> effects = new ArrayList<>();

@@ -2,9 +2,9 @@ package io.qonnect.streams.kafka;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
+import io.qonnect.connections.kafka.KafkaConnectionSettings;
+import io.qonnect.connections.kafka.topics.SizeLimitedConsumer;
 import io.qonnect.kb.topic.Topics;
-import io.qonnect.kb.topic.kafka.SizeLimitedConsumer;
 import io.qonnect.streams.assess.RegisteredClusters;
 import java.time.Duration;
 import java.util.List;
@@ -19,7 +19,7 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 
 /** Reads {@code clusters} to its end. {@link #get} reads in a thread of its own, so that no stream task blocks. */
-final class ClustersTopicReader implements Supplier<CompletableFuture<RegisteredClusters>> {
+public final class ClustersTopicReader implements Supplier<CompletableFuture<RegisteredClusters>> {
     private static final TopicPartition PARTITION = new TopicPartition(Topics.CLUSTERS, 0);
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
@@ -31,7 +31,7 @@ final class ClustersTopicReader implements Supplier<CompletableFuture<Registered
      *
      * @param process name of the process, used in the client id
      */
-    ClustersTopicReader(KafkaConnectionSettings kafka, String process) {
+    public ClustersTopicReader(KafkaConnectionSettings kafka, String process) {
         this.kafka = kafka;
         this.client = process + "-clusters";
     }
@@ -50,7 +50,7 @@ final class ClustersTopicReader implements Supplier<CompletableFuture<Registered
      *
      * @throws IllegalStateException when the end is not reached within {@link #TIMEOUT}
      */
-    RegisteredClusters read() {
+    public RegisteredClusters read() {
         Map<String, Object> own =
                 Map.of(ConsumerConfig.CLIENT_ID_CONFIG, client, ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "earliest");
         try (KafkaConsumer<byte[], byte[]> consumer = new SizeLimitedConsumer(kafka.client(own))) {

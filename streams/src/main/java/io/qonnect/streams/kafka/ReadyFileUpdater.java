@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Maintains the ready file, which exists while both Kafka Streams applications of the process are running. Thread safe.
  */
-final class ReadyFileUpdater {
+public final class ReadyFileUpdater {
 
     private static final int APPLICATIONS = 2;
 
@@ -23,12 +23,12 @@ final class ReadyFileUpdater {
      *
      * @param onFailure called when an application fails before {@link #clear}
      */
-    ReadyFileUpdater(@Nullable Path file, Runnable onFailure) {
+    public ReadyFileUpdater(@Nullable Path file, Runnable onFailure) {
         this.file = new ReadyFile(file);
         this.onFailure = onFailure;
     }
 
-    void failed() {
+    public void failed() {
         if (!isClosed()) {
             onFailure.run();
         }
@@ -38,7 +38,7 @@ final class ReadyFileUpdater {
         return closed;
     }
 
-    synchronized void set(String application, boolean runs) {
+    public synchronized void set(String application, boolean runs) {
         if (runs) {
             running.add(application);
         } else {
@@ -47,12 +47,12 @@ final class ReadyFileUpdater {
         write();
     }
 
-    synchronized boolean isReady() {
+    public synchronized boolean isReady() {
         return !closed && running.size() == APPLICATIONS;
     }
 
     /** Removes the file for good, as the process is about to end. */
-    synchronized void clear() {
+    public synchronized void clear() {
         closed = true;
         write();
     }

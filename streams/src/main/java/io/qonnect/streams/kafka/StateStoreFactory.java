@@ -43,7 +43,7 @@ public final class StateStoreFactory {
      *
      * @param taken the configuration overrides of that existing topic
      */
-    static Map<String, String> changelogs(Map<String, String> taken) {
+    public static Map<String, String> changelogs(Map<String, String> taken) {
         Map<String, String> settings = new TreeMap<>();
         taken.forEach((setting, value) -> {
             if (DISPENSABLE.contains(setting)) {

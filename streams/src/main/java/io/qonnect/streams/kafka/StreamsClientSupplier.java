@@ -1,6 +1,6 @@
 package io.qonnect.streams.kafka;
 
-import io.qonnect.kb.topic.kafka.SizeLimitedConsumer;
+import io.qonnect.connections.kafka.topics.SizeLimitedConsumer;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -28,7 +28,7 @@ import org.apache.kafka.streams.KafkaClientSupplier;
  * Creates the Kafka clients of a Kafka Streams application. The producer passes events and dead letters to an
  * {@link AuxiliaryRecordWriter}.
  */
-final class StreamsClientSupplier implements KafkaClientSupplier {
+public final class StreamsClientSupplier implements KafkaClientSupplier {
     private final String source;
     private final Consumer<String> topicCreator;
     private final PollTimeoutPolicy pollTimeoutPolicy;
@@ -39,7 +39,7 @@ final class StreamsClientSupplier implements KafkaClientSupplier {
      * @param source name of the process, used as source of its events
      * @param topicCreator creates a topic unless it exists; throws when that fails
      */
-    StreamsClientSupplier(String source, Consumer<String> topicCreator, PollTimeoutPolicy pollTimeoutPolicy) {
+    public StreamsClientSupplier(String source, Consumer<String> topicCreator, PollTimeoutPolicy pollTimeoutPolicy) {
         this.pollTimeoutPolicy = pollTimeoutPolicy;
         this.source = source;
         this.topicCreator = topicCreator;

@@ -1,8 +1,8 @@
 package io.qonnect.streams.kafka;
 
+import io.qonnect.connections.kafka.topics.ProducerOrderingConfig;
 import io.qonnect.kb.record.ProductVersion;
 import io.qonnect.kb.topic.StreamsInstanceId;
-import io.qonnect.kb.topic.kafka.ProducerOrderingConfig;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Properties;
@@ -14,7 +14,7 @@ import org.apache.kafka.streams.StreamsConfig;
 import org.apache.kafka.streams.processor.WallclockTimestampExtractor;
 
 /** Kafka Streams settings of an application. Comments explain where a value differs from the default. */
-final class StreamsProperties {
+public final class StreamsProperties {
     /** Upper limit for a record and a changelog entry, in bytes. */
     static final int MAX_RECORD_BYTES = 4 * 1024 * 1024;
 
@@ -42,7 +42,7 @@ final class StreamsProperties {
      * @param shortestSession shortest session timeout that the brokers allow
      * @param followsReports whether the application reads the report topics
      */
-    static Properties of(
+    public static Properties of(
             StreamsSettings settings,
             String applicationId,
             int replication,
@@ -122,7 +122,7 @@ final class StreamsProperties {
         p.put(
                 StreamsConfig.producerPrefix(ProducerConfig.MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION),
                 ProducerOrderingConfig.MAX_IN_FLIGHT_REQUESTS);
-        // allow the topics' record size, or a large accepted application version could not be written
+        // allow the topics' record size, or a large accepted wish could not be written
         p.put(StreamsConfig.producerPrefix(ProducerConfig.MAX_REQUEST_SIZE_CONFIG), MAX_RECORD_BYTES);
         return p;
     }

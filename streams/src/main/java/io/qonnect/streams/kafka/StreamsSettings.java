@@ -1,8 +1,9 @@
 package io.qonnect.streams.kafka;
 
-import io.qonnect.kb.access.EnvironmentReader;
-import io.qonnect.kb.access.TimeoutProfile;
-import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
+import io.qonnect.connections.EnvironmentReader;
+import io.qonnect.connections.PartitionCountSetting;
+import io.qonnect.connections.TimeoutProfile;
+import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import io.qonnect.kb.topic.ApplicationTopicPartitionCount;
 import io.qonnect.streams.assess.AssessSettings;
 import java.nio.file.Path;
@@ -55,7 +56,7 @@ public record StreamsSettings(
                         text -> Optional.of(text).filter(NAME.asMatchPredicate()))
                 .orElse("streams-1");
         TimeoutProfile profile = TimeoutProfile.of(environment, problems);
-        int partitions = ApplicationTopicPartitionCount.configured(reader);
+        int partitions = PartitionCountSetting.read(reader);
         Path state = reader.path("QONNECT_STATE_DIR").orElse(Path.of("target", "qonnect-" + name));
         Path ready = reader.readyFile();
         if (!problems.isEmpty()) {
@@ -64,7 +65,7 @@ public record StreamsSettings(
         return new ParseResult(new StreamsSettings(kafka, name, profile, partitions, state, ready), problems);
     }
 
-    AssessSettings assess() {
+    public AssessSettings assess() {
         return profile.choose(AssessSettings.defaults(), AssessSettings.fast());
     }
 
@@ -94,7 +95,7 @@ public record StreamsSettings(
     }
 
     /** Returns the interval of the punctuation that detects missing cluster heartbeats and expired metric values. */
-    Duration assessTick() {
+    public Duration assessTick() {
         return profile.choose(Duration.ofSeconds(1), Duration.ofMillis(100));
     }
 
@@ -116,7 +117,7 @@ public record StreamsSettings(
     }
 
     /** Returns the interval of the punctuations that rescore and republish queued applications. */
-    Duration scoreTick() {
+    public Duration scoreTick() {
         return Duration.ofMillis(100);
     }
 }

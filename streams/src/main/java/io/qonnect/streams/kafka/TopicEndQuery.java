@@ -13,7 +13,7 @@ public final class TopicEndQuery implements Supplier<CompletableFuture<Long>> {
     private final Admin admin;
     private final TopicPartition partition;
 
-    TopicEndQuery(Admin admin, String topic) {
+    public TopicEndQuery(Admin admin, String topic) {
         this.admin = admin;
         this.partition = new TopicPartition(topic, 0);
     }

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * A {@link ClusterProfile} as kept in the state store of a scoring task.
  *
  * @param offset offset in the task's own partition of {@code cluster-profiles}
- * @param changed ids of the cluster's metrics that {@link MetricChangeTracker} has seen change; null = the entry was
+ * @param changed ids of the cluster's metrics that Score has seen change; null = the entry was
  *     written by a release that did not track them
  */
 record StoredProfile(

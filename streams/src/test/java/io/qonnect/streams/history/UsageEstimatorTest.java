@@ -23,7 +23,7 @@ import io.qonnect.kb.placement.Placement;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.record.UnreadableRecordException;
 import io.qonnect.streams.core.StreamEffect;
-import io.qonnect.streams.score.ScoreCore;
+import io.qonnect.streams.score.ScoreTask;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -46,11 +46,11 @@ class UsageEstimatorTest {
     private static final AppKey APP = AppKey.parse("shop");
     private static final Offset<Double> ROUNDING = within(1e-3);
 
-    private final ScoreCore score = new ScoreCore();
+    private final ScoreTask score = new ScoreTask();
     private final Map<String, byte[]> store = new TreeMap<>();
     private final List<HistoryRecord> records = new ArrayList<>();
     private Instant now = Instant.parse("2026-05-04T10:00:00Z");
-    private UsageEstimator estimator = new UsageEstimator(score, now);
+    private UsageEstimator estimator = new UsageEstimator(score.core(), now);
     private long generation;
 
     @BeforeEach
@@ -119,7 +119,7 @@ class UsageEstimatorTest {
         pass(30);
         assertThat(saved().grams()).isNull();
         cluster("sun", 0.10, 60.0);
-        score.profileGone("coal", 9);
+        score.onProfileGone("coal", 9);
         pass(30);
         assertThat(used().grams()).isCloseTo(30, ROUNDING);
         assertThat(saved().grams()).isZero();
@@ -167,7 +167,7 @@ class UsageEstimatorTest {
     void writesTheRestAndForgetsADeletedApplication() {
         place("coal");
         pass(2);
-        score.wish(SpecBuilder.deleted(APP, ++generation));
+        score.onWish(SpecBuilder.deleted(APP, ++generation));
         run(estimator.changed(APP, null, now));
         assertThat(used().grams()).isCloseTo(20, ROUNDING);
         pass(10);
@@ -191,7 +191,7 @@ class UsageEstimatorTest {
 
     private void restartAfter(int minutes) throws UnreadableRecordException {
         now = now.plusSeconds(60L * minutes);
-        estimator = new UsageEstimator(score, now);
+        estimator = new UsageEstimator(score.core(), now);
         for (Map.Entry<String, byte[]> kept : store.entrySet()) {
             estimator.restore(kept.getKey(), kept.getValue());
         }
@@ -208,7 +208,7 @@ class UsageEstimatorTest {
     private void wish(AppKey application, int replicas) {
         ComponentSpec web = new ComponentSpec(
                 "web", List.of(), replicas, new Resources(3000, 1, 0, 1), ClusterAffinity.ANY, List.of(), List.of());
-        score.wish(new SpecBuilder().component(web).only(Objective.cost).wish(application, ++generation));
+        score.onWish(new SpecBuilder().component(web).only(Objective.cost).wish(application, ++generation));
         run(estimator.changed(application, null, now));
     }
 
@@ -222,7 +222,7 @@ class UsageEstimatorTest {
                 .map(cluster -> new Placement.PlacedCopy(cluster, CopyState.Serving, stamp, 1, 1, "test"))
                 .toList();
         Placement placement = new Placement(application.component("web"), stamp, 1, false, copies, null, now);
-        score.placement(placement);
+        score.onPlacement(placement);
         run(estimator.changed(application, placement, now));
     }
 
@@ -235,7 +235,7 @@ class UsageEstimatorTest {
         if (carbon != null) {
             put(facts, Metric.CARBON, carbon);
         }
-        score.profile(
+        score.onProfile(
                 new ClusterProfile(
                         name, true, Tier.fog, null, null, Map.of(), false, true, null, facts, model.capacity(), "i", 1),
                 1);

@@ -2,8 +2,8 @@ package io.qonnect.streams.hurt;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.qonnect.admission.fixture.BadInput;
 import io.qonnect.kb.event.Event;
-import io.qonnect.kb.fixture.BadInput;
 import io.qonnect.kb.record.Json;
 import io.qonnect.streams.core.StreamEffect;
 import java.io.IOException;

@@ -2,9 +2,9 @@ package io.qonnect.streams.hurt;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.qonnect.admission.fixture.BadInput;
+import io.qonnect.admission.fixture.BadInputs;
 import io.qonnect.kb.cluster.Resources;
-import io.qonnect.kb.fixture.BadInput;
-import io.qonnect.kb.fixture.BadInputs;
 import io.qonnect.kb.reader.ErrorCodes;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.record.UnreadableRecordException;

@@ -3,9 +3,9 @@ package io.qonnect.streams.intake;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.qonnect.admission.application.OrphanDeletionFormat;
 import io.qonnect.kb.application.ApplicationSpecHasher;
 import io.qonnect.kb.application.Wish;
-import io.qonnect.kb.application.reading.OrphanDeletionFormat;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.reader.ErrorCodes;
 import io.qonnect.kb.record.DeadLetter;

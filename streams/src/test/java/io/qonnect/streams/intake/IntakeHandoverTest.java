@@ -2,16 +2,16 @@ package io.qonnect.streams.intake;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.qonnect.admission.change.OwnerRelease;
+import io.qonnect.admission.tenant.TenantDocumentCodec;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.CrossAppServiceRef;
 import io.qonnect.kb.application.ObjectTransfers;
 import io.qonnect.kb.application.Wish;
-import io.qonnect.kb.change.OwnerRelease;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.record.ChangeHeaders;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.record.UnreadableRecordException;
-import io.qonnect.kb.tenant.TenantDocumentCodec;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.streams.core.IncomingRecord;
 import io.qonnect.streams.core.StreamEffect;
@@ -342,7 +342,10 @@ class IntakeHandoverTest {
         return inbox.get(inbox.size() - 1);
     }
 
-    /** Executes effects as Kafka and the readers of {@code applications} would, and returns how Intake judged the record. */
+    /**
+     * Executes effects as Kafka and the readers of {@code applications} would, and returns how Intake judged the
+     * record.
+     */
     private String run(List<StreamEffect> effects) {
         String verdict = "unchanged";
         for (StreamEffect effect : effects) {

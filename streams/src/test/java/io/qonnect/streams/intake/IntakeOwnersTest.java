@@ -2,11 +2,11 @@ package io.qonnect.streams.intake;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.qonnect.admission.tenant.TenantDocumentCodec;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.record.ChangeHeaders;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.record.UnreadableRecordException;
-import io.qonnect.kb.tenant.TenantDocumentCodec;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.streams.core.IncomingRecord;
 import io.qonnect.streams.core.StreamEffect;

@@ -3,6 +3,7 @@ package io.qonnect.streams.kafka;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.kb.topic.Topics;
+import io.qonnect.streams.process.kafka.StreamsProcess;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;

@@ -8,7 +8,7 @@ import io.qonnect.kb.record.UnreadableRecordException;
 import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.kb.score.ClusterRejection;
 import io.qonnect.qos.explain.PlacementExplainer;
-import io.qonnect.qos.explain.RelativeGainCalculator;
+import io.qonnect.qos.gain.RelativeGainCalculator;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;

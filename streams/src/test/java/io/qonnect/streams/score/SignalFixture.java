@@ -2,10 +2,10 @@ package io.qonnect.streams.score;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.qonnect.admission.application.ApplicationReader;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ApplicationSpecHasher;
 import io.qonnect.kb.application.Wish;
-import io.qonnect.kb.application.reading.ApplicationReader;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.Fact;
 import io.qonnect.kb.cluster.Resources;
@@ -58,11 +58,11 @@ final class SignalFixture {
     private final Map<String, byte[]> scoreState = new TreeMap<>();
     private final ReadingValidator gate = new ReadingValidator();
     private final List<ReadingValidator.CheckedReading> unread = new ArrayList<>();
-    private ScoreCore score = new ScoreCore();
+    private ScoreTask score = new ScoreTask();
     private long offset;
 
     SignalFixture() {
-        score.advance(now);
+        score.core().advance(now);
     }
 
     /** Registers a cluster with one node of 4 cores, or replaces its declared facts. */
@@ -122,7 +122,8 @@ final class SignalFixture {
                 """.formatted(qos);
         ApplicationSpec spec =
                 ApplicationReader.read(yaml.getBytes(UTF_8)).orElseThrow().spec();
-        scored(score.wish(roundTrip(new Wish(APP, ++offset, ApplicationSpecHasher.of(spec), false, spec), Wish.class)));
+        scored(score.onWish(
+                roundTrip(new Wish(APP, ++offset, ApplicationSpecHasher.of(spec), false, spec), Wish.class)));
     }
 
     /** Places the component, with the given duration of its last move in seconds. */
@@ -134,7 +135,7 @@ final class SignalFixture {
         Stamp stamp = new Stamp(1, ++offset);
         List<Placement.PlacedCopy> copies =
                 List.of(new Placement.PlacedCopy(cluster, CopyState.Serving, stamp, 1, 1, ""));
-        scored(score.placement(
+        scored(score.onPlacement(
                 new Placement(APP.component("web"), stamp, 1, false, copies, null, decidedAt, moveSeconds)));
         tick();
     }
@@ -164,8 +165,8 @@ final class SignalFixture {
         assessed(assess.readings(List.copyOf(unread), now));
         unread.clear();
         assessed(assess.tick(0));
-        score.advance(now);
-        while (score.hasPendingWork()) {
+        score.core().advance(now);
+        while (score.core().hasPendingWork()) {
             scored(score.next().orElseThrow());
         }
     }
@@ -181,14 +182,14 @@ final class SignalFixture {
     /** Starts both cores again from their stores. */
     void restart() throws UnreadableRecordException {
         assess = new AssessCore(AssessSettings.defaults());
-        score = new ScoreCore();
+        score = new ScoreTask();
         for (Map.Entry<String, byte[]> kept : assessState.entrySet()) {
             assess.restore(kept.getKey(), kept.getValue(), 0);
         }
         for (Map.Entry<String, byte[]> kept : scoreState.entrySet()) {
             score.restore(kept.getKey(), kept.getValue());
         }
-        score.queueRepublish(true);
+        score.core().queueRepublish(true);
         tick();
         assessed(assess.republishAll(0));
         tick();
@@ -198,7 +199,7 @@ final class SignalFixture {
         for (Object value : run(effects, assessState)) {
             ClusterProfile profile = roundTrip(value, ClusterProfile.class);
             profiles.put(profile.cluster(), profile);
-            scored(score.profile(profile, ++offset));
+            scored(score.onProfile(profile, ++offset));
         }
     }
 

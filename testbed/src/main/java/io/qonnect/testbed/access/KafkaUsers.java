@@ -1,7 +1,7 @@
 package io.qonnect.testbed.access;
 
-import io.qonnect.kb.access.kafka.KafkaClientConfigReader;
-import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
+import io.qonnect.connections.kafka.KafkaClientConfigReader;
+import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import io.qonnect.testbed.TestbedException;
 import io.qonnect.testbed.kubernetes.Credentials;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package io.qonnect.testbed.bench;
 
 import io.qonnect.client.kafka.TopicFollower;
 import io.qonnect.client.view.TopicRecord;
-import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
+import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.placement.Placement;

@@ -1,7 +1,7 @@
 package io.qonnect.testbed.federation;
 
 import io.qonnect.client.text.DisplayFormatter;
-import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
+import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import io.qonnect.testbed.ManagedProcess;
 import io.qonnect.testbed.MemberCluster;
 import io.qonnect.testbed.ProgressListener;
@@ -243,7 +243,10 @@ public final class Federation implements AutoCloseable {
         return requireStarted(shared().brokers().stream().findFirst().orElse(null), "broker");
     }
 
-    /** Returns the first server of the etcd that the leads use for their election. The member clusters use a different etcd. */
+    /**
+     * Returns the first server of the etcd that the leads use for their election. The member clusters use a different
+     * etcd.
+     */
     public Etcd etcd() {
         return shared().etcds().get(0);
     }

@@ -1,7 +1,7 @@
 package io.qonnect.testbed.federation;
 
+import io.qonnect.admission.application.ApplicationReader;
 import io.qonnect.gateway.hub.HubSettings;
-import io.qonnect.kb.application.reading.ApplicationReader;
 import io.qonnect.kb.reader.StrictDocumentParser;
 import io.qonnect.kb.record.Json;
 import io.qonnect.testbed.NodeSpec;

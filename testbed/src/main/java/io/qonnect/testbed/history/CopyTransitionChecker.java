@@ -157,7 +157,7 @@ public final class CopyTransitionChecker {
 
     /** Whether the {@link Copy} exists only to delete the volume claims that an earlier copy left behind. */
     private static boolean removesClaims(Decision before, Copy copy) {
-        return copy.forGood()
+        return copy.permanent()
                 && before.kept().stream()
                         .anyMatch(k -> k.component().equals(copy.component())
                                 && k.cluster().equals(copy.cluster()));

@@ -1,6 +1,6 @@
 package io.qonnect.testbed.kafka;
 
-import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
+import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import io.qonnect.testbed.access.KafkaUsers;
 import io.qonnect.testbed.process.ChildProcess;
 import io.qonnect.testbed.process.ChildProcessSpec;

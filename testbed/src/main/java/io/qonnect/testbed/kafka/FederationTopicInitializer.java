@@ -1,12 +1,12 @@
 package io.qonnect.testbed.kafka;
 
 import io.qonnect.client.kafka.RequiredTopicCreator;
-import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
+import io.qonnect.connections.kafka.KafkaConnectionSettings;
+import io.qonnect.connections.kafka.topics.TopicAdmin;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.topic.TopicSpec;
 import io.qonnect.kb.topic.Topics;
-import io.qonnect.kb.topic.kafka.TopicAdmin;
 import io.qonnect.testbed.TestbedException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package io.qonnect.testbed.kafka;
 
+import io.qonnect.connections.kafka.topics.PartitionRewinder;
 import io.qonnect.kb.placement.Placement;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.topic.Topics;
-import io.qonnect.kb.topic.kafka.PartitionRewinder;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.qonnect.testbed.simulation;
 
-/** The invariants that every run checks; docs/verification.md lists them. */
+/** The invariants that every run checks; docs/development/verification.md lists them. */
 public enum Invariant {
     /**
      * A lead's decision takes effect only if the lead knew all decisions that took effect before it. The leader epochs
@@ -8,8 +8,8 @@ public enum Invariant {
      */
     S1,
     /**
-     * No acknowledged application version is lost: generations never decrease, and replaying a trimmed log gives the
-     * same state as replaying the whole log.
+     * No acknowledged wish is lost: generations never decrease, and replaying a trimmed log gives the same state as
+     * replaying the whole log.
      */
     S2,
     /** Replaying any topic changes nothing. */
@@ -67,7 +67,9 @@ public enum Invariant {
     Pinned,
     /** An object that a new version drops stays while a serving pod uses it, or while its successor does not serve. */
     Pruning,
-    /** No planned move starts while an application is paused, or while the move would drop something that is in force. */
+    /**
+     * No planned move starts while an application is paused, or while the move would drop something that is in force.
+     */
     Held,
     /** A short gap in a report, or a short failure of readiness, ends no wait. */
     Blip,

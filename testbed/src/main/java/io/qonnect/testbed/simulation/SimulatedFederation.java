@@ -5,7 +5,7 @@ import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.event.Event;
 import io.qonnect.kb.event.EventReasons;
 import io.qonnect.kb.name.ComponentKey;
-import io.qonnect.planner.copies.draft.CopyLimits;
+import io.qonnect.planner.copies.input.CopyLimits;
 import io.qonnect.planner.lead.LeadCoreSettings;
 import io.qonnect.planner.trimming.TrimLimits;
 import io.qonnect.testbed.simulation.faults.BrokenCluster;

@@ -1,11 +1,11 @@
 package io.qonnect.testbed.soak;
 
+import io.qonnect.connections.kafka.topics.ProducerOrderingConfig;
 import io.qonnect.kb.application.ClusterAffinity;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.record.RecordHeaders;
 import io.qonnect.kb.record.Sha256;
 import io.qonnect.kb.topic.Topics;
-import io.qonnect.kb.topic.kafka.ProducerOrderingConfig;
 import io.qonnect.testbed.bench.load.SmallAppWorkload;
 import io.qonnect.testbed.history.PublisherOperation;
 import io.qonnect.testbed.history.PublisherOperation.Outcome;

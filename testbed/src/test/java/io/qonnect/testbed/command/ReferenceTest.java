@@ -47,6 +47,7 @@ class ReferenceTest {
         Set<String> read = new TreeSet<>();
         for (String folder : Set.of(
                 "kb-topics",
+                "connections",
                 "telemetry",
                 "streams",
                 "routes",

@@ -344,9 +344,11 @@ final class HistoryCheckerTest {
         Copy copy = copy(cluster, state, new Stamp(7, seq), 3);
         return Copy.builder(copy.component(), cluster, state, copy.stamp())
                 .generation(3)
-                .size(1, copy.request())
+                .replicas(1)
+                .request(copy.request())
                 .reason(copy.reason())
-                .exclusive(1, new ReportPosition("i", 1))
+                .graceSeconds(1)
+                .lastReport(new ReportPosition("i", 1))
                 .build();
     }
 

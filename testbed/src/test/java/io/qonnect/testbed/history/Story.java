@@ -168,7 +168,8 @@ final class Story {
     static Copy copy(String cluster, CopyState state, Stamp stamp, long generation) {
         return Copy.builder("web", cluster, state, stamp)
                 .generation(generation)
-                .size(1, Resources.ZERO)
+                .replicas(1)
+                .request(Resources.ZERO)
                 .reason("because")
                 .build();
     }
@@ -187,7 +188,8 @@ final class Story {
 
     Decision change(String term, AppKey application, Stamp stamp, long generation, boolean deleted, Copy... copies) {
         return Decision.change(stamp, term, "qonnect", now(), "lead-of-" + term)
-                .application(application, generation)
+                .application(application)
+                .generation(generation)
                 .deleted(deleted)
                 .copies(List.of(copies))
                 .trigger(new DecisionTrigger("WishChanged", "it changed"))

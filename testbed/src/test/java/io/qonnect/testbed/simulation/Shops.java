@@ -24,7 +24,8 @@ public final class Shops {
      */
     public static Decision decision(Map<String, String> homes, Copy... copies) {
         return Decision.change(STAMP, "term", "qonnect", Instant.EPOCH, "lead-1")
-                .application(AppKey.parse("shop"), 1)
+                .application(AppKey.parse("shop"))
+                .generation(1)
                 .copies(List.of(copies))
                 .homes(homes)
                 .build();
@@ -33,7 +34,8 @@ public final class Shops {
     public static Copy copy(String component, String cluster, CopyState state, ProviderBinding... bindings) {
         return Copy.builder(component, cluster, state, STAMP)
                 .generation(1)
-                .size(1, Resources.ZERO)
+                .replicas(1)
+                .request(Resources.ZERO)
                 .bindings(List.of(bindings))
                 .wasAvailable(true)
                 .reason("a test")

@@ -3,7 +3,7 @@ package io.qonnect.agent.kubernetes.client;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.agent.reconcile.api.ApiFailure;
-import io.qonnect.kb.kubernetes.SecretValueRedactor;
+import io.qonnect.kb.application.manifest.SecretValueRedactor;
 import io.qonnect.kb.record.Json;
 import java.io.IOException;
 import java.util.List;

@@ -1,7 +1,6 @@
 package io.qonnect.agent.kubernetes.client;
 
 import io.kubernetes.client.openapi.ApiClient;
-import io.qonnect.agent.kubernetes.watch.ListWatch;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -31,11 +30,13 @@ public record KubeClients(KubeHttpClient calls, KubeHttpClient watches) {
     /** Interval of HTTP/2 pings, which detect a dead connection long before the timeout of a call. */
     private static final Duration PING_INTERVAL = Duration.ofSeconds(5);
 
-    /**
-     * Timeout of a watch, longer than any watch lasts. Without HTTP/2 there are no pings, so only this timeout detects
+    /** Duration requested for a watch; the server may end it earlier. */
+    public static final Duration WATCH_DURATION = Duration.ofMinutes(4);
+
+    /** Timeout of a watch, longer than any watch lasts. Without HTTP/2 there are no pings, so only this timeout detects
      * a connection that a firewall has dropped.
      */
-    private static final Duration WATCH_TIMEOUT = ListWatch.WATCH_DURATION.plusMinutes(1);
+    private static final Duration WATCH_TIMEOUT = WATCH_DURATION.plusMinutes(1);
 
     /**
      * Maximum number of idle connections, one for each request thread. With fewer, a server without HTTP/2 would

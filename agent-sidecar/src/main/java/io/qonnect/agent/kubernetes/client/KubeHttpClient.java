@@ -12,7 +12,7 @@ import io.kubernetes.client.openapi.ApiClient;
 import io.kubernetes.client.openapi.ApiException;
 import io.kubernetes.client.openapi.Pair;
 import io.qonnect.agent.reconcile.api.ApiFailure;
-import io.qonnect.kb.kubernetes.SecretValueRedactor;
+import io.qonnect.kb.application.manifest.SecretValueRedactor;
 import io.qonnect.kb.record.Json;
 import java.io.IOException;
 import java.io.InputStream;
@@ -34,6 +34,9 @@ import org.jspecify.annotations.Nullable;
  * are not used, because they would reject fields that newer servers add.
  */
 public final class KubeHttpClient {
+    /** Namespace in which the agent keeps its own state, such as its inventories. */
+    public static final String AGENT_NAMESPACE = "qonnect-system";
+
     private static final String PAGE_SIZE = "100";
 
     /**

@@ -1,6 +1,7 @@
 package io.qonnect.agent.kubernetes.client;
 
 import io.qonnect.agent.reconcile.api.ApiFailure;
+import io.qonnect.kb.report.MissingKindMessage;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
@@ -34,7 +35,7 @@ public final class MissingKindTracker {
         if (missing.size() <= MAX_NAMED) {
             missing.add(one);
         }
-        return new ApiFailure(422, ApiFailure.NOT_SERVED, "the cluster does not serve " + one.text());
+        return new ApiFailure(422, ApiFailure.NOT_SERVED, MissingKindMessage.of(one.text()));
     }
 
     /** Returns the missing kinds as text, in the form that the failure message uses; null = too many to list. */

@@ -3,7 +3,6 @@ package io.qonnect.agent.kubernetes.stores;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.agent.drift.AgentOwnedFields;
-import io.qonnect.agent.kubernetes.KubeMemberClusterApi;
 import io.qonnect.agent.kubernetes.client.KubeHttpClient;
 import io.qonnect.agent.kubernetes.client.QueryParameter;
 import io.qonnect.agent.reconcile.api.ApiFailure;
@@ -21,7 +20,7 @@ public final class ActiveAgentStore {
     private static final String TAKEOVER_NUMBER_KEY = "turn";
     public static final String NAME = "qonnect-agent-holder";
     private static final String JSON = "application/json";
-    public static final String COLLECTION = "/api/v1/namespaces/" + KubeMemberClusterApi.NAMESPACE + "/configmaps";
+    public static final String COLLECTION = "/api/v1/namespaces/" + KubeHttpClient.AGENT_NAMESPACE + "/configmaps";
 
     private final KubeHttpClient http;
 
@@ -44,7 +43,7 @@ public final class ActiveAgentStore {
         ObjectNode object = Json.mapper().createObjectNode();
         object.put("apiVersion", "v1").put("kind", "ConfigMap");
         ObjectNode metadata =
-                object.putObject("metadata").put("name", NAME).put("namespace", KubeMemberClusterApi.NAMESPACE);
+                object.putObject("metadata").put("name", NAME).put("namespace", KubeHttpClient.AGENT_NAMESPACE);
         metadata.putObject("labels").put(OwnershipLabeler.MANAGED_BY, OwnershipLabeler.QONNECT);
         before.ifPresent(b -> metadata.put(
                 "resourceVersion", b.at("/metadata/resourceVersion").asText()));

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.agent.drift.AgentOwnedFields;
 import io.qonnect.agent.fence.FenceLease;
-import io.qonnect.agent.kubernetes.KubeMemberClusterApi;
 import io.qonnect.agent.kubernetes.client.KubeHttpClient;
 import io.qonnect.agent.kubernetes.client.QueryParameter;
 import io.qonnect.agent.reconcile.api.ApiFailure;
@@ -27,7 +26,7 @@ public final class FenceLeaseStore {
     private static final String WATCHDOG = FencedWorkloadMarker.WATCHDOG_LEASE.name();
     private static final String HEARTBEAT_ANNOTATION = "qonnect.io/beat";
     private static final String COLLECTION =
-            "/apis/coordination.k8s.io/v1/namespaces/" + KubeMemberClusterApi.NAMESPACE + "/leases";
+            "/apis/coordination.k8s.io/v1/namespaces/" + KubeHttpClient.AGENT_NAMESPACE + "/leases";
     private static final String JSON = "application/json";
     private static final DateTimeFormatter MICRO_TIME =
             DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSSSS'Z'").withZone(ZoneOffset.UTC);

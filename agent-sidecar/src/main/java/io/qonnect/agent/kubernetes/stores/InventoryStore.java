@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.agent.drift.AgentOwnedFields;
 import io.qonnect.agent.inventory.AppInventory;
 import io.qonnect.agent.inventory.InventoryCodec;
-import io.qonnect.agent.kubernetes.KubeMemberClusterApi;
 import io.qonnect.agent.kubernetes.client.KubeHttpClient;
 import io.qonnect.agent.kubernetes.client.QueryParameter;
 import io.qonnect.agent.reconcile.api.ApiFailure;
@@ -18,7 +17,7 @@ import java.util.Map;
 
 /** Keeps each {@link AppInventory} in a ConfigMap in the agent's namespace. The caller creates that namespace. */
 public final class InventoryStore {
-    private static final String COLLECTION = "/api/v1/namespaces/" + KubeMemberClusterApi.NAMESPACE + "/configmaps";
+    private static final String COLLECTION = "/api/v1/namespaces/" + KubeHttpClient.AGENT_NAMESPACE + "/configmaps";
     private static final String INVENTORIES =
             COLLECTION + "?labelSelector=" + InventoryCodec.LABEL.replace("/", "%2F") + "%3Dtrue";
 
@@ -39,7 +38,7 @@ public final class InventoryStore {
     public AppInventory write(AppInventory inventory) throws ApiFailure {
         ObjectNode object = InventoryCodec.encode(
                 inventory,
-                KubeMemberClusterApi.NAMESPACE,
+                KubeHttpClient.AGENT_NAMESPACE,
                 Map.of(OwnershipLabeler.MANAGED_BY, OwnershipLabeler.QONNECT));
         boolean first = inventory.resourceVersion() == null;
         String path = COLLECTION + (first ? "" : "/" + InventoryCodec.name(inventory.application()));

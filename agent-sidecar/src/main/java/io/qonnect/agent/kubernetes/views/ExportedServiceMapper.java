@@ -1,7 +1,7 @@
 package io.qonnect.agent.kubernetes.views;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.qonnect.agent.kubernetes.KubeMemberClusterApi;
+import io.qonnect.agent.kubernetes.client.KubeHttpClient;
 import io.qonnect.agent.link.ExportedServiceTracker;
 import io.qonnect.agent.observe.ObjectOwner;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
@@ -46,7 +46,7 @@ public final class ExportedServiceMapper {
         String name = DnsLabel.is(owner.application()) ? owner.application() : "none";
         return new ExportedServiceTracker.Service(
                 id(service),
-                owner.namespace().equals(KubeMemberClusterApi.NAMESPACE) ? null : new AppKey(owner.namespace(), name),
+                owner.namespace().equals(KubeHttpClient.AGENT_NAMESPACE) ? null : new AppKey(owner.namespace(), name),
                 service.at("/metadata/labels").path(Links.EXPORT).asText(),
                 ports,
                 balanced ? balancer : null,

@@ -2,6 +2,7 @@ package io.qonnect.agent.kubernetes.views;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.agent.inventory.ObjectRef;
+import io.qonnect.agent.kinds.OperatorManagedKinds;
 import io.qonnect.agent.observe.HealthIssue;
 import io.qonnect.agent.observe.NodeView;
 import io.qonnect.agent.observe.ObjectOwner;
@@ -9,7 +10,6 @@ import io.qonnect.agent.observe.PodView;
 import io.qonnect.agent.observe.ReplicaSetView;
 import io.qonnect.agent.observe.WorkloadView;
 import io.qonnect.agent.operators.OperatorManagedKind;
-import io.qonnect.agent.operators.OperatorManagedKinds;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -2,12 +2,13 @@ package io.qonnect.agent.kubernetes.views;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.agent.health.HealthRule;
-import io.qonnect.agent.health.HealthRules;
 import io.qonnect.agent.inventory.ObjectRef;
+import io.qonnect.agent.kinds.HealthRules;
+import io.qonnect.agent.kinds.OperatorManagedKinds;
 import io.qonnect.agent.observe.CronJobView;
+import io.qonnect.agent.observe.IngressAddressReader;
 import io.qonnect.agent.observe.ObjectView;
 import io.qonnect.agent.observe.ObjectView.Health;
-import io.qonnect.agent.operators.OperatorManagedKinds;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.agent.reconcile.fields.CronJobSuspension;
 

@@ -72,7 +72,7 @@ public final class KubeEventReader {
     private record EventQuery(ObjectRef about, ObjectOwner owner) {}
 
     public KubeEventReader(KubeHttpClient http, AgentTaskExecutor taskExecutor, AgentLoop loop) {
-        this(http, taskExecutor, loop.watched(), loop::changed);
+        this(http, taskExecutor, loop.watched(), loop::onChanged);
     }
 
     /**

@@ -4,11 +4,11 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.agent.drift.ObjectFingerprint;
 import io.qonnect.agent.kubernetes.client.ApiFailureMapper;
+import io.qonnect.agent.kubernetes.client.KubeClients;
 import io.qonnect.agent.kubernetes.client.KubeHttpClient;
 import io.qonnect.agent.kubernetes.client.QueryParameter;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
@@ -34,9 +34,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class ListWatch<T> implements Runnable, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ListWatch.class);
-
-    /** Duration requested for a watch; the server may end it earlier. */
-    public static final Duration WATCH_DURATION = Duration.ofMinutes(4);
 
     private static final long FIRST_PAUSE_MILLIS = 50;
     private static final long MAX_PAUSE_MILLIS = 2_000;
@@ -217,7 +214,7 @@ public final class ListWatch<T> implements Runnable, AutoCloseable {
                 "application/json",
                 new QueryParameter("watch", "true"),
                 new QueryParameter("allowWatchBookmarks", "true"),
-                new QueryParameter("timeoutSeconds", Long.toString(WATCH_DURATION.toSeconds())),
+                new QueryParameter("timeoutSeconds", Long.toString(KubeClients.WATCH_DURATION.toSeconds())),
                 new QueryParameter("resourceVersion", version));
         watching = call;
         if (closed) {

@@ -60,29 +60,34 @@ public final class MemberClusterWatch implements AutoCloseable {
         this.allListed = allListed;
         this.http = http;
         this.kinds = new ApiPathResolver(http);
-        workloads(http, "apps/v1", "Deployment", "/apis/apps/v1/deployments");
-        workloads(http, "apps/v1", "StatefulSet", "/apis/apps/v1/statefulsets");
-        workloads(http, "apps/v1", "DaemonSet", "/apis/apps/v1/daemonsets");
-        workloads(http, "batch/v1", "Job", "/apis/batch/v1/jobs");
+        onWorkloads(http, "apps/v1", "Deployment", "/apis/apps/v1/deployments");
+        onWorkloads(http, "apps/v1", "StatefulSet", "/apis/apps/v1/statefulsets");
+        onWorkloads(http, "apps/v1", "DaemonSet", "/apis/apps/v1/daemonsets");
+        onWorkloads(http, "batch/v1", "Job", "/apis/batch/v1/jobs");
         collection(
                 http,
                 "/apis/apps/v1/replicasets" + OnDemandWatch.MANAGED_SELECTOR,
                 KubeObjectViewMapper::replicaSet,
                 ReplicaSetView::id,
-                this::replicaSet,
-                (id, version) -> replicaSetGone(id));
+                this::onReplicaSet,
+                (id, version) -> onReplicaSetGone(id));
         collection(
-                http, "/api/v1/pods", KubeObjectViewMapper::pod, PodView::id, this::pod, (id, version) -> podGone(id));
+                http,
+                "/api/v1/pods",
+                KubeObjectViewMapper::pod,
+                PodView::id,
+                this::onPod,
+                (id, version) -> onPodGone(id));
         collection(
                 http,
                 "/api/v1/nodes",
                 KubeObjectViewMapper::node,
                 NodeView::name,
-                loop::node,
-                (id, version) -> loop.nodeGone(id));
+                loop::onNode,
+                (id, version) -> loop.onNodeGone(id));
         unlisted = watches.size();
         claimOwners();
-        loop.watched().onKind(this::objects);
+        loop.watched().onKind(this::onObjects);
     }
 
     /**
@@ -100,7 +105,7 @@ public final class MemberClusterWatch implements AutoCloseable {
         }
     }
 
-    private void workloads(KubeHttpClient http, String apiVersion, String kind, String path) {
+    private void onWorkloads(KubeHttpClient http, String apiVersion, String kind, String path) {
         collection(
                 http,
                 path + OnDemandWatch.MANAGED_SELECTOR,
@@ -110,34 +115,34 @@ public final class MemberClusterWatch implements AutoCloseable {
                 seen -> {
                     WorkloadView before = loop.watched().workload(seen.view());
                     loop.onObserved(seen.view().ref(), seen.mark());
-                    loop.changed(seen.view().owner());
+                    loop.onChanged(seen.view().owner());
                     if (before != null && !before.owner().equals(seen.view().owner())) {
-                        loop.changed(before.owner());
+                        loop.onChanged(before.owner());
                     }
                 },
-                (id, version) -> workloadGone(ref(apiVersion, kind, id), version));
+                (id, version) -> onWorkloadGone(ref(apiVersion, kind, id), version));
     }
 
     /**
      * Starts watching a kind when an application first has an object of that kind. These watches start on demand
      * because most clusters need none of them.
      */
-    private synchronized void objects(String apiVersion, String kind) {
+    private synchronized void onObjects(String apiVersion, String kind) {
         ChangeForwarder<FingerprintedView<ObjectView>> relay = new ChangeForwarder<>(
                 seen -> id(seen.view().ref()),
                 seen -> {
                     ObjectView before = loop.watched().object(seen.view());
                     loop.onObserved(seen.view().ref(), seen.mark());
-                    loop.changed(seen.view().owner());
+                    loop.onChanged(seen.view().owner());
                     if (before != null && !before.owner().equals(seen.view().owner())) {
-                        loop.changed(before.owner());
+                        loop.onChanged(before.owner());
                     }
                 },
-                (id, version) -> objectGone(ref(apiVersion, kind, id), version));
+                (id, version) -> onObjectGone(ref(apiVersion, kind, id), version));
         loop.watched().setListing(apiVersion, kind, true);
         relay.onFirstList = () -> {
             loop.watched().setListing(apiVersion, kind, false);
-            loop.kindListed();
+            loop.onKindListed();
         };
         OnDemandWatch<FingerprintedView<ObjectView>> watch = new OnDemandWatch<>(
                 http,
@@ -154,7 +159,10 @@ public final class MemberClusterWatch implements AutoCloseable {
         running.add(thread);
     }
 
-    /** Watches which claims have owners, because any object of a component may become one. The agent does not wait for this list. */
+    /**
+     * Watches which claims have owners, because any object of a component may become one. The agent does not wait for
+     * this list.
+     */
     private void claimOwners() {
         ChangeForwarder<ClaimOwnership> relay = new ChangeForwarder<>(
                 seen -> id(seen.claim()),
@@ -194,48 +202,48 @@ public final class MemberClusterWatch implements AutoCloseable {
         return new ObjectRef(apiVersion, kind, id.substring(0, slash), id.substring(slash + 1));
     }
 
-    private void objectGone(ObjectRef ref, long version) {
+    private void onObjectGone(ObjectRef ref, long version) {
         ObjectView before = loop.watched().objectGone(ref);
         loop.onDeleted(ref, version);
         if (before != null) {
-            loop.changed(before.owner());
+            loop.onChanged(before.owner());
         }
     }
 
-    private void workloadGone(ObjectRef ref, long version) {
+    private void onWorkloadGone(ObjectRef ref, long version) {
         WorkloadView before = loop.watched().workloadGone(ref);
         loop.onDeleted(ref, version);
         if (before != null) {
-            loop.changed(before.owner());
+            loop.onChanged(before.owner());
         }
     }
 
-    private void replicaSet(ReplicaSetView set) {
-        loop.watched().replicaSet(set).ifPresent(loop::changed);
+    private void onReplicaSet(ReplicaSetView set) {
+        loop.watched().replicaSet(set).ifPresent(loop::onChanged);
     }
 
-    private void replicaSetGone(String id) {
+    private void onReplicaSetGone(String id) {
         loop.watched().replicaSetGone(id);
     }
 
-    private void pod(PodView pod) {
+    private void onPod(PodView pod) {
         PodView before = loop.watched().pod(pod);
-        podChanged(before, loop.watched().pod(pod.id()));
+        onPodChanged(before, loop.watched().pod(pod.id()));
         if (!pod.claims().isEmpty() && (before == null || !before.node().equals(pod.node()))) {
             loop.claimMounted(Objects.requireNonNullElse(loop.watched().pod(pod.id()), pod)
                     .owner());
         }
     }
 
-    private void podGone(String id) {
-        podChanged(loop.watched().podGone(id), null);
+    private void onPodGone(String id) {
+        onPodChanged(loop.watched().podGone(id), null);
     }
 
-    private void podChanged(@Nullable PodView before, @Nullable PodView after) {
+    private void onPodChanged(@Nullable PodView before, @Nullable PodView after) {
         for (PodView pod : new PodView[] {before, after}) {
             if (pod != null) {
-                loop.changed(pod.owner());
-                loop.nodeChanged(pod.node());
+                loop.onChanged(pod.owner());
+                loop.onNodeChanged(pod.node());
             }
         }
     }
@@ -250,7 +258,7 @@ public final class MemberClusterWatch implements AutoCloseable {
         watches.add(new ListWatch<>(http, path, view, new ChangeForwarder<>(id, seen, gone)));
     }
 
-    private void listedOnce() {
+    private void onListedOnce() {
         unlisted--;
         if (unlisted == 0) {
             allListed.run();
@@ -267,7 +275,7 @@ public final class MemberClusterWatch implements AutoCloseable {
         private final DeletionListener gone;
         private final Set<String> known = new HashSet<>();
         private boolean listed;
-        private Runnable onFirstList = MemberClusterWatch.this::listedOnce;
+        private Runnable onFirstList = MemberClusterWatch.this::onListedOnce;
 
         ChangeForwarder(Function<T, String> id, Consumer<T> seen, DeletionListener gone) {
             this.id = id;

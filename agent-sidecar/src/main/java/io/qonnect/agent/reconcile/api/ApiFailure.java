@@ -1,5 +1,7 @@
 package io.qonnect.agent.reconcile.api;
 
+import io.qonnect.kb.report.MissingKindMessage;
+
 /** Thrown when the member cluster's API server refused a request or did not answer it. */
 public final class ApiFailure extends Exception {
     /** Reason: an object is being deleted and still exists. */
@@ -15,7 +17,7 @@ public final class ApiFailure extends Exception {
     public static final int NO_ANSWER = 0;
 
     /** Reason: the cluster does not serve the kind, or not in this version. */
-    public static final String NOT_SERVED = "KindNotServed";
+    public static final String NOT_SERVED = MissingKindMessage.REASON;
 
     /** Reason: the object is valid, but changes an immutable field. */
     public static final String IMMUTABLE = "FieldImmutable";

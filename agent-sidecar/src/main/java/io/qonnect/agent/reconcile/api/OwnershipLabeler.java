@@ -32,7 +32,7 @@ public final class OwnershipLabeler {
     /**
      * Labels of the namespaces that the agent creates. The labels mark QONNECT as the owner, and make the cluster's Pod
      * Security admission reject any pod that could escape its sandbox, whoever creates the pod. The reasons are
-     * explained in docs/decisions.md.
+     * explained in docs/development/decisions.md.
      */
     public static final Map<String, String> NAMESPACE_LABELS =
             Map.of(MANAGED_BY, QONNECT, "pod-security.kubernetes.io/enforce", "baseline");

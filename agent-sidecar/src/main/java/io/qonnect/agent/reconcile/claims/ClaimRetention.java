@@ -3,12 +3,11 @@ package io.qonnect.agent.reconcile.claims;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.agent.inventory.ObjectRef;
-import io.qonnect.agent.reconcile.ActionLog;
-import io.qonnect.agent.reconcile.ComponentReconciler;
-import io.qonnect.agent.reconcile.ObjectDeleter;
 import io.qonnect.agent.reconcile.api.ApiFailure;
+import io.qonnect.agent.reconcile.api.KubeObjects;
 import io.qonnect.agent.reconcile.api.MemberClusterApi;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
+import io.qonnect.agent.reconcile.command.ActionLog;
 import io.qonnect.kb.application.manifest.ClaimMountFinder;
 import io.qonnect.kb.application.manifest.ToolMarks;
 import io.qonnect.kb.command.Command;
@@ -121,7 +120,7 @@ public final class ClaimRetention {
         JsonNode live = findRetained(ref).orElse(null);
         if (live != null) {
             ObjectNode metadata = RetainedClaim.unmarking();
-            if (ComponentReconciler.refs(command).contains(ref)) {
+            if (KubeObjects.refsOf(command).contains(ref)) {
                 metadata.withObjectProperty("labels").setAll(objectLabels.labelsOf(command.component()));
             }
             api.patchMetadata(ref, live, metadata);
@@ -135,8 +134,8 @@ public final class ClaimRetention {
     }
 
     /**
-     * Deletes a claim whose time is over. The live claim decides, because a person may have changed its marks. A claim that
-     * has found a new user or a mark that keeps it is no longer retained, and stays.
+     * Deletes a claim whose time is over. The live claim decides, because a person may have changed its marks. A claim
+     * that has found a new user or a mark that keeps it is no longer retained, and stays.
      */
     public void expire(ObjectRef ref) throws ApiFailure {
         ObjectDeleter.removeOwners(api, ref);
@@ -172,7 +171,7 @@ public final class ClaimRetention {
 
     private Optional<JsonNode> findRetained(ObjectRef ref) throws ApiFailure {
         return api.find(ref)
-                .filter(live -> !ComponentReconciler.isDeleted(live)
+                .filter(live -> !KubeObjects.isBeingDeleted(live)
                         && RetainedClaim.of(live).isPresent());
     }
 }

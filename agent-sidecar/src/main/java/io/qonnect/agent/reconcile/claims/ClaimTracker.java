@@ -5,12 +5,11 @@ import io.qonnect.agent.inventory.BoundClaim;
 import io.qonnect.agent.inventory.CreatedJob;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.inventory.OperatorClaim;
-import io.qonnect.agent.reconcile.ComponentReconciler;
-import io.qonnect.agent.reconcile.InventoryEditor;
-import io.qonnect.agent.reconcile.ObjectDeleter;
 import io.qonnect.agent.reconcile.api.ApiFailure;
+import io.qonnect.agent.reconcile.api.KubeObjects;
 import io.qonnect.agent.reconcile.api.MemberClusterApi;
-import io.qonnect.agent.reconcile.jobs.JobRunPolicy;
+import io.qonnect.agent.reconcile.command.InventoryEditor;
+import io.qonnect.agent.reconcile.command.JobRunPolicy;
 import io.qonnect.kb.application.ObjectIds;
 import io.qonnect.kb.application.manifest.ClaimMountFinder;
 import io.qonnect.kb.command.Command;
@@ -22,8 +21,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Records in the inventory which claims a running component's operators have made, and which of its own claims came back
- * without their data. The Jobs that mount such a claim are made to run again.
+ * Records in the inventory which claims a running component's operators have made, and which of its own claims came
+ * back without their data. The Jobs that mount such a claim are made to run again.
  */
 public final class ClaimTracker {
     private final MemberClusterApi api;
@@ -86,8 +85,8 @@ public final class ClaimTracker {
     }
 
     /**
-     * Returns the claims that the component's objects own or that their operators' pods mount. A claim that was found once
-     * stays for as long as it exists and its object is listed, also while no pod shows the relation.
+     * Returns the claims that the component's objects own or that their operators' pods mount. A claim that was found
+     * once stays for as long as it exists and its object is listed, also while no pod shows the relation.
      */
     private Map<String, OperatorClaim> operatorClaims() throws ApiFailure {
         Map<String, OperatorClaim> found =
@@ -140,7 +139,8 @@ public final class ClaimTracker {
 
     /**
      * Returns the Jobs that are to fill a new claim, and deletes those that ran for the lost one. No Job runs while the
-     * application is paused or if somebody has filled the claim from a snapshot, since the Job could overwrite restored data.
+     * application is paused or if somebody has filled the claim from a snapshot, since the Job could overwrite restored
+     * data.
      */
     private List<String> deleteFillingJobs(JsonNode claim) throws ApiFailure {
         List<String> names = new ArrayList<>();
@@ -157,7 +157,7 @@ public final class ClaimTracker {
                     && ClaimMountFinder.of(object).contains(lost.name())) {
                 JsonNode live = api.find(ref).orElse(null);
                 if (live != null
-                        && !ComponentReconciler.isDeleted(live)
+                        && !KubeObjects.isBeingDeleted(live)
                         && created(live).compareTo(created(claim)) < 0) {
                     deleter.deleteToReplace(
                             live,

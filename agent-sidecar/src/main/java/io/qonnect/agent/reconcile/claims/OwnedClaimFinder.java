@@ -2,8 +2,8 @@ package io.qonnect.agent.reconcile.claims;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.agent.inventory.ObjectRef;
-import io.qonnect.agent.reconcile.ComponentReconciler;
 import io.qonnect.agent.reconcile.api.ApiFailure;
+import io.qonnect.agent.reconcile.api.KubeObjects;
 import io.qonnect.agent.reconcile.api.MemberClusterApi;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.kb.application.manifest.ClaimMountFinder;
@@ -17,8 +17,9 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the volume claims that belong to an object although no manifest names them, by following {@code ownerReferences}
- * upwards from claims, pods and StatefulSets. Each kind is listed once, so an instance serves only one step of work.
+ * Finds the volume claims that belong to an object although no manifest names them, by following
+ * {@code ownerReferences} upwards from claims, pods and StatefulSets. Each kind is listed once, so an instance serves
+ * only one step of work.
  */
 public final class OwnedClaimFinder {
     /** Number of owners that are followed, which also ends a cycle. */
@@ -41,7 +42,7 @@ public final class OwnedClaimFinder {
     List<JsonNode> claims() throws ApiFailure {
         if (claims == null) {
             claims = api.claims(namespace).stream()
-                    .filter(claim -> !ComponentReconciler.isDeleted(claim) && !isEphemeral(claim))
+                    .filter(claim -> !KubeObjects.isBeingDeleted(claim) && !isEphemeral(claim))
                     .toList();
         }
         return claims;
@@ -65,7 +66,9 @@ public final class OwnedClaimFinder {
         return owned;
     }
 
-    /** Returns the names of the existing claims that the pods of a custom resource mount, or would mount if they ran. */
+    /**
+     * Returns the names of the existing claims that the pods of a custom resource mount, or would mount if they ran.
+     */
     Set<String> mountedFor(JsonNode root) throws ApiFailure {
         Set<String> names = new TreeSet<>();
         if (claims().isEmpty()) {
@@ -91,7 +94,10 @@ public final class OwnedClaimFinder {
         return names;
     }
 
-    /** Whether an operator made an object for the root. Some operators set no owner, and only name and label their objects after it. */
+    /**
+     * Whether an operator made an object for the root. Some operators set no owner, and only name and label their
+     * objects after it.
+     */
     private boolean isMadeFor(JsonNode object, JsonNode root) throws ApiFailure {
         return owners(object).isEmpty()
                 ? !OwnershipLabeler.isOurs(object)
@@ -127,8 +133,9 @@ public final class OwnedClaimFinder {
     }
 
     /**
-     * Judges an owner that the agent may not read. The owner counts as the root's if both kinds come from one vendor, as
-     * {@code core.strimzi.io} and {@code kafka.strimzi.io} do, and if the owner's name or a label of its dependent is the root's name.
+     * Judges an owner that the agent may not read. The owner counts as the root's if both kinds come from one vendor,
+     * as {@code core.strimzi.io} and {@code kafka.strimzi.io} do, and if the owner's name or a label of its dependent
+     * is the root's name.
      */
     private static boolean isProbablyMadeFor(JsonNode dependent, JsonNode owner, JsonNode root) {
         boolean named = owner.path("name").asText().equals(name(root)) || hasLabelValue(dependent, name(root));

@@ -4,9 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.agent.inventory.InventoryEntry;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.inventory.OperatorClaim;
-import io.qonnect.agent.reconcile.ComponentReconciler;
-import io.qonnect.agent.reconcile.ObjectDeleter;
 import io.qonnect.agent.reconcile.api.ApiFailure;
+import io.qonnect.agent.reconcile.api.KubeObjects;
 import io.qonnect.agent.reconcile.api.MemberClusterApi;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.kb.application.manifest.ToolMarks;
@@ -24,7 +23,7 @@ import java.util.regex.Pattern;
 /**
  * Finds and deletes the persistent volume claims of components, whether listed in their manifests or created by
  * StatefulSets. The volumes hold the only copy of the data, so claims are deleted only when the component is deleted,
- * not when it moves. The reasons are explained in docs/decisions.md.
+ * not when it moves. The reasons are explained in docs/development/decisions.md.
  */
 public final class VolumeClaimManager {
     static final String KIND = "PersistentVolumeClaim";
@@ -89,7 +88,7 @@ public final class VolumeClaimManager {
         for (String name : entry.details().operatorClaims().keySet()) {
             ObjectRef ref = ref(component.application().namespace(), name);
             api.find(ref)
-                    .filter(live -> holdsData(live) && !ComponentReconciler.isDeleted(live))
+                    .filter(live -> holdsData(live) && !KubeObjects.isBeingDeleted(live))
                     .ifPresent(live -> left.add(ref));
         }
         return left;
@@ -125,7 +124,7 @@ public final class VolumeClaimManager {
             String cause =
                     forGood ? "its component was deleted" : "its component left this cluster, and it held no data";
             if (goes
-                    && (ComponentReconciler.isDeleted(live)
+                    && (KubeObjects.isBeingDeleted(live)
                             || deleter.discardClaim(live, owned == null ? "" : owned.object(), cause))) {
                 left.add(ref);
             }

@@ -7,7 +7,7 @@ import io.qonnect.agent.drift.AgentOwnedFields;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.agent.reconcile.api.MemberClusterApi;
-import io.qonnect.agent.reconcile.jobs.JobRunPolicy;
+import io.qonnect.agent.reconcile.command.JobRunPolicy;
 import io.qonnect.kb.application.IgnoredFields;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.quantity.KubernetesQuantityParser;
@@ -23,7 +23,10 @@ import java.util.stream.IntStream;
 public final class ChangedFieldFinder {
     private ChangedFieldFinder() {}
 
-    /** Whether a move has to wait for changed fields of an object. A Job's fields never count, as a running Job does not move. */
+    /**
+     * Whether a move has to wait for changed fields of an object. A Job's fields never count, as a running Job does not
+     * move.
+     */
     public static boolean concerns(Command command, JsonNode object) {
         return !JobRunPolicy.isJob(ObjectRef.of(object))
                 && !watched(command, object).isEmpty();
@@ -57,7 +60,10 @@ public final class ChangedFieldFinder {
         return IgnoredFieldPreserver.pointers(command, object, fields -> fields.onMove() == IgnoredFields.OnMove.Wait);
     }
 
-    /** Whether a field differs. What the live spec has beyond the manifest counts only if somebody set it, as servers add defaults. */
+    /**
+     * Whether a field differs. What the live spec has beyond the manifest counts only if somebody set it, as servers
+     * add defaults.
+     */
     private static boolean differs(JsonNode manifest, JsonNode live, JsonPointer field) {
         JsonPointer inLive = FieldCopier.inLive(manifest, live, field);
         JsonNode wanted = manifest.at(field);
@@ -67,7 +73,10 @@ public final class ChangedFieldFinder {
                 || (!contains(wanted, actual) && (!mayBeDefault || AgentOwnedFields.isOwnedByOthers(live, inLive)));
     }
 
-    /** Whether a value has everything that another has. Quantities are equal in any notation, since the server rewrites them. */
+    /**
+     * Whether a value has everything that another has. Quantities are equal in any notation, since the server rewrites
+     * them.
+     */
     private static boolean contains(JsonNode whole, JsonNode part) {
         if (part.isObject()) {
             return part.propertyStream().allMatch(field -> contains(whole.path(field.getKey()), field.getValue()));

@@ -6,8 +6,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.agent.inventory.EntryDetails;
 import io.qonnect.agent.inventory.InventoryEntry;
 import io.qonnect.agent.inventory.ObjectRef;
-import io.qonnect.agent.reconcile.ObsoleteObjectFinder;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
+import io.qonnect.agent.reconcile.prune.ObsoleteObjectFinder;
 import io.qonnect.kb.application.ObjectIds;
 import io.qonnect.kb.application.manifest.ConfigReferenceFinder;
 import io.qonnect.kb.command.Command;
@@ -25,8 +25,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the objects that a paused command must still apply: all of a new copy, and otherwise those that differ from the last
- * applied command, for example by a new version or another address. Thread safe.
+ * Finds the objects that a paused command must still apply: all of a new copy, and otherwise those that differ from the
+ * last applied command, for example by a new version or another address. Thread safe.
  */
 public final class CommandChangeTracker {
     private static final String BINDINGS_HASH = "qonnect.io/bindings-hash";
@@ -35,7 +35,10 @@ public final class CommandChangeTracker {
     /** The new copies whose objects have never been applied completely, so that nobody can have repaired them. */
     private final Set<ComponentKey> starting = Collections.synchronizedSet(new HashSet<>());
 
-    /** Hashes of the whole objects of each component's last applied command. They cover Secrets, so they are never stored. */
+    /**
+     * Hashes of the whole objects of each component's last applied command. They cover Secrets, so they are never
+     * stored.
+     */
     private final Map<ComponentKey, Map<String, String>> applied = Collections.synchronizedMap(new HashMap<>());
 
     /**
@@ -70,8 +73,8 @@ public final class CommandChangeTracker {
     }
 
     /**
-     * Whether an object differs from the last applied one. An agent that has just started has only the stored digests, and assumes
-     * that a new version changes what they do not cover.
+     * Whether an object differs from the last applied one. An agent that has just started has only the stored digests,
+     * and assumes that a new version changes what they do not cover.
      */
     private boolean isChanged(JsonNode object, Command command, InventoryEntry before) {
         String id = ObjectIds.of(object);
@@ -97,8 +100,9 @@ public final class CommandChangeTracker {
     }
 
     /**
-     * Returns the hash of an object without anything that would let a reader of the inventory try out a Secret's values. Within a
-     * version, only addresses change in a Secret, and these show in the pod templates that read the Secret.
+     * Returns the hash of an object without anything that would let a reader of the inventory try out a Secret's
+     * values. Within a version, only addresses change in a Secret, and these show in the pod templates that read the
+     * Secret.
      */
     private static String digest(JsonNode object, Command command) {
         ObjectNode visible = object.deepCopy();

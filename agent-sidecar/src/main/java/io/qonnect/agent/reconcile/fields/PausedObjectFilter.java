@@ -5,12 +5,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.agent.drift.ObjectFingerprint;
 import io.qonnect.agent.inventory.EntryDetails;
 import io.qonnect.agent.inventory.ObjectRef;
-import io.qonnect.agent.reconcile.ComponentReconciler;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.agent.reconcile.api.FencedWorkloadMarker;
+import io.qonnect.agent.reconcile.api.KubeObjects;
 import io.qonnect.agent.reconcile.api.MemberClusterApi;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
-import io.qonnect.agent.reconcile.jobs.JobRunPolicy;
+import io.qonnect.agent.reconcile.command.JobRunPolicy;
 import io.qonnect.kb.application.ObjectIds;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.record.Json;
@@ -21,7 +21,10 @@ import java.util.TreeMap;
 
 /** Takes the objects that a paused command leaves as they are, changed or deleted, out of the command's work. */
 public final class PausedObjectFilter {
-    /** Stands for an object that somebody deleted or replaced. The component waits for the object, and no event counts as drift. */
+    /**
+     * Stands for an object that somebody deleted or replaced. The component waits for the object, and no event counts
+     * as drift.
+     */
     private static final ObjectFingerprint ABSENT = new ObjectFingerprint("", Long.MAX_VALUE, "");
 
     private final MemberClusterApi api;
@@ -35,7 +38,8 @@ public final class PausedObjectFilter {
     }
 
     /**
-     * Removes the objects to leave alone from {@code live}. They only get the command's stamp, by which their health counts.
+     * Removes the objects to leave alone from {@code live}. They only get the command's stamp, by which their health
+     * counts.
      *
      * @return the fingerprints of these objects
      */
@@ -63,7 +67,10 @@ public final class PausedObjectFilter {
         return left;
     }
 
-    /** Whether QONNECT itself has left an object in a state that only an apply ends: fenced, or written for a link or another component. */
+    /**
+     * Whether QONNECT itself has left an object in a state that only an apply ends: fenced, or written for a link or
+     * another component.
+     */
     private boolean mustApply(ObjectRef ref, JsonNode live) {
         return objectLabels.isOf(live, command.component())
                 ? FencedWorkloadMarker.isFenced(live)
@@ -73,7 +80,7 @@ public final class PausedObjectFilter {
     }
 
     private JsonNode restamp(ObjectRef ref, JsonNode live) throws ApiFailure {
-        if (objectLabels.hasStamp(live, command.stamp()) || ComponentReconciler.isDeleted(live)) {
+        if (objectLabels.hasStamp(live, command.stamp()) || KubeObjects.isBeingDeleted(live)) {
             return live;
         }
         ObjectNode metadata = Json.mapper().createObjectNode();

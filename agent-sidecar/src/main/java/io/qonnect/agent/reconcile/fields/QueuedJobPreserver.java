@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
-import io.qonnect.agent.reconcile.jobs.JobRunPolicy;
+import io.qonnect.agent.reconcile.command.JobRunPolicy;
 import io.qonnect.kb.name.Stamp;
 import java.util.List;
 import java.util.stream.Stream;

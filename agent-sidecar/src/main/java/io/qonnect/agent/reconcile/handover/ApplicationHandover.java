@@ -7,12 +7,12 @@ import io.qonnect.agent.inventory.CreatedJob;
 import io.qonnect.agent.inventory.InventoryEntry;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.inventory.OperatorClaim;
-import io.qonnect.agent.reconcile.InventoryEditor;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.agent.reconcile.api.MemberClusterApi;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.agent.reconcile.claims.VolumeClaimManager;
-import io.qonnect.agent.reconcile.replace.ConfigChangePropagator;
+import io.qonnect.agent.reconcile.command.InventoryEditor;
+import io.qonnect.agent.reconcile.fields.ConfigChangePropagator;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.record.Json;
@@ -24,9 +24,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Takes over objects from other applications of the namespace, without deleting or restarting anything. Three writes follow
- * each other: the taker's inventory gets the records of Jobs, the giver's inventory loses the objects, and the objects get
- * the taker's labels. Each write can be repeated, so the agent may stop between any two.
+ * Takes over objects from other applications of the namespace, without deleting or restarting anything. Three writes
+ * follow each other: the taker's inventory gets the records of Jobs, the giver's inventory loses the objects, and the
+ * objects get the taker's labels. Each write can be repeated, so the agent may stop between any two.
  */
 public final class ApplicationHandover {
     private final MemberClusterApi api;
@@ -47,7 +47,10 @@ public final class ApplicationHandover {
                 .toList();
     }
 
-    /** Whether a command takes an object from the given application. The agent's copies of a ConfigMap or Secret go with the original. */
+    /**
+     * Whether a command takes an object from the given application. The agent's copies of a ConfigMap or Secret go with
+     * the original.
+     */
     public static boolean takes(Command command, ObjectRef ref, AppKey giver) {
         return giver.name()
                 .equals(command.takeOver()

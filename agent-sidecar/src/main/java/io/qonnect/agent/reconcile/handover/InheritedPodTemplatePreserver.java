@@ -3,17 +3,17 @@ package io.qonnect.agent.reconcile.handover;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.agent.inventory.ObjectRef;
-import io.qonnect.agent.reconcile.ObsoleteObjectFinder;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.agent.reconcile.api.ObjectUpdateApi;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
+import io.qonnect.agent.reconcile.prune.ObsoleteObjectFinder;
 import io.qonnect.kb.record.Json;
 import java.util.List;
 
 /**
- * Keeps the pods of a workload running when another component or application takes the workload over. Changing the owner's
- * labels in the pod template would restart the pods, so the template names the previous owner until a new manifest changes
- * something else in the template.
+ * Keeps the pods of a workload running when another component or application takes the workload over. Changing the
+ * owner's labels in the pod template would restart the pods, so the template names the previous owner until a new
+ * manifest changes something else in the template.
  */
 public final class InheritedPodTemplatePreserver {
     private InheritedPodTemplatePreserver() {}

@@ -8,7 +8,7 @@ import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.agent.reconcile.api.ObjectUpdateApi;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
-import io.qonnect.agent.reconcile.jobs.JobRunPolicy;
+import io.qonnect.agent.reconcile.command.JobRunPolicy;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.record.Json;
 import java.util.ArrayList;
@@ -20,14 +20,15 @@ import java.util.Set;
 /**
  * Adopts objects that somebody else created, if the application asks for adoption. All objects are checked with a dry
  * run before the first one is changed. The agent becomes the only owner of the fields that the manifest sets, so that a
- * later manifest can remove these fields. The agent also takes over what the former manager set in the spec of the pods, so that a variable or volume that the manifest no longer has does not stay. Other fields keep their owners.
+ * later manifest can remove these fields. The agent also takes over what the former manager set in the spec of the
+ * pods, so that a variable or volume that the manifest no longer has does not stay. Other fields keep their owners.
  */
 public final class ObjectAdopter {
     private static final Set<String> CONFIGURATION = Set.of("ConfigMap", "Secret");
     private static final List<String> DATA = List.of("data", "binaryData");
 
     /** An object to apply, and the result that a dry run returned for it. */
-    private record Attempt(ObjectNode marked, JsonNode then) {}
+    private record DryRun(ObjectNode labelled, JsonNode dryRunResult) {}
 
     private final ObjectUpdateApi updateApi;
     private final OwnershipLabeler objectLabels;
@@ -66,21 +67,21 @@ public final class ObjectAdopter {
      * @param live the live objects; updated with their new state
      */
     public void prepare(Map<ObjectRef, Optional<JsonNode>> live) throws ApiFailure {
-        List<Attempt> tried = new ArrayList<>();
+        List<DryRun> tried = new ArrayList<>();
         boolean reconfigured = false;
         for (JsonNode object : command.objects()) {
             JsonNode existing =
                     live.getOrDefault(ObjectRef.of(object), Optional.empty()).orElse(null);
             if (existing != null && shouldAdopt(existing)) {
                 ObjectNode marked = objectLabels.mark(object, command.component(), command.stamp());
-                JsonNode then = attempt(marked, existing);
-                tried.add(new Attempt(marked, then));
+                JsonNode result = attempt(marked, existing);
+                tried.add(new DryRun(marked, result));
                 reconfigured |= CONFIGURATION.contains(object.path("kind").asText())
-                        && DATA.stream().anyMatch(part -> !then.path(part).equals(existing.path(part)));
+                        && DATA.stream().anyMatch(part -> !result.path(part).equals(existing.path(part)));
             }
         }
-        for (Attempt each : tried) {
-            ObjectRef ref = ObjectRef.of(each.marked());
+        for (DryRun each : tried) {
+            ObjectRef ref = ObjectRef.of(each.labelled());
             JsonNode existing = live.getOrDefault(ref, Optional.empty()).orElseThrow();
             live.put(ref, Optional.of(take(ref, each, existing, reconfigured)));
         }
@@ -116,19 +117,19 @@ public final class ObjectAdopter {
      *
      * @param reconfigured whether the manifest changes configuration that the pods may read as environment variables
      */
-    private JsonNode take(ObjectRef ref, Attempt tried, JsonNode live, boolean reconfigured) throws ApiFailure {
-        JsonNode fields = AgentOwnedFields.tree(tried.then());
+    private JsonNode take(ObjectRef ref, DryRun tried, JsonNode live, boolean reconfigured) throws ApiFailure {
+        JsonNode fields = AgentOwnedFields.tree(tried.dryRunResult());
         ArrayNode owners = ownersWithout(fields, live);
         String template = OwnershipLabeler.template(ref);
         boolean leftovers = template != null
                 && !JobRunPolicy.isJob(ref)
                 && FormerManagerFields.transfer(owners, live, fields, template);
         ObjectNode taken = (owners.isEmpty() ? live : updateApi.changeOwners(ref, live, owners)).deepCopy();
-        JsonNode then = leftovers ? attempt(tried.marked(), taken) : tried.then();
+        JsonNode result = leftovers ? attempt(tried.labelled(), taken) : tried.dryRunResult();
         if (template != null
-                && then.at(template).equals(live.at(template))
-                && !(reconfigured && tried.marked().at(template + "/metadata").has("annotations"))) {
-            AdoptedPodTemplatePreserver.annotate(taken, tried.marked(), template);
+                && result.at(template).equals(live.at(template))
+                && !(reconfigured && tried.labelled().at(template + "/metadata").has("annotations"))) {
+            AdoptedPodTemplatePreserver.annotate(taken, tried.labelled(), template);
         }
         return taken;
     }

@@ -5,7 +5,7 @@ import io.qonnect.agent.inventory.AppInventory;
 import io.qonnect.agent.inventory.CreatedJob;
 import io.qonnect.agent.inventory.InventoryEntry;
 import io.qonnect.agent.inventory.ObjectRef;
-import io.qonnect.agent.reconcile.ComponentReconciler;
+import io.qonnect.agent.reconcile.api.KubeObjects;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.agent.reconcile.claims.VolumeClaimManager;
 import io.qonnect.kb.application.ObjectIds;
@@ -97,7 +97,7 @@ public final class ObjectOwnershipTransfer {
      * component. The records of moved Jobs and the volume claims of moved StatefulSets are moved too.
      */
     public static Map<String, InventoryEntry> take(Command command, InventoryEntry entry, AppInventory inventory) {
-        List<ObjectRef> wanted = ComponentReconciler.refs(command);
+        List<ObjectRef> wanted = KubeObjects.refsOf(command);
         Set<String> prefixes = VolumeClaimManager.createdNames(command);
         Map<String, CreatedJob> jobs = new TreeMap<>(entry.jobs());
         Map<String, InventoryEntry> entries = new TreeMap<>(inventory.components());

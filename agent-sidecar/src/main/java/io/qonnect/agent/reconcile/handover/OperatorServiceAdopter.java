@@ -3,7 +3,7 @@ package io.qonnect.agent.reconcile.handover;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.agent.inventory.ObjectRef;
-import io.qonnect.agent.operators.OperatorManagedKinds;
+import io.qonnect.agent.kinds.OperatorManagedKinds;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.agent.reconcile.api.MemberClusterApi;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;

@@ -3,9 +3,10 @@ package io.qonnect.agent.reconcile.jobs;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.agent.inventory.ObjectRef;
-import io.qonnect.agent.reconcile.ObjectDeleter;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.agent.reconcile.api.MemberClusterApi;
+import io.qonnect.agent.reconcile.claims.ObjectDeleter;
+import io.qonnect.agent.reconcile.command.JobRunPolicy;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -6,10 +6,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.agent.inventory.AppInventory;
 import io.qonnect.agent.inventory.InventoryEntry;
 import io.qonnect.agent.inventory.ObjectRef;
-import io.qonnect.agent.reconcile.CommandOutcome;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.agent.reconcile.api.MemberClusterApi;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
+import io.qonnect.agent.reconcile.command.CommandOutcome;
 import io.qonnect.agent.reconcile.handover.HandoverPartners;
 import io.qonnect.kb.link.EndpointSliceFinder;
 import io.qonnect.kb.link.LinkObjectKind;
@@ -60,8 +60,8 @@ public final class ClusterLinkApplier {
     }
 
     /**
-     * Sets the applications with which this one exchanges objects. A link object that both sides need passes to the taker in
-     * place, so that a Service keeps its address and its endpoints when an application is renamed.
+     * Sets the applications with which this one exchanges objects. A link object that both sides need passes to the
+     * taker in place, so that a Service keeps its address and its endpoints when an application is renamed.
      */
     public void setPartners(HandoverPartners others) {
         partners = others;

@@ -1,8 +1,8 @@
 package io.qonnect.agent.reconcile.links;
 
-import io.qonnect.agent.reconcile.ApplicationNamespaceManager;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.agent.reconcile.api.MemberClusterApi;
+import io.qonnect.agent.reconcile.namespace.ApplicationNamespaceManager;
 import io.qonnect.kb.name.AppKey;
 
 /**

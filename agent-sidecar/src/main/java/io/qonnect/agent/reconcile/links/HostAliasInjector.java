@@ -4,14 +4,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.agent.inventory.ObjectRef;
-import io.qonnect.agent.reconcile.CommandOutcome;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.agent.reconcile.api.MemberClusterApi;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
-import io.qonnect.agent.reconcile.jobs.JobRunPolicy;
+import io.qonnect.agent.reconcile.command.CommandOutcome;
+import io.qonnect.agent.reconcile.command.JobRunPolicy;
 import io.qonnect.kb.application.HostReferenceScanner;
+import io.qonnect.kb.application.manifest.ManifestKind;
 import io.qonnect.kb.application.manifest.ServiceSelectorMatcher;
-import io.qonnect.kb.application.reading.manifest.ManifestKind;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.link.LinkObjectKind;
 import io.qonnect.kb.name.AppKey;
@@ -220,7 +220,10 @@ public final class HostAliasInjector {
         return Optional.of(stored.at("/spec/clusterIP").asText()).filter(address -> !address.isEmpty());
     }
 
-    /** Whether an agent made a Service as the alias of another, possibly for the application that had the other one before. */
+    /**
+     * Whether an agent made a Service as the alias of another, possibly for the application that had the other one
+     * before.
+     */
     private boolean isAliasOf(JsonNode alias, JsonNode service) {
         return objectLabels.belongsToInstallation(alias)
                 && alias.at("/metadata/ownerReferences/0/uid").equals(service.at("/metadata/uid"));

@@ -4,10 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.agent.inventory.EntryDetails;
 import io.qonnect.agent.inventory.InventoryEntry;
 import io.qonnect.agent.inventory.ObjectRef;
-import io.qonnect.agent.kubernetes.views.IngressAddressReader;
-import io.qonnect.agent.reconcile.ComponentReconciler;
-import io.qonnect.agent.reconcile.ObsoleteObjectFinder;
+import io.qonnect.agent.observe.IngressAddressReader;
 import io.qonnect.agent.reconcile.api.ApiFailure;
+import io.qonnect.agent.reconcile.api.KubeObjects;
 import io.qonnect.agent.reconcile.api.MemberClusterApi;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.kb.application.ObjectIds;
@@ -51,7 +50,7 @@ public final class DroppedObjectInspector {
 
     /** Returns a note for each of the dropped objects that must stay. */
     public List<ObjectNote> staying(List<ObjectRef> refs, boolean available) throws ApiFailure {
-        boolean fenced = command.heard() != null;
+        boolean fenced = command.lastReport() != null;
         boolean hasClaims = ObsoleteObjectFinder.hasClaims(entry);
         List<JsonNode> live = new ArrayList<>();
         for (ObjectRef ref : refs) {
@@ -59,7 +58,7 @@ public final class DroppedObjectInspector {
                 api.find(ref)
                         .filter(object -> objectLabels.belongsToAnyComponent(
                                         object, command.component().application())
-                                && !ComponentReconciler.isDeleted(object))
+                                && !KubeObjects.isBeingDeleted(object))
                         .ifPresent(live::add);
             }
         }
@@ -85,8 +84,8 @@ public final class DroppedObjectInspector {
     }
 
     /**
-     * Returns the successors of a dropped entry point that have no address. Successors are the entry points that came after the
-     * last command that listed the dropped one, so that an unrelated entry point never keeps a removed one open.
+     * Returns the successors of a dropped entry that have no address. Successors are the entries that came after the
+     * last command that listed the dropped one, so that an unrelated entry never keeps a removed one open.
      */
     private List<String> successorsWithoutAddress(JsonNode object) throws ApiFailure {
         List<String> waiting = new ArrayList<>();
@@ -94,7 +93,7 @@ public final class DroppedObjectInspector {
         if (IngressAddressReader.of(object, kind) == null || IngressAddressReader.awaitsAddress(object, kind)) {
             return waiting;
         }
-        for (ObjectRef ref : ComponentReconciler.refs(command)) {
+        for (ObjectRef ref : KubeObjects.refsOf(command)) {
             boolean successor = entry.details()
                     .entriesSince()
                     .getOrDefault(ref.id(), Stamp.NONE)

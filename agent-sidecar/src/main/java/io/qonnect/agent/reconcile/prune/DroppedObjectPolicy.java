@@ -1,7 +1,7 @@
 package io.qonnect.agent.reconcile.prune;
 
 import io.qonnect.kb.application.ObjectIds;
-import io.qonnect.kb.application.reading.manifest.ManifestKind;
+import io.qonnect.kb.application.manifest.ManifestKind;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -24,7 +24,7 @@ public final class DroppedObjectPolicy {
      * An object that exists and that the newest version does not list.
      *
      * @param uses the objects that this one needs while it stays, such as the ConfigMaps of a Deployment
-     * @param successorsWithoutAddress the entry points that replace this one and have no address yet; empty unless this
+     * @param successorsWithoutAddress the entries that replace this one and have no address yet; empty unless this
      *     object has an address itself
      */
     public record Dropped(String id, Set<String> uses, List<String> successorsWithoutAddress) {}

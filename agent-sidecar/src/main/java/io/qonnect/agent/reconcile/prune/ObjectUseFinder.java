@@ -3,12 +3,11 @@ package io.qonnect.agent.reconcile.prune;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.agent.health.StatusConditionReader;
 import io.qonnect.agent.inventory.ObjectRef;
-import io.qonnect.agent.reconcile.ComponentReconciler;
-import io.qonnect.agent.reconcile.ObsoleteObjectFinder;
 import io.qonnect.agent.reconcile.api.ApiFailure;
+import io.qonnect.agent.reconcile.api.KubeObjects;
 import io.qonnect.agent.reconcile.api.MemberClusterApi;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
-import io.qonnect.agent.reconcile.jobs.JobRunPolicy;
+import io.qonnect.agent.reconcile.command.JobRunPolicy;
 import io.qonnect.kb.application.HostReferenceScanner;
 import io.qonnect.kb.application.ObjectIds;
 import io.qonnect.kb.application.manifest.ClaimMountFinder;
@@ -26,8 +25,8 @@ final class ObjectUseFinder {
     private ObjectUseFinder() {}
 
     /**
-     * Returns a user for each object that a pod of the namespace uses, or that a pod would use if its controller started it
-     * again. The API server is asked directly, because a watch may lag.
+     * Returns a user for each object that a pod of the namespace uses, or that a pod would use if its controller
+     * started it again. The API server is asked directly, because a watch may lag.
      *
      * @param candidates the objects in question
      */
@@ -56,7 +55,7 @@ final class ObjectUseFinder {
                 add(users, ofPods(pod), "Pod", pod);
             }
         });
-        for (ObjectRef ref : ComponentReconciler.refs(command)) {
+        for (ObjectRef ref : KubeObjects.refsOf(command)) {
             JsonNode set = ref.kind().equals("StatefulSet") ? api.find(ref).orElse(null) : null;
             if (set != null && mayStartOldPod(set)) {
                 add(users, candidates, "StatefulSet", set);
@@ -66,8 +65,8 @@ final class ObjectUseFinder {
     }
 
     /**
-     * Whether a StatefulSet may start a pod from its earlier revision, as it does below its partition and during a roll-out.
-     * The agent does not read revisions, so such a StatefulSet counts as using every dropped object.
+     * Whether a StatefulSet may start a pod from its earlier revision, as it does below its partition and during a
+     * roll-out. The agent does not read revisions, so such a StatefulSet counts as using every dropped object.
      */
     private static boolean mayStartOldPod(JsonNode set) {
         JsonNode status = set.path("status");

@@ -3,20 +3,19 @@ package io.qonnect.agent.reconcile.replace;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.agent.inventory.ObjectRef;
-import io.qonnect.agent.reconcile.ComponentReconciler;
-import io.qonnect.agent.reconcile.DefaultServiceAccount;
-import io.qonnect.agent.reconcile.ExclusiveWorkloadStartGuard;
-import io.qonnect.agent.reconcile.ReplicaCountPreserver;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.agent.reconcile.api.FencedWorkloadMarker;
+import io.qonnect.agent.reconcile.api.KubeObjects;
 import io.qonnect.agent.reconcile.api.MemberClusterApi;
 import io.qonnect.agent.reconcile.api.ObjectUpdateApi;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.agent.reconcile.claims.VolumeClaimManager;
+import io.qonnect.agent.reconcile.command.DefaultServiceAccount;
+import io.qonnect.agent.reconcile.command.JobRunPolicy;
+import io.qonnect.agent.reconcile.exclusive.ExclusiveWorkloadStartGuard;
 import io.qonnect.agent.reconcile.handover.AdoptedPodTemplatePreserver;
 import io.qonnect.agent.reconcile.jobs.CronJobResumer;
-import io.qonnect.agent.reconcile.jobs.JobRunPolicy;
-import io.qonnect.kb.change.ObjectReplacement;
+import io.qonnect.kb.application.manifest.ObjectReplacement;
 import io.qonnect.kb.command.Command;
 import java.time.Clock;
 import java.util.LinkedHashMap;
@@ -267,7 +266,7 @@ public final class ComponentUpdatePreparer {
 
     private boolean isSame(JsonNode now, JsonNode before) {
         return now.at("/metadata/uid").equals(before.at("/metadata/uid"))
-                && !ComponentReconciler.isDeleted(now)
+                && !KubeObjects.isBeingDeleted(now)
                 && objectLabels.stampOf(now).equals(objectLabels.stampOf(before));
     }
 

@@ -7,6 +7,7 @@ import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.agent.reconcile.api.MemberClusterApi;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
+import io.qonnect.agent.reconcile.fields.ConfigChangePropagator;
 import io.qonnect.agent.reconcile.handover.AdoptedPodTemplatePreserver;
 import io.qonnect.kb.application.manifest.ConfigReferenceFinder;
 import io.qonnect.kb.command.Command;

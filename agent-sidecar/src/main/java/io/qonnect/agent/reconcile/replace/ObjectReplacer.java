@@ -3,15 +3,15 @@ package io.qonnect.agent.reconcile.replace;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.agent.inventory.ObjectRef;
-import io.qonnect.agent.reconcile.InventoryEditor;
-import io.qonnect.agent.reconcile.ObjectDeleter;
-import io.qonnect.agent.reconcile.ObsoleteObjectFinder;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.agent.reconcile.api.MemberClusterApi;
 import io.qonnect.agent.reconcile.api.ObjectUpdateApi;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
+import io.qonnect.agent.reconcile.claims.ObjectDeleter;
 import io.qonnect.agent.reconcile.claims.VolumeClaimManager;
-import io.qonnect.kb.change.ObjectReplacement;
+import io.qonnect.agent.reconcile.command.InventoryEditor;
+import io.qonnect.agent.reconcile.prune.ObsoleteObjectFinder;
+import io.qonnect.kb.application.manifest.ObjectReplacement;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.record.Json;
 import java.util.List;
@@ -75,7 +75,7 @@ public final class ObjectReplacer {
     /** Returns whether old and new pods of a workload must not run at the same time. */
     boolean forbidsPodOverlap(ObjectRef ref, Command command) {
         boolean claims = ObsoleteObjectFinder.hasClaims(editor.entry()) && ObsoleteObjectFinder.isWorkload(ref);
-        return ObjectReplacement.mustNotOverlap(ref.kind(), command.heard() != null, claims);
+        return ObjectReplacement.mustNotOverlap(ref.kind(), command.lastReport() != null, claims);
     }
 
     /**

@@ -3,7 +3,6 @@ package io.qonnect.agent.kubernetes.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
-import io.qonnect.agent.kubernetes.watch.ListWatch;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -55,7 +54,7 @@ class KubeClientsTest {
                 .client()
                 .readTimeoutMillis();
 
-        assertThat(millis).isGreaterThan(ListWatch.WATCH_DURATION.toMillis()).isLessThan(600_000);
+        assertThat(millis).isGreaterThan(KubeClients.WATCH_DURATION.toMillis()).isLessThan(600_000);
     }
 
     /** A busy server queues a request for up to 15 s before it refuses the request. */

@@ -2,7 +2,7 @@ package io.qonnect.agent.reconcile.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.qonnect.agent.reconcile.CommandOutcome.Phase;
+import io.qonnect.agent.reconcile.command.CommandOutcome.Phase;
 import org.junit.jupiter.api.Test;
 
 class ApiFailureTest {

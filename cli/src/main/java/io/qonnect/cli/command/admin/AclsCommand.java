@@ -1,13 +1,13 @@
 package io.qonnect.cli.command.admin;
 
-import io.qonnect.cli.ExitCode;
-import io.qonnect.cli.command.BaseCommand;
+import io.qonnect.cli.command.base.BaseCommand;
 import io.qonnect.cli.command.options.ClusterNameConverter;
+import io.qonnect.cli.console.ExitCode;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.rights.KafkaAcls;
 import io.qonnect.client.rights.KafkaAcls.Role;
-import io.qonnect.client.rights.StrimziUserGenerator;
-import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
+import io.qonnect.client.rights.strimzi.StrimziUserGenerator;
+import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import io.qonnect.kb.name.DnsLabel;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;

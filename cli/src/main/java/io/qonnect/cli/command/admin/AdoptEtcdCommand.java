@@ -1,13 +1,13 @@
 package io.qonnect.cli.command.admin;
 
-import io.qonnect.cli.ExitCode;
-import io.qonnect.cli.command.BaseCommand;
+import io.qonnect.cli.command.base.BaseCommand;
 import io.qonnect.cli.command.options.ConnectionOptions;
+import io.qonnect.cli.console.ExitCode;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.context.FederationContext;
 import io.qonnect.client.etcd.EtcdHttpClient;
 import io.qonnect.client.view.FederationView;
-import io.qonnect.kb.access.etcd.LeaderElectionKeys;
+import io.qonnect.connections.etcd.LeaderElectionKeys;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -63,7 +63,7 @@ public final class AdoptEtcdCommand extends BaseCommand {
             console().data("The base epoch in etcd is " + base + " already; the log ends at epoch " + epoch + ".");
         } else {
             gateway.put(key, Long.toString(epoch));
-            // force a new election: a current leader got its epoch before the base was raised, so that epoch may be too
+            // force a new election: a current lead got its epoch before the base was raised, so that epoch may be too
             // low
             gateway.revokeLeaseOf(LeaderElectionKeys.leader(systemId));
             console()

@@ -1,8 +1,8 @@
 package io.qonnect.cli.command.admin;
 
-import io.qonnect.cli.ExitCode;
-import io.qonnect.cli.command.BaseCommand;
+import io.qonnect.cli.command.base.BaseCommand;
 import io.qonnect.cli.command.options.ConnectionOptions;
+import io.qonnect.cli.console.ExitCode;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.backup.Backup;
 import io.qonnect.client.text.DisplayFormatter;

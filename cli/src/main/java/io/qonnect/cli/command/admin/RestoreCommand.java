@@ -1,10 +1,11 @@
 package io.qonnect.cli.command.admin;
 
-import io.qonnect.cli.ExitCode;
-import io.qonnect.cli.command.BaseCommand;
+import io.qonnect.admission.tenant.TenantDocumentCodec;
+import io.qonnect.cli.command.base.BaseCommand;
 import io.qonnect.cli.command.options.ArgumentParser;
 import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.command.options.ProgressWaiter;
+import io.qonnect.cli.console.ExitCode;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.SuggestedCommandFormatter;
 import io.qonnect.client.backup.Backup;
@@ -18,7 +19,6 @@ import io.qonnect.client.view.OperationProgress;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.record.Json;
-import io.qonnect.kb.tenant.TenantDocumentCodec;
 import io.qonnect.kb.topic.TopicSpec;
 import io.qonnect.kb.topic.Topics;
 import java.io.IOException;

@@ -1,10 +1,10 @@
 package io.qonnect.cli.command.admin;
 
-import io.qonnect.cli.ExitCode;
-import io.qonnect.cli.command.BaseCommand;
+import io.qonnect.cli.command.base.BaseCommand;
 import io.qonnect.cli.command.cluster.ClusterRegistrationStore;
 import io.qonnect.cli.command.options.ArgumentParser;
 import io.qonnect.cli.command.options.ConnectionOptions;
+import io.qonnect.cli.console.ExitCode;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.change.HeldDeletions;
 import io.qonnect.client.kafka.RecordSender;

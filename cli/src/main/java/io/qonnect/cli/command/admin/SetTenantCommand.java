@@ -1,12 +1,12 @@
 package io.qonnect.cli.command.admin;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.qonnect.cli.ExitCode;
-import io.qonnect.cli.command.BaseCommand;
+import io.qonnect.admission.tenant.TenantDocumentCodec;
+import io.qonnect.cli.command.base.BaseCommand;
 import io.qonnect.cli.command.options.ConnectionOptions;
+import io.qonnect.cli.console.ExitCode;
 import io.qonnect.client.view.TenantLimitPredictor;
 import io.qonnect.kb.tenant.Tenant;
-import io.qonnect.kb.tenant.TenantDocumentCodec;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;

@@ -1,9 +1,10 @@
 package io.qonnect.cli.command.admin;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.qonnect.cli.Console;
+import io.qonnect.admission.tenant.TenantDocumentCodec;
 import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.command.options.ProgressWaiter;
+import io.qonnect.cli.console.Console;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.kafka.RecordSender;
 import io.qonnect.client.view.FederationView;
@@ -14,7 +15,6 @@ import io.qonnect.kb.reader.SafeText;
 import io.qonnect.kb.reader.StrictDocumentParser;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.tenant.Tenant;
-import io.qonnect.kb.tenant.TenantDocumentCodec;
 import io.qonnect.kb.topic.Topics;
 import java.time.Duration;
 import java.util.List;

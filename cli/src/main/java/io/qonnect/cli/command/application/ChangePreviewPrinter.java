@@ -1,21 +1,24 @@
 package io.qonnect.cli.command.application;
 
-import io.qonnect.cli.Console;
+import io.qonnect.admission.change.AdmissionResult;
 import io.qonnect.cli.command.options.ConnectionOptions;
+import io.qonnect.cli.console.Console;
 import io.qonnect.client.change.ApplicationChange;
 import io.qonnect.client.change.ApplicationChangeService;
 import io.qonnect.client.change.ChangeWarnings;
 import io.qonnect.client.dryrun.ServerDryRun;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.PublishWarnings;
-import io.qonnect.kb.change.AdmissionResult;
 import java.util.Optional;
 
 /** Prints what a version of an application would do, before it is published. */
 final class ChangePreviewPrinter {
     private ChangePreviewPrinter() {}
 
-    /** Prints where the components would be placed, and everything that would be replaced, removed or taken over. Fails if Intake would refuse the version. */
+    /**
+     * Prints where the components would be placed, and everything that would be replaced, removed or taken over. Fails
+     * if Intake would refuse the version.
+     */
     static void show(
             ConnectionOptions connection, Console console, PublishCommand.Output output, ApplicationChange change) {
         FederationView view = DryRunExecutor.view(connection);
@@ -28,6 +31,6 @@ final class ChangePreviewPrinter {
                 .forEach(console::message);
         answer.replacements().forEach(console::message);
         answer.unlinked().forEach(console::message);
-        ServerDryRun.uncheckedKinds(admitted.wish().wanted().orElseThrow()).ifPresent(console::message);
+        answer.uncheckedKinds().ifPresent(console::message);
     }
 }

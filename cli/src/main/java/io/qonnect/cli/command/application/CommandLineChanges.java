@@ -1,5 +1,9 @@
 package io.qonnect.cli.command.application;
 
+import io.qonnect.admission.change.AdmissionResult;
+import io.qonnect.admission.change.CurrentVersion;
+import io.qonnect.admission.change.GenerationCheck;
+import io.qonnect.admission.change.NamespaceState;
 import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.SuggestedCommandFormatter;
@@ -8,10 +12,6 @@ import io.qonnect.client.change.ApplicationChangeService;
 import io.qonnect.client.kafka.RecordSender;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.FederationView;
-import io.qonnect.kb.change.AdmissionResult;
-import io.qonnect.kb.change.CurrentVersion;
-import io.qonnect.kb.change.GenerationCheck;
-import io.qonnect.kb.change.NamespaceState;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.reader.ErrorCodes;
 import io.qonnect.kb.reader.Problem;
@@ -26,7 +26,9 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Connects the {@link ApplicationChangeService} to the options of a command, and turns its refusals into exit codes. */
+/**
+ * Connects the {@link ApplicationChangeService} to the options of a command, and turns its refusals into exit codes.
+ */
 final class CommandLineChanges implements ApplicationChangeService.Federation {
     private final ConnectionOptions connection;
     private final Optional<FederationView> view;
@@ -78,7 +80,10 @@ final class CommandLineChanges implements ApplicationChangeService.Federation {
                         withCode(read.sentences(), read.problems().get(0).code())));
     }
 
-    /** Returns the failure for a refused change. Its input counts as invalid only if the reason is not who writes or when. */
+    /**
+     * Returns the failure for a refused change. Its input counts as invalid only if the reason is not who writes or
+     * when.
+     */
     static RequestFailed refusal(AppKey application, List<Problem> problems) {
         Problem first = problems.get(0);
         return switch (first.code()) {

@@ -1,13 +1,13 @@
 package io.qonnect.cli.command.application;
 
-import io.qonnect.cli.ExitCode;
-import io.qonnect.cli.command.BaseCommand;
 import io.qonnect.cli.command.admin.TenantPublisher;
+import io.qonnect.cli.command.base.BaseCommand;
 import io.qonnect.cli.command.options.ArgumentParser;
 import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.command.options.KindConverter;
 import io.qonnect.cli.command.options.NamespaceOption;
 import io.qonnect.cli.command.options.WaitOptions;
+import io.qonnect.cli.console.ExitCode;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.change.ApplicationChange;
 import io.qonnect.client.text.DisplayFormatter;

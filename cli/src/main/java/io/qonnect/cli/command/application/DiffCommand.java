@@ -1,9 +1,11 @@
 package io.qonnect.cli.command.application;
 
-import io.qonnect.cli.ExitCode;
-import io.qonnect.cli.command.BaseCommand;
+import io.qonnect.admission.change.AdmissionResult;
+import io.qonnect.admission.change.ChangeRequest;
+import io.qonnect.cli.command.base.BaseCommand;
 import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.command.options.NamespaceOption;
+import io.qonnect.cli.console.ExitCode;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.change.ChangeWarnings;
 import io.qonnect.client.versions.SpecDiffGenerator;
@@ -12,8 +14,6 @@ import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.TenantLimitPredictor;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.Wish;
-import io.qonnect.kb.change.AdmissionResult;
-import io.qonnect.kb.change.ChangeRequest;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.record.ChangeHeaders;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.qonnect.cli.command.application;
 
-import io.qonnect.cli.Console;
 import io.qonnect.cli.command.options.ConnectionOptions;
+import io.qonnect.cli.console.Console;
 import io.qonnect.cli.page.DryRunFormatter;
 import io.qonnect.client.dryrun.DryRunSnapshot;
 import io.qonnect.client.kafka.TopicFollower;

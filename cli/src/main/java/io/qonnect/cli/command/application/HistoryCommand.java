@@ -1,9 +1,9 @@
 package io.qonnect.cli.command.application;
 
-import io.qonnect.cli.ExitCode;
-import io.qonnect.cli.command.BaseCommand;
+import io.qonnect.cli.command.base.BaseCommand;
 import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.command.options.NamespaceOption;
+import io.qonnect.cli.console.ExitCode;
 import io.qonnect.cli.page.VersionHistoryFormatter;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.versions.HistoryEntry;

@@ -1,6 +1,6 @@
 package io.qonnect.cli.command.application;
 
-import io.qonnect.cli.ExitCode;
+import io.qonnect.cli.console.ExitCode;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.order.OperatorOrder;

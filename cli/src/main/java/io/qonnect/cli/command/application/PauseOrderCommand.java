@@ -1,6 +1,6 @@
 package io.qonnect.cli.command.application;
 
-import io.qonnect.cli.command.BaseCommand;
+import io.qonnect.cli.command.base.BaseCommand;
 import io.qonnect.cli.command.options.ArgumentParser;
 import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.command.options.NamespaceOption;
@@ -39,7 +39,10 @@ abstract class PauseOrderCommand extends BaseCommand {
     @Mixin
     ConnectionOptions connection = new ConnectionOptions();
 
-    /** Sends the order unless the application is in that state already, and returns the application once the order is in effect. */
+    /**
+     * Sends the order unless the application is in that state already, and returns the application once the order is in
+     * effect.
+     */
     final AppKey order(OperatorOrder.Kind kind) {
         Duration limit = ArgumentParser.parseDuration("--timeout", timeout);
         AppKey key = namespace.app(name);

@@ -1,9 +1,9 @@
 package io.qonnect.cli.command.application;
 
-import io.qonnect.cli.ExitCode;
-import io.qonnect.cli.command.BaseCommand;
+import io.qonnect.cli.command.base.BaseCommand;
 import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.command.options.WaitOptions;
+import io.qonnect.cli.console.ExitCode;
 import io.qonnect.cli.page.PlacementExplanationFormatter;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.change.ApplicationChange;
@@ -13,11 +13,11 @@ import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.PublishWarnings;
 import io.qonnect.client.view.QualifiedNames;
+import io.qonnect.client.view.UnroutedCallDetector;
 import io.qonnect.kb.application.FormatConversion;
 import io.qonnect.kb.reader.Problem;
 import io.qonnect.kb.record.ExpectedGeneration;
 import io.qonnect.kb.topic.Topics;
-import io.qonnect.planner.connectivity.UnroutedCallDetector;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -119,7 +119,7 @@ public final class PublishCommand extends BaseCommand {
                 published.application(), published.bytes(), takeOver.headers().expecting(expected));
         if (dryRun == DryRun.server) {
             ChangePreviewPrinter.show(connection, console(), output, change);
-            notPublished("Nothing was published.");
+            sayNotPublished("Nothing was published.");
             return ExitCode.OK;
         }
         // only the agents' reports say whether a claim would get the data of a deleted one
@@ -137,7 +137,7 @@ public final class PublishCommand extends BaseCommand {
                 .publish(change);
     }
 
-    private void notPublished(String sentence) {
+    private void sayNotPublished(String sentence) {
         console().message(sentence);
         if (!input.isStandardInput()) {
             console().suggestNext("publish -f " + input.toArguments() + " --wait");
@@ -165,6 +165,6 @@ public final class PublishCommand extends BaseCommand {
                                 + ", "
                                 + published.bytes().length + " bytes");
         }
-        notPublished("Not published: it would go to " + Topics.SPECS + " under the key " + key + ".");
+        sayNotPublished("Not published: it would go to " + Topics.SPECS + " under the key " + key + ".");
     }
 }

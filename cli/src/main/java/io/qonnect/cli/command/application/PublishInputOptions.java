@@ -1,8 +1,8 @@
 package io.qonnect.cli.command.application;
 
-import io.qonnect.cli.Console;
 import io.qonnect.cli.command.options.ArgumentParser;
 import io.qonnect.cli.command.options.ConnectionOptions;
+import io.qonnect.cli.console.Console;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.SuggestedCommandFormatter;
 import io.qonnect.client.publish.ApplicationFileReader;
@@ -10,12 +10,12 @@ import io.qonnect.client.publish.ApplicationFileReader.PreparedApplication;
 import io.qonnect.client.publish.ClassifiedInputPath;
 import io.qonnect.client.publish.ClassifiedInputPath.InputType;
 import io.qonnect.client.publish.ExcludedKindFilter;
-import io.qonnect.client.publish.HelmHookFilter;
 import io.qonnect.client.publish.InputProblemFormatter;
 import io.qonnect.client.publish.ManifestApplicationFactory;
 import io.qonnect.client.publish.ManifestBundle;
-import io.qonnect.client.publish.rendering.Chart;
-import io.qonnect.client.publish.rendering.HelmTargetCluster;
+import io.qonnect.client.publish.helm.Chart;
+import io.qonnect.client.publish.helm.HelmHookFilter;
+import io.qonnect.client.publish.helm.HelmTargetCluster;
 import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.reader.ReadResult;

@@ -1,10 +1,11 @@
 package io.qonnect.cli.command.application;
 
-import io.qonnect.cli.ExitCode;
-import io.qonnect.cli.command.BaseCommand;
+import io.qonnect.admission.change.AdmissionResult;
+import io.qonnect.cli.command.base.BaseCommand;
 import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.command.options.NamespaceOption;
 import io.qonnect.cli.command.options.WaitOptions;
+import io.qonnect.cli.console.ExitCode;
 import io.qonnect.client.change.ApplicationChange;
 import io.qonnect.client.versions.ApplicationVersionCollector;
 import io.qonnect.client.versions.Rollback;
@@ -13,7 +14,6 @@ import io.qonnect.client.versions.VersionHistory;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.TenantLimitPredictor;
 import io.qonnect.kb.application.Application;
-import io.qonnect.kb.change.AdmissionResult;
 import io.qonnect.kb.name.AppKey;
 import java.util.Objects;
 import java.util.Optional;

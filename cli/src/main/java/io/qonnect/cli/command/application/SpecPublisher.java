@@ -1,10 +1,11 @@
 package io.qonnect.cli.command.application;
 
-import io.qonnect.cli.Console;
-import io.qonnect.cli.ExitCode;
+import io.qonnect.admission.change.AdmissionResult;
 import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.command.options.ProgressWaiter;
 import io.qonnect.cli.command.options.WaitOptions;
+import io.qonnect.cli.console.Console;
+import io.qonnect.cli.console.ExitCode;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.change.ApplicationChange;
 import io.qonnect.client.change.SentChange;
@@ -13,7 +14,6 @@ import io.qonnect.client.view.ChangeVerdict;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.OperationProgress;
 import io.qonnect.client.view.QualifiedNames;
-import io.qonnect.kb.change.AdmissionResult;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.record.DeadLetter;
 import io.qonnect.kb.topic.Topics;
@@ -50,7 +50,9 @@ final class SpecPublisher {
         this.nameOnly = nameOnly;
     }
 
-    /** Checks a version, prints what it would delete, disconnect or take over, and publishes it. Returns the exit code. */
+    /**
+     * Checks a version, prints what it would delete, disconnect or take over, and publishes it. Returns the exit code.
+     */
     int publish(ApplicationChange change) {
         return publish(change, changes.require(change));
     }
@@ -68,7 +70,7 @@ final class SpecPublisher {
                         .filter(wish -> wish.hash().equals(admitted.wish().hash()))
                         .isPresent());
         SentChange sent = changes.service().send(change);
-        sent(key, DisplayFormatter.app(key) + " published: " + position(sent) + " = generation " + sent.offset());
+        reportSent(key, DisplayFormatter.app(key) + " published: " + position(sent) + " = generation " + sent.offset());
         if (!waiting.waits()) {
             console.suggestNext("get components " + DisplayFormatter.app(key) + " -w");
             return ExitCode.OK;
@@ -128,7 +130,7 @@ final class SpecPublisher {
             AppKey key = deletion.key();
             SentChange at = changes.service().send(deletion);
             sent.put(key, at.offset());
-            sent(key, DisplayFormatter.app(key) + " deleted: " + position(at));
+            reportSent(key, DisplayFormatter.app(key) + " deleted: " + position(at));
             if (!waiting.waits()) {
                 changes.read(view -> OperationProgress.blockedRemovals(view, key))
                         .forEach(this::printResult);
@@ -148,7 +150,7 @@ final class SpecPublisher {
     /** Fails before anything is sent if the command is to wait but the Kafka user may not read. */
     private void refuseWaitingWithoutRights() {
         if (waiting.waits()) {
-            var unused = connection.view();
+            connection.requireReadAccess();
         }
     }
 
@@ -162,7 +164,7 @@ final class SpecPublisher {
         return ProgressWaiter.exitCode(end.outcome());
     }
 
-    private void sent(AppKey key, String sentence) {
+    private void reportSent(AppKey key, String sentence) {
         printResult(sentence);
         if (nameOnly) {
             console.data(QualifiedNames.application(key));

@@ -2,7 +2,7 @@ package io.qonnect.cli.command.cluster;
 
 import io.qonnect.client.SuggestedCommandFormatter;
 import io.qonnect.client.rights.AgentRbacManifests;
-import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
+import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import io.qonnect.kb.link.ConnectivityDriverType;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -10,7 +10,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The instructions that {@code qonnect join} prints for starting a cluster's agent. They pass on the leader's set of
+ * The instructions that {@code qonnect join} prints for starting a cluster's agent. They pass on the lead's set of
  * timeouts ({@code QONNECT_PROFILE}), because with other timeouts the cluster could be declared lost between two
  * heartbeats.
  */

@@ -1,7 +1,7 @@
 package io.qonnect.cli.command.cluster;
 
-import io.qonnect.cli.Spinner;
 import io.qonnect.cli.command.options.ConnectionOptions;
+import io.qonnect.cli.console.Spinner;
 import io.qonnect.client.kafka.RecordSender;
 import io.qonnect.client.kafka.RegistrationWriter;
 import io.qonnect.kb.cluster.ClusterRegistration;

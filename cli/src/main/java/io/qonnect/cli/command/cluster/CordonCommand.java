@@ -1,9 +1,9 @@
 package io.qonnect.cli.command.cluster;
 
-import io.qonnect.cli.ExitCode;
-import io.qonnect.cli.command.BaseCommand;
+import io.qonnect.cli.command.base.BaseCommand;
 import io.qonnect.cli.command.options.ClusterNameConverter;
 import io.qonnect.cli.command.options.ConnectionOptions;
+import io.qonnect.cli.console.ExitCode;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

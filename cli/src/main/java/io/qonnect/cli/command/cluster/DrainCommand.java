@@ -1,6 +1,6 @@
 package io.qonnect.cli.command.cluster;
 
-import io.qonnect.cli.command.BaseCommand;
+import io.qonnect.cli.command.base.BaseCommand;
 import io.qonnect.cli.command.options.ClusterNameConverter;
 import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.command.options.ProgressWaiter;

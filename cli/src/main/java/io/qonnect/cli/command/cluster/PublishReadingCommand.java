@@ -1,9 +1,9 @@
 package io.qonnect.cli.command.cluster;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.qonnect.cli.ExitCode;
-import io.qonnect.cli.command.BaseCommand;
+import io.qonnect.cli.command.base.BaseCommand;
 import io.qonnect.cli.command.options.ConnectionOptions;
+import io.qonnect.cli.console.ExitCode;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.kafka.RecordSender;
 import io.qonnect.client.publish.MetricReadingWarnings;

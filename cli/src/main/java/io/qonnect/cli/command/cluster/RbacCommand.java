@@ -1,7 +1,7 @@
 package io.qonnect.cli.command.cluster;
 
-import io.qonnect.cli.ExitCode;
-import io.qonnect.cli.command.BaseCommand;
+import io.qonnect.cli.command.base.BaseCommand;
+import io.qonnect.cli.console.ExitCode;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.rights.AgentRbacManifests;
 import io.qonnect.kb.link.ConnectivityDriverType;

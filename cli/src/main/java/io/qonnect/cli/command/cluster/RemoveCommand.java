@@ -1,11 +1,11 @@
 package io.qonnect.cli.command.cluster;
 
-import io.qonnect.cli.ExitCode;
-import io.qonnect.cli.command.BaseCommand;
+import io.qonnect.cli.command.base.BaseCommand;
 import io.qonnect.cli.command.options.ArgumentParser;
 import io.qonnect.cli.command.options.ClusterNameConverter;
 import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.command.options.ProgressWaiter;
+import io.qonnect.cli.console.ExitCode;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.kafka.RegistrationWriter;
 import io.qonnect.client.view.ClusterDrainStatus;

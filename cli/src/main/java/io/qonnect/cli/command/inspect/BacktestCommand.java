@@ -1,8 +1,8 @@
 package io.qonnect.cli.command.inspect;
 
-import io.qonnect.cli.ExitCode;
-import io.qonnect.cli.command.BaseCommand;
+import io.qonnect.cli.command.base.BaseCommand;
 import io.qonnect.cli.command.options.ArgumentParser;
+import io.qonnect.cli.console.ExitCode;
 import io.qonnect.cli.page.BacktestFormatter;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.backtest.Backtest;
@@ -12,9 +12,9 @@ import io.qonnect.client.backtest.csv.InvalidSeriesException;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.kb.cluster.Metric;
 import io.qonnect.kb.quantity.Amount;
-import io.qonnect.kb.quantity.LenientMetricValueParser;
 import io.qonnect.kb.quantity.ParsedQuantity;
 import io.qonnect.kb.reader.SafeText;
+import io.qonnect.kb.reading.LenientMetricValueParser;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

@@ -1,12 +1,12 @@
 package io.qonnect.cli.command.inspect;
 
-import io.qonnect.cli.ExitCode;
-import io.qonnect.cli.command.BaseCommand;
+import io.qonnect.cli.command.base.BaseCommand;
 import io.qonnect.cli.command.options.ArgumentParser;
 import io.qonnect.cli.command.options.ClusterNameConverter;
 import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.command.options.KindConverter;
 import io.qonnect.cli.command.options.NamespaceOption;
+import io.qonnect.cli.console.ExitCode;
 import io.qonnect.cli.page.AppDescriptionFormatter;
 import io.qonnect.cli.page.ClusterDescriptionFormatter;
 import io.qonnect.client.RequestFailed;

@@ -1,9 +1,9 @@
 package io.qonnect.cli.command.inspect;
 
-import io.qonnect.cli.ExitCode;
-import io.qonnect.cli.command.BaseCommand;
+import io.qonnect.cli.command.base.BaseCommand;
 import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.command.options.EtcdOption;
+import io.qonnect.cli.console.ExitCode;
 import io.qonnect.cli.page.DiagnosisFormatter;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.doctor.Diagnosis;
@@ -12,7 +12,7 @@ import io.qonnect.client.kafka.BootstrapServerProbe;
 import io.qonnect.client.kafka.KafkaInspector;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.FederationView;
-import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
+import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import java.time.Clock;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,8 +36,7 @@ import picocli.CommandLine.Option;
         })
 public final class DoctorCommand extends BaseCommand {
     /**
-     * The installation id under which the leader's keys are looked up in etcd, if the {@code decisions} topic names
-     * none.
+     * The installation id under which the lead's keys are looked up in etcd, if the {@code decisions} topic names none.
      */
     private static final String DEFAULT_SYSTEM_ID = "qonnect";
 

@@ -1,10 +1,10 @@
 package io.qonnect.cli.command.inspect;
 
-import io.qonnect.cli.ExitCode;
-import io.qonnect.cli.command.BaseCommand;
+import io.qonnect.cli.command.base.BaseCommand;
 import io.qonnect.cli.command.options.ArgumentParser;
 import io.qonnect.cli.command.options.ClusterNameConverter;
 import io.qonnect.cli.command.options.ConnectionOptions;
+import io.qonnect.cli.console.ExitCode;
 import io.qonnect.cli.page.EventLineFormatter;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.kafka.TopicFollower;

@@ -1,10 +1,10 @@
 package io.qonnect.cli.command.inspect;
 
-import io.qonnect.cli.Console;
-import io.qonnect.cli.ExitCode;
-import io.qonnect.cli.command.BaseCommand;
+import io.qonnect.cli.command.base.BaseCommand;
 import io.qonnect.cli.command.options.ArgumentParser;
 import io.qonnect.cli.command.options.ConnectionOptions;
+import io.qonnect.cli.console.Console;
+import io.qonnect.cli.console.ExitCode;
 import io.qonnect.cli.page.PlacementExplanationFormatter;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.text.DisplayFormatter;

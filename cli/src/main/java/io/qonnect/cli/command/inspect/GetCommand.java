@@ -1,14 +1,14 @@
 package io.qonnect.cli.command.inspect;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.qonnect.cli.Console;
-import io.qonnect.cli.ExitCode;
-import io.qonnect.cli.command.BaseCommand;
+import io.qonnect.cli.command.base.BaseCommand;
 import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.command.options.ConnectionOptions.ViewTopic;
 import io.qonnect.cli.command.options.EtcdOption;
 import io.qonnect.cli.command.options.KindConverter;
 import io.qonnect.cli.command.options.NamespaceOption;
+import io.qonnect.cli.console.Console;
+import io.qonnect.cli.console.ExitCode;
 import io.qonnect.cli.page.ResourceListing;
 import io.qonnect.cli.page.ResourceListings;
 import io.qonnect.cli.render.Table;
@@ -93,7 +93,7 @@ public final class GetCommand extends BaseCommand {
 
     private List<String> names = List.of();
 
-    /** The reason why the present leader is unknown; empty when it is known. */
+    /** The reason why the present lead is unknown; empty when it is known. */
     private String whyUnknown = "";
 
     @Option(
@@ -182,8 +182,8 @@ public final class GetCommand extends BaseCommand {
     }
 
     /**
-     * Asks etcd for the current leader's epoch. Returns 0 if nobody leads, and null if etcd cannot be asked or there
-     * has never been a leader.
+     * Asks etcd for the current lead's epoch. Returns 0 if nobody leads, and null if etcd cannot be asked or there has
+     * never been a lead.
      */
     private @Nullable Long leaseEpoch(FederationView view) {
         Optional<String> systemId = view.decisionState().systemId();

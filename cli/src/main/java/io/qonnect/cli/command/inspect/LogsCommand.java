@@ -1,9 +1,9 @@
 package io.qonnect.cli.command.inspect;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.qonnect.cli.ExitCode;
-import io.qonnect.cli.command.BaseCommand;
+import io.qonnect.cli.command.base.BaseCommand;
 import io.qonnect.cli.command.options.ConnectionOptions;
+import io.qonnect.cli.console.ExitCode;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.context.FederationContext;
 import java.io.BufferedReader;

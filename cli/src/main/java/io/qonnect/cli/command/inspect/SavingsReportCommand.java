@@ -1,17 +1,17 @@
 package io.qonnect.cli.command.inspect;
 
-import io.qonnect.cli.Console;
-import io.qonnect.cli.ExitCode;
-import io.qonnect.cli.Spinner;
-import io.qonnect.cli.command.BaseCommand;
+import io.qonnect.cli.command.base.BaseCommand;
 import io.qonnect.cli.command.options.ArgumentParser;
 import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.command.options.NamespaceOption;
+import io.qonnect.cli.console.Console;
+import io.qonnect.cli.console.ExitCode;
+import io.qonnect.cli.console.Spinner;
 import io.qonnect.cli.page.SavingsReportFormatter;
 import io.qonnect.client.history.Savings;
 import io.qonnect.client.kafka.UsageHistoryReader;
 import io.qonnect.client.text.DisplayFormatter;
-import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
+import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.reader.SafeText;
 import java.time.Duration;

@@ -1,11 +1,11 @@
 package io.qonnect.cli.command.inspect;
 
-import io.qonnect.cli.ExitCode;
-import io.qonnect.cli.Spinner;
-import io.qonnect.cli.command.BaseCommand;
 import io.qonnect.cli.command.application.DryRunExecutor;
+import io.qonnect.cli.command.base.BaseCommand;
 import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.command.options.NamespaceOption;
+import io.qonnect.cli.console.ExitCode;
+import io.qonnect.cli.console.Spinner;
 import io.qonnect.cli.page.WhatIfAnswerFormatter;
 import io.qonnect.client.dryrun.DryRunSnapshot;
 import io.qonnect.client.text.DisplayFormatter;

@@ -1,7 +1,7 @@
 package io.qonnect.cli.command.options;
 
-import io.qonnect.cli.Console;
-import io.qonnect.cli.Spinner;
+import io.qonnect.cli.console.Console;
+import io.qonnect.cli.console.Spinner;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.context.FederationContext;
 import io.qonnect.client.kafka.BootstrapServerProbe;
@@ -13,7 +13,7 @@ import io.qonnect.client.versions.ApplicationVersionCollector;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.LatestDecisionFilter;
 import io.qonnect.client.view.TopicRecord;
-import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
+import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.record.AuthorNameSanitizer;
 import io.qonnect.kb.record.ProductVersion;
@@ -249,7 +249,7 @@ public final class ConnectionOptions {
      * Returns the newest version of an application, including one that still waits for validation in the {@code specs}
      * topic.
      *
-     * @param view contains the accepted application versions
+     * @param view contains the accepted wishes
      */
     public NewestSpecFinder.NewestSpec newest(FederationView view, AppKey application) {
         List<TopicRecord> inbox = new ArrayList<>();
@@ -326,5 +326,10 @@ public final class ConnectionOptions {
             }
         }
         return Optional.of(view);
+    }
+
+    /** Fails if the Kafka user may not read the state of the federation. */
+    public void requireReadAccess() {
+        view();
     }
 }

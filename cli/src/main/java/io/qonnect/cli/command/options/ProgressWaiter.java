@@ -1,8 +1,8 @@
 package io.qonnect.cli.command.options;
 
-import io.qonnect.cli.Console;
-import io.qonnect.cli.ExitCode;
-import io.qonnect.cli.Spinner;
+import io.qonnect.cli.console.Console;
+import io.qonnect.cli.console.ExitCode;
+import io.qonnect.cli.console.Spinner;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.kafka.TopicFollower;
 import io.qonnect.client.text.DisplayFormatter;

@@ -2,9 +2,9 @@ package io.qonnect.cli.command.application;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.qonnect.cli.ExitCode;
 import io.qonnect.cli.Main;
-import io.qonnect.kb.kubernetes.SecretValueRedactor;
+import io.qonnect.cli.console.ExitCode;
+import io.qonnect.kb.application.manifest.SecretValueRedactor;
 import io.qonnect.kb.record.Json;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -63,7 +63,8 @@ class RemoveCommandTest {
     private static Decision retired() {
         Copy copy = Copy.builder("details", "fog-cost", CopyState.Retired, new Stamp(5, 1))
                 .generation(1)
-                .size(1, Resources.ZERO)
+                .replicas(1)
+                .request(Resources.ZERO)
                 .reason("it moved")
                 .build();
         return Bookinfo.decision(copy);

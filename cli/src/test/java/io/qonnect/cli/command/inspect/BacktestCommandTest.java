@@ -3,8 +3,8 @@ package io.qonnect.cli.command.inspect;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.qonnect.cli.ExitCode;
 import io.qonnect.cli.Main;
+import io.qonnect.cli.console.ExitCode;
 import io.qonnect.kb.record.Json;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -84,7 +84,8 @@ class GetCommandTest {
     private static Decision decision() {
         Copy copy = Copy.builder("details", "fog-cost", CopyState.Serving, new Stamp(5, 1))
                 .generation(1)
-                .size(1, Resources.ZERO)
+                .replicas(1)
+                .request(Resources.ZERO)
                 .build();
         return Bookinfo.decision(copy);
     }

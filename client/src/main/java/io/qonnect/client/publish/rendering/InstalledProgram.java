@@ -17,21 +17,21 @@ import java.util.concurrent.CompletableFuture;
  * @param name name of the executable
  * @param guide address of the installation guide
  */
-record InstalledProgram(String name, String guide) {
+public record InstalledProgram(String name, String guide) {
     /**
      * The output of a run.
      *
      * @param output the text on standard output
      * @param remarks the lines on standard error
      */
-    record ProgramOutput(String output, List<String> remarks) {}
+    public record ProgramOutput(String output, List<String> remarks) {}
 
     /**
      * Runs the program and waits until it ends.
      *
      * @param input name of the chart or Kustomization that is rendered, for error messages
      */
-    ProgramOutput run(String input, List<String> arguments) {
+    public ProgramOutput run(String input, List<String> arguments) {
         List<String> command = new ArrayList<>(List.of(name));
         command.addAll(arguments);
         Process process;

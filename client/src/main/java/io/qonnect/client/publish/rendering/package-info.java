@@ -1,4 +1,4 @@
-/** Renders charts and Kustomizations to manifests with the user's {@code helm} and {@code kubectl}. */
+/** Runs the programs that render manifests. */
 @NullMarked
 package io.qonnect.client.publish.rendering;
 

@@ -5,6 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.qonnect.client.RequestFailed;
+import io.qonnect.client.publish.helm.Chart;
+import io.qonnect.client.publish.helm.HelmCapabilities;
+import io.qonnect.client.publish.helm.HelmTargetCluster;
+import io.qonnect.client.publish.kustomize.KustomizationRenderer;
 import io.qonnect.kb.name.AppKey;
 import java.io.File;
 import java.io.IOException;

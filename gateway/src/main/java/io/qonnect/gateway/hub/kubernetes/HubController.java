@@ -10,13 +10,13 @@ import io.kubernetes.client.informer.impl.DefaultSharedIndexInformer;
 import io.kubernetes.client.openapi.ApiClient;
 import io.kubernetes.client.util.ClientBuilder;
 import io.kubernetes.client.util.KubeConfig;
+import io.qonnect.connections.LogThrottle;
 import io.qonnect.gateway.api.UserChangeWriter;
 import io.qonnect.gateway.hub.ApplicationResourceReconciler;
 import io.qonnect.gateway.hub.HubApi;
 import io.qonnect.gateway.hub.HubSettings;
 import io.qonnect.gateway.hub.kubernetes.ApplicationListerWatcher.Item;
 import io.qonnect.gateway.model.FederationModel;
-import io.qonnect.kb.access.LogThrottle;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.DnsLabel;
 import java.io.IOException;
@@ -33,8 +33,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the {@link ApplicationResourceReconciler} whenever a resource or its application changes. Every gateway replica watches the
- * resources, but only the elected leader reconciles them.
+ * Runs the {@link ApplicationResourceReconciler} whenever a resource or its application changes. Every gateway replica
+ * watches the resources, but only the elected leader reconciles them.
  */
 public final class HubController implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(HubController.class);

@@ -1,7 +1,7 @@
 package io.qonnect.gateway.vertx.login;
 
+import io.qonnect.connections.LogThrottle;
 import io.qonnect.gateway.kubernetes.AccessReviewClient;
-import io.qonnect.kb.access.LogThrottle;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClient;

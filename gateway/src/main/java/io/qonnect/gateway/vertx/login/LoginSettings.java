@@ -1,8 +1,8 @@
 package io.qonnect.gateway.vertx.login;
 
-import io.qonnect.kb.access.EnvironmentReader;
-import io.qonnect.kb.access.PemLoader;
-import io.qonnect.kb.access.TextFileReader;
+import io.qonnect.connections.EnvironmentReader;
+import io.qonnect.connections.PemLoader;
+import io.qonnect.connections.TextFileReader;
 import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.net.TrustOptions;
 import java.io.IOException;

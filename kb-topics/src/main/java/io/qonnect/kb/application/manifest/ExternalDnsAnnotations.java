@@ -32,12 +32,9 @@ public final class ExternalDnsAnnotations {
 
     private ExternalDnsAnnotations() {}
 
-    /**
-     * Makes external-dns ignore an entry point object, by annotating the object with the name of a different
-     * controller.
-     */
+    /** Makes external-dns ignore an entry object, by annotating the object with the name of a different controller. */
     public static void hide(ObjectNode object) {
-        if (EntryPointObjectFinder.isEntryPoint(object)) {
+        if (EntryObjectFinder.isEntryPoint(object)) {
             PREFIXES.forEach(
                     prefix -> object.withObject("/metadata/annotations").put(prefix + "controller", "qonnect"));
         }
@@ -49,7 +46,7 @@ public final class ExternalDnsAnnotations {
      */
     public static Duration propagationTime(List<JsonNode> manifests) {
         return manifests.stream()
-                .filter(EntryPointObjectFinder::isEntryPoint)
+                .filter(EntryObjectFinder::isEntryPoint)
                 .flatMap(object -> timeToLive(object).stream())
                 .max(Comparator.naturalOrder())
                 .orElse(DEFAULT_TTL)

@@ -4,9 +4,9 @@ import io.qonnect.kb.cluster.Fact;
 import io.qonnect.kb.cluster.FactState;
 import io.qonnect.kb.cluster.Metric;
 import io.qonnect.kb.quantity.Amount;
-import io.qonnect.kb.quantity.LenientMetricValueParser;
 import io.qonnect.kb.quantity.ParsedQuantity;
 import io.qonnect.kb.quantity.PriceUnitParser;
+import io.qonnect.kb.reading.LenientMetricValueParser;
 import java.util.List;
 import java.util.Map;
 

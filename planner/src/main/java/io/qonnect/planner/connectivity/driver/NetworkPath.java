@@ -1,6 +1,7 @@
 package io.qonnect.planner.connectivity.driver;
 
 import io.qonnect.kb.link.Endpoint;
+import io.qonnect.kb.link.IpAddressParser;
 import io.qonnect.kb.link.ServiceEndpoints;
 import io.qonnect.kb.link.ServiceExposureMode;
 import io.qonnect.kb.link.ServiceRoute;
@@ -52,11 +53,11 @@ public enum NetworkPath {
      */
     public List<Endpoint> endpoints(ServiceEndpoints reported, ClusterNetwork to) {
         String gateway = to.gateway();
-        boolean translated = this == NODE_PORTS && gateway != null && IpAddressCheck.isUsable(gateway);
+        boolean translated = this == NODE_PORTS && gateway != null && IpAddressParser.isRemoteAddress(gateway);
         return (isExposed() ? reported.exposed() : reported.pods())
                 .stream()
                         .map(endpoint -> translated && gateway != null ? endpoint.at(gateway) : endpoint)
-                        .filter(endpoint -> IpAddressCheck.isUsable(endpoint.address()))
+                        .filter(endpoint -> IpAddressParser.isRemoteAddress(endpoint.address()))
                         .distinct()
                         .toList();
     }

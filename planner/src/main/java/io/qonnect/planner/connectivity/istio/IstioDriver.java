@@ -4,13 +4,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.kb.link.Endpoint;
 import io.qonnect.kb.link.ExportedPort;
+import io.qonnect.kb.link.IpAddressParser;
 import io.qonnect.kb.link.LinkLabels;
 import io.qonnect.kb.link.LinkObjectKind;
 import io.qonnect.kb.link.Links;
 import io.qonnect.planner.connectivity.driver.ClusterNetwork;
 import io.qonnect.planner.connectivity.driver.ConnectivityDriver;
 import io.qonnect.planner.connectivity.driver.ExportedServiceRenderer;
-import io.qonnect.planner.connectivity.driver.IpAddressCheck;
 import io.qonnect.planner.connectivity.driver.NetworkPath;
 import io.qonnect.planner.connectivity.driver.ProvidedService;
 import io.qonnect.planner.connectivity.driver.ServiceLink;
@@ -121,7 +121,7 @@ public final class IstioDriver implements ConnectivityDriver {
         ObjectNode spec = gateway.putObject("spec").put("gatewayClassName", "istio-remote");
         spec.putArray("addresses")
                 .addObject()
-                .put("type", IpAddressCheck.isUsable(address) ? "IPAddress" : "Hostname")
+                .put("type", IpAddressParser.isRemoteAddress(address) ? "IPAddress" : "Hostname")
                 .put("value", address);
         spec.putArray("listeners")
                 .addObject()

@@ -11,6 +11,7 @@ import io.qonnect.kb.decision.RetainedVolumeClaims;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.report.BuiltImage;
 import io.qonnect.kb.report.ReportPosition;
+import io.qonnect.planner.copies.input.StrayCopy;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -29,36 +30,36 @@ public final class CopyDraft {
 
     public final String component;
     public final String cluster;
-    public CopyState state;
-    public long generation;
-    public int replicas;
-    Resources request;
-    public List<ProviderBinding> bindings;
-    public String reason;
+    private CopyState state;
+    private long generation;
+    private int replicas;
+    private Resources request;
+    private List<ProviderBinding> bindings;
+    private String reason;
 
     /**
      * How long the pods may take to terminate once the cluster's watchdog stops them. Null unless the copy is known to
      * be exclusive (limited to one cluster at a time). See {@link Copy#graceSeconds()}.
      */
-    public @Nullable Integer graceSeconds;
+    private @Nullable Integer graceSeconds;
 
     /**
      * Position of the cluster's newest report when the copy got its latest command. Null unless the copy is exclusive
-     * (limited to one cluster at a time). See {@link Copy#heard()}.
+     * (limited to one cluster at a time). See {@link Copy#lastReport()}.
      */
-    public @Nullable ReportPosition position;
+    private @Nullable ReportPosition lastReport;
 
     /**
-     * Whether external-dns must ignore this copy of an entry point, because another copy holds the DNS name. See
+     * Whether external-dns must ignore this copy of an entry, because another copy holds the DNS name. See
      * {@link Copy#unannounced()}.
      */
-    public boolean unannounced;
+    private boolean unannounced;
 
     /**
      * Container images that were already built for this component, and that this copy may reuse instead of building
      * them again. See {@link Copy#images()}.
      */
-    public List<BuiltImage> images = List.of();
+    private List<BuiltImage> images = List.of();
 
     /** Names of the CronJobs that must start no run in this copy. See {@link CronJobHandover#suspended()}. */
     private final Set<String> suspended = new TreeSet<>();
@@ -69,8 +70,10 @@ public final class CopyDraft {
      */
     private final Map<String, Instant> lastRuns = new TreeMap<>();
 
-    /** Whether the copy is retired because its component was removed, rather than moved. See {@link Copy#forGood()}. */
-    private boolean forGood;
+    /**
+     * Whether the copy is retired because its component was removed, rather than moved. See {@link Copy#permanent()}.
+     */
+    private boolean permanent;
 
     private boolean restarted;
 
@@ -81,19 +84,19 @@ public final class CopyDraft {
     private boolean stray;
 
     /** See {@link Copy#claims()}. */
-    public boolean claims;
+    private boolean claims;
 
     /** See {@link Copy#usedClaims()}. */
-    public List<String> usedClaims = List.of();
+    private List<String> usedClaims = List.of();
 
     /** See {@link Copy#paused()}. */
-    public boolean paused;
+    private boolean paused;
 
     /** See {@link Copy#jobs()}. */
-    public @Nullable String jobs;
+    private @Nullable String jobs;
 
     /** See {@link CronJobHandover#byHand()}. */
-    public List<String> suspendedByHand = List.of();
+    private List<String> suspendedByHand = List.of();
 
     CopyDraft(Copy copy) {
         before = copy;
@@ -106,8 +109,8 @@ public final class CopyDraft {
         bindings = copy.bindings();
         reason = copy.reason();
         graceSeconds = copy.graceSeconds();
-        position = copy.heard();
-        forGood = copy.forGood();
+        lastReport = copy.lastReport();
+        permanent = copy.permanent();
         claims = copy.claims();
         stray = copy.stray();
         unannounced = copy.unannounced();
@@ -156,14 +159,14 @@ public final class CopyDraft {
         request = Resources.ZERO;
         bindings = List.of();
         reason = why;
-        forGood = true;
+        permanent = true;
     }
 
     /**
      * Creates a Retired copy for a stray copy, which runs although no decision placed it.
      *
-     * @param notInSpec whether no application spec names the component; the copy's data is then kept, because somebody
-     *     may have restored the data on purpose
+     * @param notInSpec whether no wish names the component; the copy's data is then kept, because somebody may have
+     *     restored the data on purpose
      */
     public CopyDraft(StrayCopy found, long generation, String why, boolean notInSpec) {
         before = null;
@@ -177,15 +180,126 @@ public final class CopyDraft {
         stray = notInSpec;
     }
 
+    public CopyState state() {
+        return state;
+    }
+
+    public long generation() {
+        return generation;
+    }
+
+    public int replicas() {
+        return replicas;
+    }
+
+    public List<ProviderBinding> bindings() {
+        return bindings;
+    }
+
+    public String reason() {
+        return reason;
+    }
+
+    public @Nullable Integer graceSeconds() {
+        return graceSeconds;
+    }
+
+    public boolean unannounced() {
+        return unannounced;
+    }
+
+    public boolean claims() {
+        return claims;
+    }
+
+    public List<String> usedClaims() {
+        return usedClaims;
+    }
+
+    public @Nullable String jobs() {
+        return jobs;
+    }
+
+    public List<String> suspendedByHand() {
+        return suspendedByHand;
+    }
+
+    public void setBindings(List<ProviderBinding> bindings) {
+        this.bindings = List.copyOf(bindings);
+    }
+
+    public void setGraceSeconds(@Nullable Integer graceSeconds) {
+        this.graceSeconds = graceSeconds;
+    }
+
+    public void setLastReport(@Nullable ReportPosition lastReport) {
+        this.lastReport = lastReport;
+    }
+
+    public void setUnannounced(boolean unannounced) {
+        this.unannounced = unannounced;
+    }
+
+    public void setImages(List<BuiltImage> images) {
+        this.images = List.copyOf(images);
+    }
+
+    public void setClaims(boolean claims) {
+        this.claims = claims;
+    }
+
+    public void setUsedClaims(List<String> usedClaims) {
+        this.usedClaims = List.copyOf(usedClaims);
+    }
+
+    public void setPaused(boolean paused) {
+        this.paused = paused;
+    }
+
+    public void setJobs(@Nullable String jobs) {
+        this.jobs = jobs;
+    }
+
+    public void setSuspendedByHand(List<String> suspendedByHand) {
+        this.suspendedByHand = List.copyOf(suspendedByHand);
+    }
+
+    /**
+     * Changes the state of the copy. A change that {@link CopyTransitions} does not allow is a bug in a rule, and
+     * throws.
+     */
     public void transitionTo(CopyState next, String why) {
+        if (!CopyTransitions.allows(state, next)) {
+            throw new IllegalStateException(
+                    component + " in " + cluster + " cannot go from " + state + " to " + next + ": " + why);
+        }
         state = next;
         reason = why;
     }
 
-    /** Retires the copy because no application spec names its component any more. */
+    /**
+     * Returns a copy that this planning step has retired to its state in the last decision. No stop command has been
+     * sent yet, so the copy still runs.
+     */
+    public void cancelRetirement(String why) {
+        if (state != CopyState.Retired || before == null || !before.state().runs()) {
+            throw new IllegalStateException(component + " in " + cluster + " was not retired in this step: " + why);
+        }
+        state = before.state();
+        reason = why;
+    }
+
+    /** Whether this copy has the address of the given copy of a component that it calls. */
+    public boolean isBoundTo(CopyDraft provider) {
+        return bindings.stream()
+                .anyMatch(binding -> binding.provider().equals(provider.component)
+                        && binding.cluster().equals(provider.cluster));
+    }
+
+    /** Retires the copy because no wish names its component any more. */
     public void retirePermanently(String why) {
         transitionTo(CopyState.Retired, why);
-        forGood = true;
+        permanent = true;
     }
 
     /** Sets the copy back to Preparing and forces a new command to its cluster, even if nothing else changes. */
@@ -219,7 +333,7 @@ public final class CopyDraft {
         lastRuns.compute(cronJob, (name, earlier) -> lastRun);
     }
 
-    /** Updates the copy to the newest application version. */
+    /** Updates the copy to the newest wish. */
     public void updateTo(ComponentSpec spec, long newest) {
         generation = newest;
         replicas = spec.replicas();
@@ -276,13 +390,15 @@ public final class CopyDraft {
         ComponentSize previousSize = !state.runs() || has.equals(desiredSize()) ? null : has;
         return Copy.builder(component, cluster, state, (before == null || fresh) ? stamp : before.stamp())
                 .generation(generation)
-                .size(replicas, request)
+                .replicas(replicas)
+                .request(request)
                 .bindings(bindings)
                 .wasAvailable((before == null || fresh) ? wasAvailable : before.wasAvailable())
                 .reason(reason)
-                .exclusive(graceSeconds, position)
-                .forGood(forGood && state == CopyState.Retired)
-                .previousSize((before == null || fresh) ? previousSize : before.had())
+                .graceSeconds(graceSeconds)
+                .lastReport(lastReport)
+                .permanent(permanent && state == CopyState.Retired)
+                .previousSize((before == null || fresh) ? previousSize : before.previousSize())
                 .claims(claims)
                 .stray(stray && state == CopyState.Retired)
                 .schedules((before == null || fresh) ? schedules() : before.schedules())

@@ -1,137 +1,85 @@
 package io.qonnect.planner.copies.draft;
 
 import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.ObjectIds;
 import io.qonnect.kb.decision.ClusterChoice;
 import io.qonnect.kb.decision.ComponentSize;
 import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.decision.CopyObjects;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.DecisionTrigger;
 import io.qonnect.kb.decision.PendingComponent;
-import io.qonnect.kb.decision.RetainedVolumeClaims;
-import io.qonnect.kb.decision.TrialMove;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.planner.connectivity.CallGraph;
-import io.qonnect.planner.copies.data.ObjectHandoverCheck;
-import io.qonnect.planner.copies.failure.CallerFailureClassifier;
-import io.qonnect.planner.copies.failure.MissingKindFailureClassifier;
+import io.qonnect.planner.copies.input.ApplicationClusterAvailability;
+import io.qonnect.planner.copies.input.ObservedCopy;
+import io.qonnect.planner.copies.input.PlanningInput;
 import io.qonnect.planner.selection.CurrentPlacement;
 import io.qonnect.planner.selection.RemainingCapacity;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The next decision of one application, modified by one planning rule after the other. */
+/**
+ * The next decision of one application, which one planning rule after the other changes. The draft and its parts keep
+ * their collections to themselves, so every change goes through a method that is named for it.
+ */
 public final class DecisionDraft {
     public final PlanningInput input;
-    public final Map<String, ClusterChoice> choices = new TreeMap<>();
-    public final Map<String, PendingComponent> pending = new TreeMap<>();
-
-    /** Failure reasons in this generation, keyed by component and then by cluster. */
-    public final Map<String, Map<String, String>> failures = new TreeMap<>();
-
-    /** Components whose serving copy broke and was not repaired in time, with the reason. They move if they can. */
-    public final Map<String, String> servingFailures = new TreeMap<>();
-
-    /**
-     * Clusters that cannot take a component, by component. A score sheet lists only the best clusters, so a new sheet
-     * is requested that leaves these out.
-     */
-    public final Map<String, Set<String>> full = new TreeMap<>();
-
-    /** Clusters that hold the data of components with volume claims, by component. */
-    public final Map<String, String> homes = new TreeMap<>();
-
-    /**
-     * Components that stay in their cluster in this decision, because they were found running there or take over
-     * objects there.
-     */
-    public final Set<String> adopted = new TreeSet<>();
-
-    /**
-     * Components that were placed from scratch in this step, so that their whole request is already deducted from the
-     * capacity.
-     */
-    public final Set<String> newlyPlaced = new TreeSet<>();
-
-    /**
-     * Components that must stay where they are, because the newest application version would give one component volume
-     * claims from several clusters. Their entries in {@link #homes} are kept too.
-     */
-    public final Set<String> heldUpByData = new TreeSet<>();
-
-    /** Moves that test whether a component that missed its service level does better elsewhere, by component. */
-    public final Map<String, TrialMove> trials = new TreeMap<>();
-
-    /** Moves that are requested in this step because of missed service levels, by component. */
-    public final Map<String, ServiceLevelMoveRequest> departures = new TreeMap<>();
-
     public final ObjectOwnershipTracker objects;
+    public final DataLocations data;
+    public final FailureLog failures;
+    public final TrialLog trials;
+    public final ReplanTriggers triggers;
+
+    /** Capacity of the clusters, minus what this step has assigned already. */
+    public final RemainingCapacity remainingCapacity;
+
+    private final Map<String, ClusterChoice> choices = new TreeMap<>();
+    private final Map<String, PendingComponent> pending = new TreeMap<>();
+    private final Map<String, Set<String>> fullClusters = new TreeMap<>();
+    private final Map<DecisionCause, String> causes = new EnumMap<>(DecisionCause.class);
+    private final Set<String> settled = new TreeSet<>();
+    private final Set<String> newlyPlaced = new TreeSet<>();
 
     /** Copies of this step that take over the pods of a copy that was Available. */
     private final Set<CopyDraft> availableSuccessors = new HashSet<>();
 
     private final Map<String, Map<String, CopyDraft>> copies = new TreeMap<>();
-    private final Map<String, RetainedVolumeClaims> kept = new TreeMap<>();
-    private final Map<String, PendingComponent> leftAlone = new TreeMap<>();
-    private final Set<String> atFault = new TreeSet<>();
-    private final Map<DecisionCause, String> causes = new EnumMap<>(DecisionCause.class);
-    private final TreeSet<String> waitsFor = new TreeSet<>();
-    private final TreeSet<String> silences = new TreeSet<>();
     private final TreeSet<String> mayStay = new TreeSet<>();
-    private final Set<MoveQueueKey> permits = new TreeSet<>();
     private @Nullable CallGraph calls;
-    private long wake = Long.MAX_VALUE;
-
-    /** Capacity of the clusters, minus what this step has assigned already. */
-    public final RemainingCapacity remainingCapacity;
 
     public DecisionDraft(PlanningInput input) {
         this.input = input;
+        Decision current = input.current();
         objects = new ObjectOwnershipTracker(input);
+        data = new DataLocations(current);
+        triggers = new ReplanTriggers(input);
+        failures = new FailureLog(input, triggers);
+        trials = new TrialLog(
+                current == null || input.wish().deleted() ? Map.of() : current.trials(),
+                step -> causes.putIfAbsent(DecisionCause.ServiceLevel, step));
         boolean exclusive = !input.wish().deleted() && input.spec().isExclusive();
         remainingCapacity = new RemainingCapacity(
                 new ApplicationClusterAvailability(input.application(), exclusive, input.facts()), this::oldCopy);
-        Decision current = input.current();
         if (current != null) {
-            current.copies().forEach(c -> put(new CopyDraft(c)));
-            current.kept().forEach(this::keep);
-            homes.putAll(current.homes());
-            trials.putAll(input.wish().deleted() ? Map.of() : current.trials());
-            current.choices().forEach(c -> choices.put(c.component(), c));
-            current.pending().forEach(p -> pending.put(p.component(), p));
-            if (!input.newGeneration() && !input.resumed()) {
-                pending.forEach((component, p) -> {
-                    if (p.has(PendingComponent.REPEATEDLY_FAILED)) {
-                        leftAlone.put(component, p);
-                    }
-                });
-                addFailures(current.failures());
-            }
+            current.copies().forEach(copy -> index(new CopyDraft(copy)));
+            current.choices().forEach(this::setChoice);
+            current.pending().forEach(this::markPending);
         }
-        addFailures(input.failures());
-        clearProviderFailures();
-    }
-
-    /**
-     * Clears failures that were blamed on a called component when its caller was the broken one, so that the called
-     * component may be tried again. See {@link CallerFailureClassifier}.
-     */
-    private void clearProviderFailures() {
-        failures.forEach((component, places) -> {
-            if (places.values().removeIf(failure -> CallerFailureClassifier.isOver(this, failure))) {
-                leftAlone.remove(component);
-            }
-        });
-        failures.values().removeIf(Map::isEmpty);
     }
 
     /**
@@ -152,17 +100,14 @@ public final class DecisionDraft {
         return new CurrentPlacement(copy.cluster, holds.request(), holds.replicas(), false, true, null);
     }
 
-    /**
-     * Reserves the additional capacity that a copy needs for the component's new request. Returns whether its cluster
-     * has that capacity.
-     */
-    public boolean grow(CopyDraft copy, ComponentSpec component) {
-        CurrentPlacement place = placementOf(copy);
-        if (remainingCapacity.growthRejection(place, component) != null) {
-            return false;
-        }
-        remainingCapacity.grow(copy.cluster, place.request(), component);
-        return true;
+    /** Whether a copy's cluster has the additional capacity for the component's new request. */
+    public boolean canGrow(CopyDraft copy, ComponentSpec component) {
+        return remainingCapacity.growthRejection(placementOf(copy), component) == null;
+    }
+
+    /** Reserves the additional capacity that a copy needs for the component's new request. */
+    public void grow(CopyDraft copy, ComponentSpec component) {
+        remainingCapacity.grow(copy.cluster, allocatedSize(copy).request(), component);
     }
 
     /**
@@ -174,24 +119,21 @@ public final class DecisionDraft {
         return copy.is(CopyState.Serving)
                 || copy.is(CopyState.Draining)
                 || (copy.is(CopyState.Stranded) && !input.spec().isExclusive())
-                || (copy.is(CopyState.Preparing) && ObjectHandoverCheck.isIndispensable(this, copy));
-    }
-
-    private void addFailures(Map<String, Map<String, String>> known) {
-        known.forEach((component, places) -> places.forEach((cluster, reason) -> {
-            if (!MissingKindFailureClassifier.isOver(this, cluster, reason)) {
-                addFailure(component, cluster, reason);
-            }
-        }));
+                || (copy.is(CopyState.Preparing) && isIndispensable(copy));
     }
 
     /** Adds a copy, which takes over any volume claims that its component left on that cluster. */
     public void put(CopyDraft copy) {
-        kept.remove(place(copy.component, copy.cluster));
+        data.forgetKept(claims ->
+                claims.component().equals(copy.component) && claims.cluster().equals(copy.cluster));
+        index(copy);
+    }
+
+    private void index(CopyDraft copy) {
         copies.computeIfAbsent(copy.component, c -> new TreeMap<>()).put(copy.cluster, copy);
     }
 
-    /** Returns the call graph of the newest application version. */
+    /** Returns the call graph of the newest wish. */
     public CallGraph calls() {
         if (calls == null) {
             calls = new CallGraph(input.spec());
@@ -206,31 +148,23 @@ public final class DecisionDraft {
         }
     }
 
-    /** Records volume claims that stay on a cluster without a copy. */
-    public void keep(RetainedVolumeClaims claims) {
-        kept.put(place(claims.component(), claims.cluster()), claims);
-    }
-
-    /** Returns volume claims left on clusters, ordered by component, then cluster. */
-    public List<RetainedVolumeClaims> kept() {
-        return List.copyOf(kept.values());
-    }
-
-    public void forgetKept(Predicate<RetainedVolumeClaims> gone) {
-        kept.values().removeIf(gone);
-    }
-
-    private static String place(String component, String cluster) {
-        return component + "/" + cluster;
-    }
-
     public @Nullable CopyDraft copy(String component, String cluster) {
         return copies.getOrDefault(component, Map.of()).get(cluster);
+    }
+
+    public boolean hasCopy(String component, String cluster, CopyState state) {
+        CopyDraft copy = copy(component, cluster);
+        return copy != null && copy.is(state);
     }
 
     /** Returns the copies of a component, ordered by cluster. */
     public Collection<CopyDraft> copiesOf(String component) {
         return List.copyOf(copies.getOrDefault(component, Map.of()).values());
+    }
+
+    /** Returns the other copies of a copy's component. */
+    public Stream<CopyDraft> othersOf(CopyDraft copy) {
+        return copiesOf(copy.component).stream().filter(other -> other != copy);
     }
 
     /** Returns all copies, ordered by component, then cluster. */
@@ -258,14 +192,92 @@ public final class DecisionDraft {
      */
     public void chooseCluster(String component, String cluster, double total, List<String> why) {
         ClusterChoice before = choices.get(component);
-        RetainedVolumeClaims left = kept.get(place(component, cluster));
+
         List<String> reasons = new ArrayList<>(why);
-        if (left != null) {
-            reasons.add("It finds the data there that it left, in its claims: " + left.claims());
-        }
+        data.keptIn(component, cluster)
+                .ifPresent(
+                        left -> reasons.add("It finds the data there that it left, in its claims: " + left.claims()));
         ClusterChoice next = new ClusterChoice(component, cluster, target(component), total, reasons);
         choices.put(
                 component, before != null && before.cluster().equals(cluster) ? next.withDone(before.done()) : next);
+    }
+
+    public @Nullable ClusterChoice choice(String component) {
+        return choices.get(component);
+    }
+
+    public List<ClusterChoice> choices() {
+        return List.copyOf(choices.values());
+    }
+
+    public void setChoice(ClusterChoice choice) {
+        choices.put(choice.component(), choice);
+    }
+
+    public void removeChoice(String component) {
+        choices.remove(component);
+    }
+
+    /** Deducts a component's whole request from the capacity of the cluster that was chosen for it. */
+    public void reserve(ComponentSpec component, String cluster) {
+        remainingCapacity.take(cluster, component.totalRequest());
+        newlyPlaced.add(component.name());
+    }
+
+    /** Whether this step has reserved the component's whole request. */
+    public boolean isNewlyPlaced(String component) {
+        return newlyPlaced.contains(component);
+    }
+
+    /**
+     * Keeps a component where it is in this decision, as when it was found running there or takes over objects there.
+     */
+    public void settle(String component) {
+        settled.add(component);
+    }
+
+    public boolean isSettled(String component) {
+        return settled.contains(component);
+    }
+
+    /** Returns why a component is Pending; null = it is not. */
+    public @Nullable PendingComponent pending(String component) {
+        return pending.get(component);
+    }
+
+    public List<PendingComponent> allPending() {
+        return List.copyOf(pending.values());
+    }
+
+    public boolean isPending(String component) {
+        return pending.containsKey(component);
+    }
+
+    public void markPending(PendingComponent reason) {
+        pending.put(reason.component(), reason);
+    }
+
+    public void markPending(String component, String code, String message) {
+        markPending(new PendingComponent(component, Map.of(code, 1), message));
+    }
+
+    public void clearPending(String component) {
+        pending.remove(component);
+    }
+
+    /** Removes the choices and the reasons of the components for which the test holds. */
+    public void forgetComponents(Predicate<String> removed) {
+        choices.keySet().removeIf(removed);
+        pending.keySet().removeIf(removed);
+    }
+
+    /** Asks for scores without clusters that cannot take a component. A score sheet lists only the best clusters. */
+    public void requestScoresWithout(String component, Set<String> clusters) {
+        fullClusters.put(component, clusters);
+    }
+
+    public Map<String, Set<String>> fullClusters() {
+        return Collections.unmodifiableMap(fullClusters);
     }
 
     /** Returns the copy on the cluster chosen for its component; null = none. */
@@ -278,7 +290,7 @@ public final class DecisionDraft {
         return copy.cluster.equals(target(copy.component));
     }
 
-    public boolean reachable(CopyDraft copy) {
+    public boolean isReachable(CopyDraft copy) {
         return input.facts().state(copy.cluster).reachable();
     }
 
@@ -287,30 +299,22 @@ public final class DecisionDraft {
     }
 
     /** Whether the copy is reported Available for its latest command, and gets no new command in this step. */
-    public boolean confirmed(CopyDraft copy) {
+    public boolean isConfirmed(CopyDraft copy) {
         return copy.before != null && !copy.changed() && input.available(copy.before);
     }
 
     /**
      * Whether a copy has been Available without interruption for the given duration, on a cluster that sent heartbeats
-     * all the time. If the copy has been Available for less time, schedules a planning step for when the duration is
-     * reached.
+     * all the time.
      */
     public boolean hasBeenAvailableFor(CopyDraft copy, long nanos) {
-        Long since = copy.before == null || !confirmed(copy) ? null : input.availableSince(copy.before);
-        if (since == null) {
-            return false;
-        }
-        boolean lasted = input.facts().nanos() >= since + nanos;
-        if (!lasted) {
-            wakeAt(since + nanos);
-        }
-        return lasted;
+        Long since = copy.before == null || !isConfirmed(copy) ? null : input.availableSince(copy.before);
+        return since != null && triggers.hasPassed(since + nanos);
     }
 
     /** Whether a copy of the component serves and its last report says Available. */
     public boolean serves(String component) {
-        return copiesOf(component).stream().anyMatch(c -> c.is(CopyState.Serving) && confirmed(c));
+        return copiesOf(component).stream().anyMatch(c -> c.is(CopyState.Serving) && isConfirmed(c));
     }
 
     /**
@@ -320,85 +324,42 @@ public final class DecisionDraft {
     public boolean hasReadyPods(CopyDraft copy) {
         ObservedCopy observed =
                 copy.before == null || copy.changed() || !hasHeartbeats(copy) ? null : input.seen(copy.before);
-        return confirmed(copy) || (observed != null && observed.present() && observed.ready() > 0);
+        return isConfirmed(copy) || (observed != null && observed.present() && observed.ready() > 0);
     }
 
     /** Whether the copy is reported as failed or blocked, or has missed its start deadline. */
-    public boolean failing(CopyDraft copy) {
-        return copy.before != null && input.failing(copy.before) != null;
+    public boolean isFailing(CopyDraft copy) {
+        return copy.before != null && input.startFailure(copy.before).isPresent();
     }
 
     /**
      * Whether the cluster reports the copy as not Available, or has not reported on the copy's latest command. A
-     * missing report counts as unhealthy because the command may never be sent: once a newer application version
-     * exists, the lead cannot render commands for the older version.
+     * missing report counts as unhealthy because the command may never be sent: once a newer wish exists, the lead
+     * cannot render commands for the older version.
      */
     public boolean isUnhealthy(CopyDraft copy) {
         ObservedCopy observed = copy.before == null ? null : input.seen(copy.before);
         return observed == null || (observed.present() && observed.condition() != CopyCondition.Available);
     }
 
-    public void addFailure(String component, String cluster, String reason) {
-        failures.computeIfAbsent(component, c -> new TreeMap<>()).putIfAbsent(cluster, reason);
-    }
-
-    /** Marks a component that failed because of its own image or manifest: no other cluster is tried. */
-    public void markAtFault(String component) {
-        atFault.add(component);
-    }
-
-    public Map<String, String> failuresOf(String component) {
-        return failures.getOrDefault(component, Map.of());
-    }
-
-    /**
-     * Whether no further clusters are tried for the component. That is so if it failed in too many clusters, if its own
-     * image or manifest is at fault, or if an earlier decision already stopped the retries.
-     */
-    public boolean exhausted(String component) {
-        return MissingKindFailureClassifier.countOtherFailures(failuresOf(component))
-                        >= input.limits().attempts()
-                || leftAlone.containsKey(component)
-                || atFault.contains(component);
-    }
-
-    /** Returns the record with which an earlier decision stopped retrying the component; null = none. */
-    public @Nullable PendingComponent abandonedPending(String component) {
-        return leftAlone.get(component);
-    }
-
     public void addCause(DecisionCause cause, String detail) {
         causes.putIfAbsent(cause, detail);
     }
 
-    public Map<DecisionCause, String> causes() {
-        return causes;
+    public boolean hasCause() {
+        return !causes.isEmpty();
     }
 
-    /** Requests another planning step when one of these clusters has more capacity or accepts copies again. */
-    public void waitFor(Collection<String> clusters) {
-        waitsFor.addAll(clusters);
-    }
-
-    public Set<String> waitsFor() {
-        return waitsFor;
-    }
-
-    /**
-     * Requests another planning step once the cluster's reports topic is read to the end. Only then is it certain that
-     * the cluster sent no heartbeat, and that this process is not just lagging.
-     */
-    public void confirmSilence(String cluster) {
-        silences.add(cluster);
-    }
-
-    public Set<String> silences() {
-        return silences;
+    /** Returns the most important cause of the decision. */
+    public Optional<DecisionTrigger> trigger() {
+        return causes.entrySet().stream()
+                .findFirst()
+                .map(cause -> new DecisionTrigger(cause.getKey().name(), cause.getValue()));
     }
 
     /**
-     * Allows a component that fits nowhere else to stay in its present cluster, so that the newest application version
-     * takes effect in that cluster.
+     * Allows a component that fits nowhere else to stay in its present cluster, so that the newest wish takes effect in
+     * that cluster.
      */
     public void allowStay(String component) {
         mayStay.add(component);
@@ -409,29 +370,52 @@ public final class DecisionDraft {
     }
 
     /**
-     * Whether the application may start a move to the destination now, for the given reason. If not, requests another
-     * planning step for when fewer copies are starting in the destination.
+     * Whether a copy has an object that no other serving copy of the component has, so that removing the copy would
+     * lose the object. For example, the copy took over a Deployment from another component, and the older copy in
+     * another cluster lacks that Deployment. Objects that a Preparing copy created itself do not count.
      */
-    public boolean hasMovePermit(MoveReason reason, String destination) {
-        MoveQueueKey permit = new MoveQueueKey(reason, destination);
-        boolean may = input.facts().mayMove(input.application(), permit);
-        if (!may) {
-            permits.add(permit);
+    public boolean hasOnlyInstance(CopyDraft copy, CopyState was) {
+        if (isDone(copy.component) || input.facts().forgotten(copy.cluster)) {
+            return false;
         }
-        return may;
+        CopyObjects entry = objects.of(copy);
+        List<CopyDraft> others = copiesOf(copy.component).stream()
+                .filter(other -> other != copy && other.is(CopyState.Serving))
+                .toList();
+        List<String> wanted = objects.wantedBy(copy.component);
+        if (entry.inherited().stream()
+                .filter(wanted::contains)
+                .anyMatch(id ->
+                        others.stream().noneMatch(other -> isConfirmed(other) && objects.keepsListing(other, id)))) {
+            return true;
+        }
+        return was != CopyState.Preparing
+                && !others.isEmpty()
+                && entry.all().stream()
+                        .filter(id -> !ObjectIds.isShareable(id) && wanted.contains(id))
+                        .anyMatch(id -> others.stream().noneMatch(other -> objects.keepsListing(other, id)));
     }
 
-    public Set<MoveQueueKey> waitsForMovePermits() {
-        return permits;
+    /**
+     * Whether a Preparing copy has taken over an object that no serving copy of its component has, so that retiring the
+     * copy would lose the object. Always false if the application must never run in two clusters.
+     */
+    public boolean isIndispensable(CopyDraft copy) {
+        return !input.spec().isExclusive() && hasOnlyInstance(copy, CopyState.Preparing);
     }
 
-    /** Requests another planning step no later than the given monotonic time. */
-    public void wakeAt(long nanos) {
-        wake = Math.min(wake, nanos);
+    public boolean runsNewestWish(CopyDraft copy) {
+        return copy.state().runs() && copy.generation() == input.wish().generation();
     }
 
-    public long wake() {
-        return wake;
+    /**
+     * Lets a Preparing copy serve although it has not been Available for long enough. The copy is later replaced by its
+     * successor in a normal move.
+     */
+    public void promoteToServing(CopyDraft copy) {
+        copy.transitionTo(
+                CopyState.Serving, "its pods answer, and no other copy does until its successor is Available");
+        addCause(DecisionCause.CopyReported, copy.component + " answers in " + copy.cluster);
     }
 
     /** Marks a new copy as previously Available if it takes over the pods of an Available copy, {@code donor}. */
@@ -448,22 +432,23 @@ public final class DecisionDraft {
             return availableSuccessors.contains(copy);
         }
         return copy.changed()
-                ? input.lastAvailable(before) || (before.wasAvailable() && input.failing(before) == null)
+                ? input.lastAvailable(before)
+                        || (before.wasAvailable() && input.startFailure(before).isEmpty())
                 : before.wasAvailable();
     }
 
     /**
      * Returns the replicas and resources that the cluster actually runs for a copy. For example, after a decision
      * scales a copy from 5 replicas to 2, the result has 5 replicas until the cluster reports on that command. The
-     * report may never come, because the command is not sent if a newer application version arrives first.
+     * report may never come, because the command is not sent if a newer wish arrives first.
      */
     private ComponentSize runningSize(CopyDraft copy) {
         Copy before = copy.before;
         if (before == null || !before.state().runs()) {
             return copy.desiredSize();
         }
-        ComponentSize previousSize = before.had();
-        return previousSize == null || input.seen(before) != null ? before.extent() : previousSize;
+        ComponentSize previousSize = before.previousSize();
+        return previousSize == null || input.seen(before) != null ? before.size() : previousSize;
     }
 
     /**
@@ -474,9 +459,25 @@ public final class DecisionDraft {
         return copy.desiredSize().maxWith(runningSize(copy));
     }
 
-    public List<Copy> finish(Stamp stamp) {
-        return all().stream()
-                .map(c -> c.finish(stamp, wasAvailable(c), runningSize(c)))
+    /** Returns what the draft says now. Copies that need a new command get the given stamp. */
+    public DecisionContent content(Stamp stamp) {
+        boolean deleted = input.wish().deleted();
+        // until its scores arrive, a new wish is not decided
+        Decision inForce = input.waitsForSheet() ? input.current() : null;
+        List<Copy> finished = all().stream()
+                .map(copy -> copy.finish(stamp, wasAvailable(copy), runningSize(copy)))
                 .toList();
+        return new DecisionContent(
+                inForce != null ? inForce.generation() : input.wish().generation(),
+                deleted,
+                finished,
+                allPending(),
+                choices(),
+                data.kept(),
+                data.homes(),
+                inForce != null ? inForce.failuresWithCauses() : failures.all(),
+                objects.finish(finished, data.kept()),
+                trials.all(),
+                deleted ? null : input.pause());
     }
 }

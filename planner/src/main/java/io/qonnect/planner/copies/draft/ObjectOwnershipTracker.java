@@ -7,6 +7,7 @@ import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyObjects;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.RetainedVolumeClaims;
+import io.qonnect.planner.copies.input.PlanningInput;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -18,8 +19,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Tracks which component owns each Kubernetes object, both in the clusters now and in the newest application version.
- * Where the two differ, the object must be handed over to its new component.
+ * Tracks which component owns each Kubernetes object, both in the clusters now and in the newest wish. Where the two
+ * differ, the object must be handed over to its new component.
  */
 public final class ObjectOwnershipTracker {
     private final Map<String, CopyObjects> entries = new TreeMap<>();
@@ -56,7 +57,8 @@ public final class ObjectOwnershipTracker {
     }
 
     /**
-     * Whether the decision has a list, even an empty one, of a component's Kubernetes objects in a cluster. Decisions of older QONNECT releases have no such lists.
+     * Whether the decision has a list, even an empty one, of a component's Kubernetes objects in a cluster. Decisions
+     * of older QONNECT releases have no such lists.
      */
     public boolean knows(String component, String cluster) {
         return entries.containsKey(component + "/" + cluster);
@@ -84,21 +86,21 @@ public final class ObjectOwnershipTracker {
         return List.copyOf(entries.values());
     }
 
-    /** Returns the objects that the newest application version gives a component, sorted. */
+    /** Returns the objects that the newest wish gives a component, sorted. */
     public List<String> wantedBy(String component) {
         return wantedByComponent.getOrDefault(component, List.of());
     }
 
     /**
      * Returns the components that must take an object over from the component {@code holder}, according to the newest
-     * application version. The result is empty if the version still lists the object under {@code holder}.
+     * wish. The result is empty if the version still lists the object under {@code holder}.
      */
     public List<String> recipients(String holder, String id) {
         List<String> components = componentsByObject.getOrDefault(id, List.of());
         return components.contains(holder) ? List.of() : components;
     }
 
-    /** Returns the ids of those objects of a copy that belong to other components in the newest application version. */
+    /** Returns the ids of those objects of a copy that belong to other components in the newest wish. */
     public List<String> objectsToHandOver(CopyObjects entry) {
         return entry.all().stream()
                 .filter(id -> !recipients(entry.component(), id).isEmpty())
@@ -113,7 +115,8 @@ public final class ObjectOwnershipTracker {
     }
 
     /**
-     * Whether a copy's objects include claims that another component lists or mounts in the newest version. Such claims must not be deleted with the copy.
+     * Whether a copy's objects include claims that another component lists or mounts in the newest version. Such claims
+     * must not be deleted with the copy.
      */
     public boolean hasWantedClaims(CopyObjects entry) {
         return objectsToHandOver(entry).stream().anyMatch(ObjectIds::isClaim)

@@ -1,12 +1,11 @@
 package io.qonnect.planner.copies.draft;
 
 import io.qonnect.kb.decision.TrialMove;
-import io.qonnect.planner.copies.choice.ClusterChoiceRule;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request to {@link ClusterChoiceRule} that a component leaves its cluster because of its service level. The request
+ * A request that a component leaves its cluster because of its service level. The request
  * is withdrawn when no cluster takes the component, so that the component does not become Pending.
  *
  * @param cluster the cluster to leave

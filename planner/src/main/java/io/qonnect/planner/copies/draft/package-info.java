@@ -1,4 +1,4 @@
-/** The inputs of a planning step, and the draft of the next decision that the rules change. */
+/** The draft of the next decision. The draft guards its state, and knows neither facts nor rules. */
 @NullMarked
 package io.qonnect.planner.copies.draft;
 

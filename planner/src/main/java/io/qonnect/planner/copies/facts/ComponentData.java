@@ -2,6 +2,7 @@ package io.qonnect.planner.copies.facts;
 
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.ObjectIds;
+import io.qonnect.kb.decision.PendingComponent;
 import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionDraft;
 import java.util.Collection;
@@ -34,7 +35,7 @@ public final class ComponentData {
         return draft.input.spec().followsUse()
                 && (pinsAny(draft, draft.input.claims().outside(component))
                         || draft.copiesOf(component).stream()
-                                .anyMatch(copy -> copy.state.runs() && pinsAny(draft, copy.usedClaims)));
+                                .anyMatch(copy -> copy.state().runs() && pinsAny(draft, copy.usedClaims())));
     }
 
     /** Returns the claims with data that a copy uses without listing them. */
@@ -42,7 +43,7 @@ public final class ComponentData {
         Collection<String> mounted = draft.input.spec().followsUse()
                 ? draft.input.claims().outside(copy.component)
                 : draft.input.claims().borrowed(copy.component);
-        return Stream.concat(mounted.stream(), copy.usedClaims.stream()).filter(draft.input.spec()::pins);
+        return Stream.concat(mounted.stream(), copy.usedClaims().stream()).filter(draft.input.spec()::pins);
     }
 
     private static boolean pinsAny(DecisionDraft draft, Collection<String> claims) {
@@ -51,7 +52,7 @@ public final class ComponentData {
 
     /** Returns the cluster that holds the data of the component; null = the component may run anywhere. */
     public static @Nullable String dataCluster(DecisionDraft draft, String component) {
-        String home = draft.homes.get(component);
+        String home = draft.data.home(component);
         if (home == null) {
             return null;
         }
@@ -84,5 +85,35 @@ public final class ComponentData {
     public static boolean hasData(DecisionDraft draft, CopyDraft copy) {
         String home = dataCluster(draft, copy.component);
         return home == null || copy.cluster.equals(home);
+    }
+
+    /** Whether the component must wait, because it cannot start now in the cluster that holds its data. */
+    public static boolean waitsForData(DecisionDraft draft, String component) {
+        PendingComponent pending = draft.pending(component);
+        return isTied(draft, component) && pending != null && pending.has(PendingComponent.DATA_KEPT);
+    }
+
+    /**
+     * Returns the explanation for placing a component in the cluster that holds its data, where no scores are compared.
+     */
+    public static List<String> choiceReasons(String component, String home) {
+        return List.of(component + " -> " + home + ": its data is there, in its claims, so nothing is compared.");
+    }
+
+    /**
+     * Whether it is still open if the newest wish will take effect for a component. That is so while the version has no
+     * cluster scores, or if it gives one component volume claims from several clusters. Such a version must not erase
+     * the recorded location of the data.
+     */
+    public static boolean isUndecided(DecisionDraft draft, String component) {
+        return draft.input.waitsForSheet() || draft.data.isDivided(component);
+    }
+
+    public static boolean handsOverCustomResource(DecisionDraft draft, CopyDraft donor, String recipient) {
+        return !donor.usedClaims().isEmpty()
+                && draft.objects.of(donor).all().stream()
+                        .anyMatch(id -> ObjectIds.isCustom(id)
+                                && !ObjectIds.isShareable(id)
+                                && draft.objects.recipients(donor.component, id).contains(recipient));
     }
 }

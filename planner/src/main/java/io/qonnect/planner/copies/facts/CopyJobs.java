@@ -6,13 +6,14 @@ import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.ObjectIds;
 import io.qonnect.kb.decision.ClusterChoice;
 import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.record.JsonHash;
 import io.qonnect.kb.report.BatchJobStatus;
 import io.qonnect.kb.report.BatchJobStatus.Run;
 import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionDraft;
-import io.qonnect.planner.copies.draft.ObservedCopy;
+import io.qonnect.planner.copies.input.ObservedCopy;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -60,14 +61,15 @@ public final class CopyJobs {
     }
 
     /**
-     * Returns the name of a Job that the copy reports as completed, while no decision records that yet. A new wish with the same Jobs can arrive together with such a report, and the copy must then report on that wish first.
+     * Returns the name of a Job that the copy reports as completed, while no decision records that yet. A new wish with
+     * the same Jobs can arrive together with such a report, and the copy must then report on that wish first.
      */
     static Optional<String> justCompleted(DecisionDraft draft, CopyDraft copy) {
         ObservedCopy last = RecentState.lastReport(draft, copy.before);
         Decision current = draft.input.current();
         ClusterChoice decided = current == null ? null : current.choice(copy.component);
         boolean unrecorded = last != null && last.completed() && decided != null && decided.done() == null;
-        return unrecorded && (copy.jobs == null || copy.jobs.equals(hashOfWantedJobs(draft, copy)))
+        return unrecorded && (copy.jobs() == null || copy.jobs().equals(hashOfWantedJobs(draft, copy)))
                 ? wantedJobs(draft, copy).stream()
                         .findFirst()
                         .map(job -> job.at("/metadata/name").asText())
@@ -76,8 +78,8 @@ public final class CopyJobs {
 
     /** Whether the newest wish has the same Jobs as a completed copy, and nothing else that runs or serves. */
     public static boolean hasDoneAllWanted(DecisionDraft draft, CopyDraft copy) {
-        return copy.jobs != null
-                && copy.jobs.equals(hashOfWantedJobs(draft, copy))
+        return copy.jobs() != null
+                && copy.jobs().equals(hashOfWantedJobs(draft, copy))
                 && manifests(draft, copy).stream()
                         .map(ObjectIds::of)
                         .allMatch(id ->
@@ -112,5 +114,10 @@ public final class CopyJobs {
                 .component(copy.component)
                 .map(ComponentSpec::manifests)
                 .orElse(List.of());
+    }
+
+    /** Whether a copy is in a Lost cluster, so that the hand-over of its CronJobs does not wait for the copy. */
+    public static boolean isGivenUp(DecisionDraft draft, CopyDraft copy) {
+        return copy.is(CopyState.Stranded) || (!copy.is(CopyState.Serving) && !draft.isReachable(copy));
     }
 }

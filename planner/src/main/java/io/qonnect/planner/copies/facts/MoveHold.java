@@ -20,7 +20,6 @@ import org.jspecify.annotations.Nullable;
  * @param duration continues "it stays in the cluster", as in {@code until its Job report has finished}
  */
 public record MoveHold(String code, String cause, String duration) {
-
     /** Returns the first hold of a copy. A forced drain ends all holds except those for data. */
     public static Optional<MoveHold> of(DecisionDraft draft, @Nullable CopyDraft copy) {
         if (copy == null || copy.is(CopyState.Stranded) || ComponentData.isTied(draft, copy.component)) {
@@ -31,7 +30,7 @@ public record MoveHold(String code, String cause, String duration) {
         boolean staysInPause = serves || copy.is(CopyState.Draining);
         boolean forced = draft.input.facts().forced(copy.cluster);
         // A broken copy does no work and has nothing in force, but somebody may be repairing it during a pause.
-        boolean works = !draft.servingFailures.containsKey(copy.component);
+        boolean works = !draft.failures.isBroken(copy.component);
         return Optional.<MoveHold>empty()
                 .or(() -> serves ? forData(draft, copy) : Optional.empty())
                 .or(() -> staysInPause && !forced ? forPause(draft) : Optional.empty())
@@ -89,7 +88,7 @@ public record MoveHold(String code, String cause, String duration) {
 
     /** Describes a roll-out by partition on which the copy has yet to report. One wish may bring both it and a move. */
     private static Optional<String> unconfirmedCanary(DecisionDraft draft, CopyDraft copy) {
-        if (copy.generation == draft.input.wish().generation() && draft.confirmed(copy)) {
+        if (copy.generation() == draft.input.wish().generation() && draft.isConfirmed(copy)) {
             return Optional.empty();
         }
         return CopyJobs.manifests(draft, copy).stream()

@@ -8,10 +8,10 @@ import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.planner.copies.draft.CopyDraft;
-import io.qonnect.planner.copies.draft.CopyLimits;
 import io.qonnect.planner.copies.draft.DecisionDraft;
-import io.qonnect.planner.copies.draft.ObservedCopy;
-import io.qonnect.planner.copies.draft.OtherApplication;
+import io.qonnect.planner.copies.input.CopyLimits;
+import io.qonnect.planner.copies.input.ObservedCopy;
+import io.qonnect.planner.copies.input.OtherApplication;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +20,6 @@ import org.jspecify.annotations.Nullable;
  * until its taker has the object in the same cluster, or has served for a while in another.
  */
 public final class ObjectTakers {
-
     /** Interval at which a hand-over is checked. Reports of the taker trigger no planning step for the giver. */
     private static final long LOOK_AGAIN_NANOS = 1_000_000_000L;
 

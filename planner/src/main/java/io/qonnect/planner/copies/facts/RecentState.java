@@ -7,10 +7,10 @@ import io.qonnect.kb.report.BatchJobStatus;
 import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.kb.report.ObjectNote;
 import io.qonnect.planner.copies.draft.CopyDraft;
-import io.qonnect.planner.copies.draft.CopyLimits;
 import io.qonnect.planner.copies.draft.DecisionDraft;
-import io.qonnect.planner.copies.draft.ObservedCopy;
-import io.qonnect.planner.copies.draft.RecentReports;
+import io.qonnect.planner.copies.input.CopyLimits;
+import io.qonnect.planner.copies.input.ObservedCopy;
+import io.qonnect.planner.copies.input.RecentReports;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -85,7 +85,7 @@ public final class RecentState {
      */
     public static boolean mayStillServe(DecisionDraft draft, CopyDraft copy) {
         ObservedCopy last = lastReport(draft, copy.before);
-        if (last == null || !(copy.is(CopyState.Serving) || copy.is(CopyState.Draining)) || !draft.reachable(copy)) {
+        if (last == null || !(copy.is(CopyState.Serving) || copy.is(CopyState.Draining)) || !draft.isReachable(copy)) {
             return false;
         }
         Long downSince = last.recent().downSince();
@@ -99,11 +99,13 @@ public final class RecentState {
         return lostAt != null && lostAt > blipStart(draft);
     }
 
-    /** Returns the next time at which a failure stops being a passing one; Long.MAX_VALUE = there is no such failure. */
+    /**
+     * Returns the next time at which a failure stops being a passing one; Long.MAX_VALUE = there is no such failure.
+     */
     public static long nextChange(DecisionDraft draft) {
         CopyLimits limits = draft.input.limits();
         Stream<Long> ofCopies = draft.all().stream()
-                .filter(copy -> copy.state.runs())
+                .filter(copy -> copy.state().runs())
                 .flatMap(copy -> Stream.ofNullable(lastReport(draft, copy.before)))
                 .flatMap(last -> last.recent().losses());
         return Stream.concat(ofCopies, draft.input.facts().links().endpointLosses(draft.input.application()).stream())

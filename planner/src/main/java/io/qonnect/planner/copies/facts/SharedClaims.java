@@ -51,7 +51,7 @@ public final class SharedClaims {
                 && !ComponentData.isTied(draft, component)
                 && partnerOf(draft, component).isEmpty()
                 && draft.target(component) == null
-                && !draft.pending.containsKey(groupOf(draft, component).get(0));
+                && !draft.isPending(groupOf(draft, component).get(0));
     }
 
     /** Returns the components in the order of the wish, except that those that follow a partner come last. */
@@ -99,7 +99,7 @@ public final class SharedClaims {
                 return false;
             }
             CopyDraft copy = draft.copy(member.name(), cluster);
-            if (copy == null || !copy.state.runs()) {
+            if (copy == null || !copy.state().runs()) {
                 request = request.plus(member.totalRequest());
             }
         }

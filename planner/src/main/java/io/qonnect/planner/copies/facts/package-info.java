@@ -1,6 +1,6 @@
 /**
- * Facts about components and copies that several rules need, such as where a component's data is. These classes only
- * read the draft, and call no rule.
+ * Answers about components and copies, such as where the data of a component is. These classes read the draft and never
+ * change it.
  */
 @NullMarked
 package io.qonnect.planner.copies.facts;

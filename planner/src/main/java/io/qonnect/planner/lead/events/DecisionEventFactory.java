@@ -42,15 +42,15 @@ public final class DecisionEventFactory {
             old.pending().forEach(p -> pendingBefore.put(p.component(), p));
         }
         pause(events, key, old == null ? null : old.pause(), next);
-        next.trials().forEach((component, trial) -> trial(events, key, component, old, trial, next));
-        next.choices().forEach(c -> choice(events, key, before.get(c.component()), c, next));
+        next.trials().forEach((component, trial) -> addTrialEvents(events, key, component, old, trial, next));
+        next.choices().forEach(c -> addChoiceEvents(events, key, before.get(c.component()), c, next));
         next.pending().stream()
                 .filter(p -> !p.equals(pendingBefore.get(p.component())))
                 .forEach(p ->
                         events.add(event(next.at(), Severity.Warning, code(p), key, p.component(), null, p.message())));
         next.copies()
                 .forEach(c -> copy(events, key, old == null ? null : old.copy(c.component(), c.cluster()), c, next));
-        claims(events, key, old == null ? List.of() : old.kept(), next);
+        addClaimEvents(events, key, old == null ? List.of() : old.kept(), next);
         if (next.deleted() && (old == null || !old.deleted())) {
             events.add(event(
                     next.at(),
@@ -95,7 +95,7 @@ public final class DecisionEventFactory {
         }
     }
 
-    private void trial(
+    private void addTrialEvents(
             List<Event> events, AppKey key, String component, @Nullable Decision old, TrialMove now, Decision next) {
         TrialMove before = old == null ? null : old.trials().get(component);
         if (now.steps().isEmpty() || (before != null && before.steps().equals(now.steps()))) {
@@ -123,7 +123,8 @@ public final class DecisionEventFactory {
                 .orElse(EventReasons.UNSCHEDULABLE);
     }
 
-    private void choice(List<Event> events, AppKey key, @Nullable ClusterChoice old, ClusterChoice now, Decision next) {
+    private void addChoiceEvents(
+            List<Event> events, AppKey key, @Nullable ClusterChoice old, ClusterChoice now, Decision next) {
         if (old != null && old.cluster().equals(now.cluster())) {
             return;
         }
@@ -180,7 +181,7 @@ public final class DecisionEventFactory {
      * Adds events for volume claims that a component left behind, and for earlier claims found where a component starts
      * again.
      */
-    private void claims(List<Event> events, AppKey key, List<RetainedVolumeClaims> before, Decision next) {
+    private void addClaimEvents(List<Event> events, AppKey key, List<RetainedVolumeClaims> before, Decision next) {
         for (RetainedVolumeClaims left : next.kept()) {
             if (!before.contains(left)) {
                 String text = left.component() + " left its data in " + left.cluster() + ", in its claims "

@@ -17,7 +17,7 @@ import io.qonnect.streams.kafka.StartupPunctuator;
 import io.qonnect.streams.kafka.StreamEffectExecutor;
 import io.qonnect.streams.kafka.TopologyNodeNames;
 import io.qonnect.streams.score.ProfileReader;
-import io.qonnect.streams.score.ScoreCore;
+import io.qonnect.streams.score.ScoreTask;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -29,7 +29,7 @@ import org.jspecify.annotations.NullUnmarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs {@link ScoreCore} in a task. Applications that must be scored again are scored in short time slices, so that new
+ * Runs {@link ScoreTask} in a task. Applications that must be scored again are scored in short time slices, so that new
  * specs are not delayed.
  */
 @NullUnmarked // fields are set by init, which Kafka Streams calls first
@@ -38,7 +38,7 @@ final class ScoreProcessor extends ContextualProcessor<byte[], byte[], byte[], b
 
     /**
      * Longest time for which a task rescores applications in one go. About a dozen tasks share one or two threads, and
-     * new application versions must not be delayed.
+     * new wishes must not be delayed.
      */
     private static final Duration SLICE = Duration.ofMillis(4);
 
@@ -46,7 +46,7 @@ final class ScoreProcessor extends ContextualProcessor<byte[], byte[], byte[], b
     private final String source;
     private final PollTimeoutPolicy pollTimeoutPolicy;
     private final Duration tick;
-    private ScoreCore core;
+    private ScoreTask core;
     private StreamEffectExecutor runner;
     private UsageEstimatorRunner history;
     private long lastSlice;
@@ -61,15 +61,18 @@ final class ScoreProcessor extends ContextualProcessor<byte[], byte[], byte[], b
     @Override
     public void init(ProcessorContext<byte[], byte[]> context) {
         super.init(context);
-        core = new ScoreCore();
+        core = new ScoreTask();
         lastSlice = System.nanoTime() - tick.toNanos();
         runner = new StreamEffectExecutor(context, outputs, source);
         runner.restoreAll(core::restore);
         history = new UsageEstimatorRunner(context, source, core);
-        core.queueRepublish(true);
+        core.core().queueRepublish(true);
         StartupPunctuator.scheduleOnce(context, this::sliceIfWaiting);
         context.schedule(tick, PunctuationType.WALL_CLOCK_TIME, at -> sliceIfWaiting());
-        context.schedule(REPUBLISH_INTERVAL, PunctuationType.WALL_CLOCK_TIME, at -> core.queueRepublish(false));
+        context.schedule(
+                REPUBLISH_INTERVAL,
+                PunctuationType.WALL_CLOCK_TIME,
+                at -> core.core().queueRepublish(false));
     }
 
     @Override
@@ -82,14 +85,14 @@ final class ScoreProcessor extends ContextualProcessor<byte[], byte[], byte[], b
         } else {
             runner.run(incoming, trace, () -> read(incoming));
         }
-        if (core.isMarked() && System.nanoTime() - lastSlice > tick.toNanos() / 2) {
+        if (core.core().isMarked() && System.nanoTime() - lastSlice > tick.toNanos() / 2) {
             slice();
         }
         updatePollTimeout();
     }
 
     private void updatePollTimeout() {
-        if (core.hasPendingWork()) {
+        if (core.core().hasPendingWork()) {
             pollTimeoutPolicy.markWorkPending();
         }
     }
@@ -108,21 +111,21 @@ final class ScoreProcessor extends ContextualProcessor<byte[], byte[], byte[], b
     private List<StreamEffect> read(IncomingRecord record, byte[] value) throws UnreadableRecordException {
         return switch (record.topic()) {
             case Topics.APPLICATIONS -> wish(Json.read(value, Wish.class));
-            case Topics.CLUSTER_PROFILES -> core.profile(ProfileReader.read(value), record.offset());
+            case Topics.CLUSTER_PROFILES -> core.onProfile(ProfileReader.read(value), record.offset());
             case Topics.PLACEMENTS -> placement(Json.read(value, Placement.class));
-            case Topics.RESCORE -> core.rescore(Json.read(value, RescoreRequest.class));
+            case Topics.RESCORE -> core.onRescore(Json.read(value, RescoreRequest.class));
             default -> List.of();
         };
     }
 
     private List<StreamEffect> wish(Wish wish) {
-        List<StreamEffect> effects = core.wish(wish);
+        List<StreamEffect> effects = core.onWish(wish);
         history.changed(wish.application(), null);
         return effects;
     }
 
     private List<StreamEffect> placement(Placement placement) {
-        List<StreamEffect> effects = core.placement(placement);
+        List<StreamEffect> effects = core.onPlacement(placement);
         history.changed(placement.component().application(), placement);
         return effects;
     }
@@ -130,14 +133,14 @@ final class ScoreProcessor extends ContextualProcessor<byte[], byte[], byte[], b
     private List<StreamEffect> handleTombstone(IncomingRecord record) throws UnreadableRecordException {
         @Nullable String key = record.keyText();
         if (key != null && record.topic().equals(Topics.CLUSTER_PROFILES)) {
-            return core.profileGone(key, record.offset());
+            return core.onProfileGone(key, record.offset());
         }
         if (!record.topic().equals(Topics.PLACEMENTS) || key == null) {
             return List.of();
         }
         try {
             ComponentKey component = ComponentKey.parse(key);
-            List<StreamEffect> effects = core.placementGone(component);
+            List<StreamEffect> effects = core.onPlacementGone(component);
             history.changed(component.application(), null);
             return effects;
         } catch (IllegalArgumentException e) {
@@ -146,12 +149,12 @@ final class ScoreProcessor extends ContextualProcessor<byte[], byte[], byte[], b
     }
 
     private void advance() {
-        core.advance(Instant.ofEpochMilli(context().currentSystemTimeMs()));
+        core.core().advance(Instant.ofEpochMilli(context().currentSystemTimeMs()));
     }
 
     private void sliceIfWaiting() {
         advance();
-        if (core.hasPendingWork()) {
+        if (core.core().hasPendingWork()) {
             slice();
         }
         updatePollTimeout();
@@ -167,6 +170,6 @@ final class ScoreProcessor extends ContextualProcessor<byte[], byte[], byte[], b
         do {
             runner.runTimed(() -> core.next().orElse(List.of()));
             lastSlice = System.nanoTime();
-        } while (core.isMarked() && lastSlice - startNanos < SLICE.toNanos());
+        } while (core.core().isMarked() && lastSlice - startNanos < SLICE.toNanos());
     }
 }

@@ -5,7 +5,7 @@ import io.qonnect.kb.placement.Placement;
 import io.qonnect.streams.core.StreamEffect;
 import io.qonnect.streams.history.UsageEstimator;
 import io.qonnect.streams.kafka.StreamEffectExecutor;
-import io.qonnect.streams.score.ScoreCore;
+import io.qonnect.streams.score.ScoreTask;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Function;
@@ -14,8 +14,8 @@ import org.apache.kafka.streams.processor.api.ProcessorContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a {@link UsageEstimator} in the task of the Score stage. The estimator has its own {@link StreamEffectExecutor}, so that
- * a failure of the estimator does not stop scoring.
+ * Runs a {@link UsageEstimator} in the task of the Score stage. The estimator has its own {@link StreamEffectExecutor},
+ * so that a failure of the estimator does not stop scoring.
  */
 final class UsageEstimatorRunner {
     private final ProcessorContext<byte[], byte[]> context;
@@ -33,12 +33,12 @@ final class UsageEstimatorRunner {
      *
      * @param score the scoring state, which must already be restored
      */
-    UsageEstimatorRunner(ProcessorContext<byte[], byte[]> context, String source, ScoreCore score) {
+    UsageEstimatorRunner(ProcessorContext<byte[], byte[]> context, String source, ScoreTask score) {
         this.context = context;
         // Each StreamEffectExecutor generates its own CloudEvents ids. A distinct source keeps (source, id) unique.
         this.runner = new StreamEffectExecutor(context, ScoreTopology.HISTORY, source + "-history");
         Instant now = Instant.ofEpochMilli(context.currentSystemTimeMs());
-        this.estimator = new UsageEstimator(score, now);
+        this.estimator = new UsageEstimator(score.core(), now);
         runner.restoreAll(estimator::restore);
         this.waiting = estimator.start(now);
         context.schedule(UsageEstimator.SAMPLE_INTERVAL, PunctuationType.WALL_CLOCK_TIME, at -> run(estimator::sample));

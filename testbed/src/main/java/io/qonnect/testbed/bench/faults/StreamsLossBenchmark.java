@@ -1,11 +1,11 @@
 package io.qonnect.testbed.bench.faults;
 
-import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
+import io.qonnect.connections.kafka.KafkaConnectionSettings;
+import io.qonnect.connections.kafka.topics.TopicAdmin;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.score.ScoreSheet;
 import io.qonnect.kb.topic.Topics;
-import io.qonnect.kb.topic.kafka.TopicAdmin;
 import io.qonnect.testbed.bench.BenchmarkReportFactory;
 import io.qonnect.testbed.bench.BenchmarkTarget;
 import io.qonnect.testbed.bench.MeasurementConditions;

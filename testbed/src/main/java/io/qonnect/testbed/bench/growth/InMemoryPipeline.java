@@ -20,7 +20,7 @@ import io.qonnect.streams.assess.ReadingValidator;
 import io.qonnect.streams.core.IncomingRecord;
 import io.qonnect.streams.core.StreamEffect;
 import io.qonnect.streams.intake.IntakeCore;
-import io.qonnect.streams.score.ScoreCore;
+import io.qonnect.streams.score.ScoreTask;
 import io.qonnect.testbed.bench.growth.StageCpuMeter.Core;
 import io.qonnect.testbed.simulation.model.ClusterFactory;
 import java.nio.charset.StandardCharsets;
@@ -43,7 +43,7 @@ final class InMemoryPipeline {
     private final IntakeCore intake = new IntakeCore();
     private final AssessCore assess = new AssessCore(AssessSettings.defaults());
     private final ReadingValidator readingValidator = new ReadingValidator();
-    private final ScoreCore score = new ScoreCore();
+    private final ScoreTask score = new ScoreTask();
     private final Map<String, ModelledAgent> agents = new TreeMap<>();
     private Instant now = Instant.now();
     private final ModelledLead lead = new ModelledLead(() -> new InputArrival(0, now));
@@ -51,7 +51,7 @@ final class InMemoryPipeline {
 
     InMemoryPipeline(List<ClusterProfile> clusters, StageCpuMeter meter) {
         this.meter = meter;
-        score.advance(now);
+        score.core().advance(now);
         for (ClusterProfile cluster : clusters) {
             String name = cluster.cluster();
             ClusterRegistration registration = ClusterFactory.registration(cluster);
@@ -88,7 +88,7 @@ final class InMemoryPipeline {
                 () -> assess.readings(
                         readingValidator.check(at, now, reading).stream().toList(), now));
         run(Core.assess, () -> assess.tick(0));
-        score.advance(now);
+        score.core().advance(now);
         settle();
     }
 
@@ -114,7 +114,7 @@ final class InMemoryPipeline {
     private void settle() {
         List<ComponentOutputRecord> sent;
         do {
-            while (score.isMarked()) {
+            while (score.core().isMarked()) {
                 run(Core.score, () -> score.next().orElse(List.of()));
             }
             sent = meter.measure(Core.lead, lead::decide);
@@ -130,7 +130,7 @@ final class InMemoryPipeline {
             lead.copy(record.key(), cluster)
                     .ifPresent(copy -> agent.execute(record.key(), copy, now).forEach(one -> report(cluster, one)));
         } else if (value != null) {
-            run(Core.score, () -> score.placement(parse(value, Placement.class)));
+            run(Core.score, () -> score.onPlacement(parse(value, Placement.class)));
         }
     }
 
@@ -156,10 +156,10 @@ final class InMemoryPipeline {
         byte[] value = record.json();
         if (record.type() == Wish.class) {
             toLead(() -> new LeadInput.WishRead(0, parse(value, Wish.class)));
-            run(Core.score, () -> score.wish(parse(value, Wish.class)));
+            run(Core.score, () -> score.onWish(parse(value, Wish.class)));
         } else if (record.type() == ClusterProfile.class) {
             toLead(() -> new LeadInput.ProfileRead(parse(value, ClusterProfile.class)));
-            run(Core.score, () -> score.profile(parse(value, ClusterProfile.class), offset++));
+            run(Core.score, () -> score.onProfile(parse(value, ClusterProfile.class), offset++));
         } else {
             toLead(() -> new LeadInput.SheetRead(parse(value, ScoreSheet.class)));
         }

@@ -43,7 +43,7 @@ final class ModelledLead {
      */
     void handle(LeadInput input) {
         if (input instanceof LeadInput.WishRead read) {
-            output.wish(read.wish());
+            output.onWish(read.wish());
         }
         for (LeadEffect effect : core.handle(clock.get(), input)) {
             if (effect instanceof LeadEffect.Append append) {
@@ -57,7 +57,7 @@ final class ModelledLead {
         handle(new LeadInput.AppendAcked(decision.stamp(), offset));
         handle(new LeadInput.DecisionRead(offset, decision));
         if (decision.application() != null) {
-            output.decision(decision, null);
+            output.onDecision(decision, null);
         }
     }
 
@@ -71,9 +71,9 @@ final class ModelledLead {
         for (ComponentOutputRecord record : sent) {
             String cluster = record.cluster();
             if (cluster == null) {
-                output.placementTail(record.key(), record.value());
+                output.onPlacementTail(record.key(), record.value());
             } else {
-                output.commandTail(cluster, record.key(), record.value());
+                output.onCommandTail(cluster, record.key(), record.value());
             }
         }
         return sent;

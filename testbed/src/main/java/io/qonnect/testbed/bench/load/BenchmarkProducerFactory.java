@@ -1,6 +1,6 @@
 package io.qonnect.testbed.bench.load;
 
-import io.qonnect.kb.topic.kafka.ProducerOrderingConfig;
+import io.qonnect.connections.kafka.topics.ProducerOrderingConfig;
 import java.util.HashMap;
 import java.util.Map;
 import org.apache.kafka.clients.producer.KafkaProducer;

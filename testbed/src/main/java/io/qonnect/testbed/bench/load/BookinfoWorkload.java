@@ -2,8 +2,8 @@ package io.qonnect.testbed.bench.load;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.admission.application.ManifestFileInliner;
 import io.qonnect.kb.application.RankingAlgorithm;
-import io.qonnect.kb.application.reading.ManifestFileInliner;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.reader.StrictDocumentParser;
 import io.qonnect.kb.record.Json;

@@ -1,6 +1,6 @@
 package io.qonnect.testbed.bench.moves;
 
-import io.qonnect.kb.application.EntryPointSpec;
+import io.qonnect.kb.application.EntrySpec;
 import io.qonnect.testbed.TestbedException;
 import io.qonnect.testbed.process.ChildProcess;
 import io.qonnect.testbed.process.ChildProcessSpec;
@@ -40,7 +40,7 @@ final class IngressAndDnsServers implements AutoCloseable {
     private final List<ChildProcess> processes = new ArrayList<>();
     private final int port = PortAllocator.free();
     private final int dnsPort = PortAllocator.free();
-    private final EntryPointSpec.Policy policy;
+    private final EntrySpec.Policy policy;
     private final String namespace;
     private final Path folder;
 
@@ -49,16 +49,16 @@ final class IngressAndDnsServers implements AutoCloseable {
      *
      * @param folder folder for logs and configuration
      */
-    IngressAndDnsServers(EntryPointSpec.Policy policy, String namespace, Path folder) {
+    IngressAndDnsServers(EntrySpec.Policy policy, String namespace, Path folder) {
         this.policy = policy;
         this.namespace = namespace;
         this.folder = folder;
     }
 
     /** Fails with instructions if a program is not installed. */
-    static void checkInstalled(EntryPointSpec.Policy policy) {
+    static void checkInstalled(EntrySpec.Policy policy) {
         program("traefik");
-        if (policy == EntryPointSpec.Policy.Follows) {
+        if (policy == EntrySpec.Policy.Follows) {
             program("external-dns");
         }
     }
@@ -70,7 +70,7 @@ final class IngressAndDnsServers implements AutoCloseable {
      *     first cluster
      */
     void start(List<Path> kubeconfigs) {
-        if (policy == EntryPointSpec.Policy.Stays) {
+        if (policy == EntrySpec.Policy.Stays) {
             startTraefik(0, kubeconfigs.get(0));
             return;
         }
@@ -86,7 +86,7 @@ final class IngressAndDnsServers implements AutoCloseable {
      * moves with its component, they go to its DNS name.
      */
     TrafficGenerator users(int perSecond) {
-        return policy == EntryPointSpec.Policy.Stays
+        return policy == EntrySpec.Policy.Stays
                 ? TrafficGenerator.at(address(0), HOST, port, PAGE, perSecond)
                 : TrafficGenerator.withDnsCache("127.0.0.1:" + dnsPort, TTL, HOST, port, PAGE, perSecond);
     }

@@ -1,6 +1,6 @@
 package io.qonnect.testbed.bench.moves;
 
-import io.qonnect.kb.application.EntryPointSpec;
+import io.qonnect.kb.application.EntrySpec;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.testbed.bench.BenchmarkTarget;
 import io.qonnect.testbed.bench.MachineDescription;
@@ -47,7 +47,7 @@ public final class MoveBenchmark {
      * @param rate user requests per second
      * @param entry whether the Ingress stays in the first cluster or moves with the application
      */
-    public record Settings(int moves, int rate, EntryPointSpec.Policy entry) {}
+    public record Settings(int moves, int rate, EntrySpec.Policy entry) {}
 
     /** Fails with instructions if a program for routing users' requests (ingress controller, DNS) is not installed. */
     public static void checkInstalled(Settings settings) {

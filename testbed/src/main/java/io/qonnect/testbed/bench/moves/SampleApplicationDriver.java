@@ -3,8 +3,8 @@ package io.qonnect.testbed.bench.moves;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.client.kafka.RecordSender;
-import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
-import io.qonnect.kb.application.EntryPointSpec;
+import io.qonnect.connections.kafka.KafkaConnectionSettings;
+import io.qonnect.kb.application.EntrySpec;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.reader.StrictDocumentParser;
 import io.qonnect.kb.record.Json;
@@ -41,9 +41,9 @@ final class SampleApplicationDriver implements AutoCloseable {
     private final Map<String, ClusterApiClient> clusters = new TreeMap<>();
     private final RecordSender sender;
     private final AppKey key;
-    private final EntryPointSpec.Policy policy;
+    private final EntrySpec.Policy policy;
 
-    SampleApplicationDriver(BenchmarkTarget target, AppKey key, EntryPointSpec.Policy policy) {
+    SampleApplicationDriver(BenchmarkTarget target, AppKey key, EntrySpec.Policy policy) {
         target.kubeconfigs().forEach((name, file) -> clusters.put(name, ClusterApiClient.of(file)));
         this.sender = new RecordSender(KafkaConnectionSettings.open(target.bootstrapServers()));
         this.key = key;
@@ -63,7 +63,7 @@ final class SampleApplicationDriver implements AutoCloseable {
         sender.send(Topics.SPECS, "io.qonnect.spec.v1", key.toString(), document);
     }
 
-    static JsonNode document(AppKey key, EntryPointSpec.Policy policy, String first, String cluster) {
+    static JsonNode document(AppKey key, EntrySpec.Policy policy, String first, String cluster) {
         ObjectNode document;
         try (InputStream in =
                 Objects.requireNonNull(SampleApplicationDriver.class.getResourceAsStream("application.yaml"))) {
@@ -76,7 +76,7 @@ final class SampleApplicationDriver implements AutoCloseable {
         ObjectNode store = document.withObject("/spec/components/0");
         store.withObject("/placement/clusterAffinity").putArray("clusterNames").add(cluster);
         ObjectNode entry = store.putObject("entry").put("policy", policy.name());
-        if (policy == EntryPointSpec.Policy.Stays) {
+        if (policy == EntrySpec.Policy.Stays) {
             entry.put("cluster", first);
         } else {
             entry.put("overlap", OVERLAP);

@@ -1,10 +1,11 @@
 package io.qonnect.testbed.bench.whatif;
 
 import io.qonnect.client.dryrun.DryRunSnapshot;
+import io.qonnect.client.dryrun.simulation.DryRunInput;
 import io.qonnect.client.kafka.TopicFollower;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.TopicRecord;
-import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
+import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.ClusterRegistration;
@@ -20,7 +21,6 @@ import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.kb.report.Report;
 import io.qonnect.kb.score.ScoreSheet;
 import io.qonnect.kb.topic.Topics;
-import io.qonnect.planner.dryrun.DryRunInput;
 import io.qonnect.qos.sheet.Scorer;
 import io.qonnect.testbed.bench.observe.MeasurementFailedException;
 import java.time.Duration;

@@ -1,5 +1,6 @@
 package io.qonnect.testbed.bench.whatif;
 
+import io.qonnect.admission.application.ApplicationReader;
 import io.qonnect.client.dryrun.DryRunSnapshot;
 import io.qonnect.client.publish.ApplicationExporter;
 import io.qonnect.client.publish.ClusterRegistrationEditor;
@@ -11,7 +12,6 @@ import io.qonnect.client.whatif.WhatIfQuestion;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ApplicationSpecHasher;
 import io.qonnect.kb.application.Objective;
-import io.qonnect.kb.application.reading.ApplicationReader;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.Fact;

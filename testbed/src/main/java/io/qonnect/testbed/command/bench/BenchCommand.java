@@ -1,7 +1,7 @@
 package io.qonnect.testbed.command.bench;
 
-import io.qonnect.cli.ExitCode;
 import io.qonnect.cli.command.TestbedCommand;
+import io.qonnect.cli.console.ExitCode;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.testbed.bench.ApplyLatencyBenchmark;
 import io.qonnect.testbed.bench.PriceUpdateBenchmark;

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.client.kafka.RecordSender;
 import io.qonnect.client.publish.ApplicationExporter;
-import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
+import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.record.Json;
@@ -121,8 +121,8 @@ final class BookinfoMoveDriver implements AutoCloseable {
     }
 
     /**
-     * Moves a component to one of the two other tiers. Even values of {@code iteration} select the first of these tiers, odd
-     * values the second.
+     * Moves a component to one of the two other tiers. Even values of {@code iteration} select the first of these
+     * tiers, odd values the second.
      */
     MoveResult move(String component, int iteration, NewCopyFailureMode successor) throws InterruptedException {
         Tier now = Objects.requireNonNull(places.get(component)).tier();

@@ -1,7 +1,7 @@
 package io.qonnect.testbed.command.bench;
 
-import io.qonnect.cli.Console;
-import io.qonnect.cli.ExitCode;
+import io.qonnect.cli.console.Console;
+import io.qonnect.cli.console.ExitCode;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.testbed.bench.BenchmarkTarget;

@@ -1,7 +1,7 @@
 package io.qonnect.testbed.command.bench;
 
 import io.qonnect.client.RequestFailed;
-import io.qonnect.kb.application.EntryPointSpec;
+import io.qonnect.kb.application.EntrySpec;
 import io.qonnect.testbed.bench.moves.MoveBenchmark;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -36,7 +36,7 @@ final class MoveBenchmarkCommand implements Callable<Integer> {
             paramLabel = "POLICY",
             defaultValue = "Stays",
             description = "One of ${COMPLETION-CANDIDATES}; default ${DEFAULT-VALUE}. Follows needs external-dns.")
-    EntryPointSpec.Policy entry = EntryPointSpec.Policy.Stays;
+    EntrySpec.Policy entry = EntrySpec.Policy.Stays;
 
     @Mixin
     ContextFlag context = new ContextFlag();

@@ -1,7 +1,7 @@
 package io.qonnect.testbed.command.bench;
 
 import io.qonnect.client.kafka.RecordSender;
-import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
+import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.testbed.bench.JoiningClusters;
 import io.qonnect.testbed.command.federation.TemporaryFederation;
@@ -32,8 +32,8 @@ final class SimulatedJoiningClusters implements JoiningClusters, AutoCloseable {
     }
 
     /**
-     * Starts additional simulated clusters. They are the next clusters in the list of {@link TestbedClusterSpec#first}, after
-     * those that the federation already has.
+     * Starts additional simulated clusters. They are the next clusters in the list of {@link TestbedClusterSpec#first},
+     * after those that the federation already has.
      */
     static SimulatedJoiningClusters start(TemporaryFederation temporary, int count) {
         int present = temporary.federation().clusters().size();

@@ -1,9 +1,9 @@
 package io.qonnect.testbed.command.demo;
 
-import io.qonnect.cli.Console;
-import io.qonnect.cli.ExampleApplication;
-import io.qonnect.cli.ExitCode;
 import io.qonnect.cli.command.TestbedCommand;
+import io.qonnect.cli.console.Console;
+import io.qonnect.cli.console.ExampleApplication;
+import io.qonnect.cli.console.ExitCode;
 import io.qonnect.cli.page.SavingsReportFormatter;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.SuggestedCommandFormatter;

@@ -8,7 +8,7 @@ import io.qonnect.client.kafka.TopicFollower;
 import io.qonnect.client.publish.ApplicationExporter;
 import io.qonnect.client.publish.ClusterRegistrationEditor;
 import io.qonnect.client.view.FederationView;
-import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
+import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.application.RankingAlgorithm;

@@ -1,7 +1,7 @@
 package io.qonnect.testbed.command.demo;
 
-import io.qonnect.cli.Console;
-import io.qonnect.cli.Spinner;
+import io.qonnect.cli.console.Console;
+import io.qonnect.cli.console.Spinner;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

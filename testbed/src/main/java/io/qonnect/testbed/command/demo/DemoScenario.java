@@ -1,7 +1,7 @@
 package io.qonnect.testbed.command.demo;
 
 import io.qonnect.client.history.Savings;
-import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
+import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.cluster.ClusterProfile;

@@ -1,9 +1,9 @@
 package io.qonnect.testbed.command.federation;
 
-import io.qonnect.cli.Console;
-import io.qonnect.cli.ExitCode;
-import io.qonnect.cli.Spinner;
 import io.qonnect.cli.command.TestbedCommand;
+import io.qonnect.cli.console.Console;
+import io.qonnect.cli.console.ExitCode;
+import io.qonnect.cli.console.Spinner;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.context.FederationContext;
 import io.qonnect.testbed.federation.RealMemberClusters;

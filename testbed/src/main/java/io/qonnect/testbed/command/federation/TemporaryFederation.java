@@ -1,8 +1,8 @@
 package io.qonnect.testbed.command.federation;
 
-import io.qonnect.cli.Console;
-import io.qonnect.cli.LocalErrorHints;
-import io.qonnect.cli.Spinner;
+import io.qonnect.cli.console.Console;
+import io.qonnect.cli.console.LocalErrorHints;
+import io.qonnect.cli.console.Spinner;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.context.FederationContext;
 import io.qonnect.client.text.DisplayFormatter;

@@ -1,7 +1,7 @@
 package io.qonnect.testbed.command.simulate;
 
-import io.qonnect.cli.Console;
-import io.qonnect.cli.ExitCode;
+import io.qonnect.cli.console.Console;
+import io.qonnect.cli.console.ExitCode;
 import io.qonnect.testbed.mutant.Mutant;
 import io.qonnect.testbed.mutant.MutantDefinitionReader;
 import io.qonnect.testbed.mutant.MutantSearch;

@@ -1,7 +1,7 @@
 package io.qonnect.testbed.command.simulate;
 
-import io.qonnect.cli.Console;
 import io.qonnect.cli.command.TestbedCommand;
+import io.qonnect.cli.console.Console;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.testbed.command.federation.ReportFileWriter;
 import java.nio.file.Path;

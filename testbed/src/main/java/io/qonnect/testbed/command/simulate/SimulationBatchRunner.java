@@ -1,7 +1,7 @@
 package io.qonnect.testbed.command.simulate;
 
-import io.qonnect.cli.Console;
-import io.qonnect.cli.ExitCode;
+import io.qonnect.cli.console.Console;
+import io.qonnect.cli.console.ExitCode;
 import io.qonnect.cli.render.Table;
 import io.qonnect.client.SuggestedCommandFormatter;
 import io.qonnect.client.text.DisplayFormatter;

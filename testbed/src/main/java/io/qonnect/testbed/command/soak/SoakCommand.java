@@ -1,8 +1,8 @@
 package io.qonnect.testbed.command.soak;
 
-import io.qonnect.cli.Console;
-import io.qonnect.cli.ExitCode;
 import io.qonnect.cli.command.TestbedCommand;
+import io.qonnect.cli.console.Console;
+import io.qonnect.cli.console.ExitCode;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.SuggestedCommandFormatter;
 import io.qonnect.testbed.command.federation.FederationFlags;

@@ -1,4 +1,4 @@
-/** The checks of the invariants that docs/verification.md lists. */
+/** The checks of the invariants that docs/development/verification.md lists. */
 @NullMarked
 package io.qonnect.testbed.simulation.invariants;
 

@@ -100,7 +100,7 @@ public final class SimExclusiveWorkloads {
         Workload live = workloads.get(key);
         boolean isRunning = live != null && !live.isFenced();
         boolean newer = live == null || command.stamp().isAbove(live.stamp());
-        if (!isRunning && !(newer && fence.isAnswered(command.heard()))) {
+        if (!isRunning && !(newer && fence.isAnswered(command.lastReport()))) {
             world.count("exclusive not started by an old command");
             refused.put(key, command.stamp());
             cluster.reportComponent(key);

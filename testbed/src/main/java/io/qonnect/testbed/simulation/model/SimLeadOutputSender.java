@@ -56,7 +56,7 @@ final class SimLeadOutputSender {
     }
 
     void wish(Wish wish) {
-        reconciler.wish(wish);
+        reconciler.onWish(wish);
     }
 
     void input(LeadInput input) {
@@ -67,9 +67,9 @@ final class SimLeadOutputSender {
 
     void decision(Decision effective) {
         if (world.linked) {
-            links.decision(effective);
+            links.onDecision(effective);
         }
-        reconciler.decision(effective, null);
+        reconciler.onDecision(effective, null);
     }
 
     /**
@@ -78,7 +78,7 @@ final class SimLeadOutputSender {
      */
     boolean tail(String topic, String key, @Nullable Object value) {
         if (topic.startsWith(COMMANDS) && SimCrossClusterLinks.isKey(key)) {
-            links.tail(topic.substring(COMMANDS.length()), key, (byte[]) value);
+            links.onTail(topic.substring(COMMANDS.length()), key, (byte[]) value);
             return true;
         }
         if (topic.startsWith(COMMANDS)) {
@@ -87,11 +87,11 @@ final class SimLeadOutputSender {
             Stamp stamp =
                     command == null ? Stamp.NONE : world.log.command(command).stamp();
             tails.put(cluster + "/" + key, stamp);
-            reconciler.commandTail(cluster, ComponentKey.parse(key), command);
+            reconciler.onCommandTail(cluster, ComponentKey.parse(key), command);
             return true;
         }
         if (topic.equals(SimKafkaTopics.PLACEMENTS)) {
-            reconciler.placementTail(ComponentKey.parse(key), (byte[]) value);
+            reconciler.onPlacementTail(ComponentKey.parse(key), (byte[]) value);
             return true;
         }
         return false;
@@ -115,7 +115,7 @@ final class SimLeadOutputSender {
         sending = true;
         for (NetworkingOutputRecord link : links.next(BATCH)) {
             if (world.injects("links", Fault.CarryFailed)) {
-                links.failed(link);
+                links.onSendFailed(link);
             } else {
                 world.count("links sent");
                 lead.checkSend(link);
@@ -126,7 +126,7 @@ final class SimLeadOutputSender {
         }
         for (ComponentOutputRecord outgoing : reconciler.next(BATCH)) {
             if (world.injects("carry", Fault.CarryFailed)) {
-                reconciler.failed(outgoing);
+                reconciler.onSendFailed(outgoing);
             } else {
                 lead.checkSend(outgoing, tails.getOrDefault(outgoing.cluster() + "/" + outgoing.key(), Stamp.NONE));
                 send(outgoing);

@@ -4,9 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.agent.inventory.AppInventory;
 import io.qonnect.agent.inventory.InventoryEntry;
 import io.qonnect.agent.inventory.ObjectRef;
-import io.qonnect.agent.reconcile.ComponentReconciler;
-import io.qonnect.agent.reconcile.ObsoleteObjectFinder;
+import io.qonnect.agent.reconcile.api.KubeObjects;
 import io.qonnect.agent.reconcile.handover.ObjectOwnershipTransfer;
+import io.qonnect.agent.reconcile.prune.ObsoleteObjectFinder;
 import io.qonnect.kb.application.ObjectIds;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.name.AppKey;
@@ -61,7 +61,7 @@ public final class SimObjectInventory {
         ComponentKey key = wanted.component();
         AppKey app = key.application();
         Command command = ObjectOwnershipTransfer.effective(wanted, of(app));
-        List<ObjectRef> listed = ComponentReconciler.refs(command);
+        List<ObjectRef> listed = KubeObjects.refsOf(command);
         boolean inherits = listed.stream()
                 .map(ObjectRef::id)
                 .anyMatch(id -> !ObjectIds.isShareable(id) && !has(key, id) && serves(app, id));
@@ -106,7 +106,7 @@ public final class SimObjectInventory {
         remove(
                 command,
                 record(command, List.of()).objects().stream()
-                        .filter(ref -> command.forGood() || !holdsData(ref.id(), live.get(ref.id())))
+                        .filter(ref -> command.permanent() || !holdsData(ref.id(), live.get(ref.id())))
                         .toList());
     }
 
@@ -149,7 +149,7 @@ public final class SimObjectInventory {
             LiveObject gone = live(app).get(ref.id());
             if (gone != null && ObjectOwnershipTransfer.isUsedByAnother(ref, key, of(app))) {
                 // The shared object is not deleted, because another component's inventory entry lists it. That entry is
-                // outdated if the application version that last wrote the object assigned it to this component. In that
+                // outdated if the wish that last wrote the object assigned it to this component. In that
                 // case, mark the object as unused.
                 boolean wasLastUser =
                         key.component().equals(world.users.versions.lister(app, ref.id(), gone.generation));

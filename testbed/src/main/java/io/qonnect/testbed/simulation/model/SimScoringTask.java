@@ -10,7 +10,7 @@ import io.qonnect.kb.record.UnreadableRecordException;
 import io.qonnect.kb.score.RescoreRequest;
 import io.qonnect.kb.score.ScoreSheet;
 import io.qonnect.streams.core.StreamEffect;
-import io.qonnect.streams.score.ScoreCore;
+import io.qonnect.streams.score.ScoreTask;
 import io.qonnect.testbed.simulation.SimulatedFederation;
 import io.qonnect.testbed.simulation.invariants.FaultyReadingRules;
 import java.util.ArrayList;
@@ -20,13 +20,13 @@ import java.util.TreeMap;
 
 /**
  * Simulates the Kafka Streams task that rates each cluster for each component, and publishes the ratings as a
- * {@link ScoreSheet}. Runs the production {@link ScoreCore}.
+ * {@link ScoreSheet}. Runs the production {@link ScoreTask}.
  */
 public final class SimScoringTask extends SimStreamsTask {
     private static final List<String> TOPICS = List.of(
             SimKafkaTopics.APPLICATIONS, SimKafkaTopics.PROFILES, SimKafkaTopics.PLACEMENTS, SimKafkaTopics.RESCORE);
 
-    private ScoreCore core = new ScoreCore();
+    private ScoreTask core = new ScoreTask();
     private boolean begins = true;
 
     /** The newest {@link ScoreSheet} of each application, judged by the input offsets that it was computed from. */
@@ -43,7 +43,7 @@ public final class SimScoringTask extends SimStreamsTask {
 
     @Override
     void begin() {
-        core = new ScoreCore();
+        core = new ScoreTask();
         begins = true;
     }
 
@@ -57,23 +57,23 @@ public final class SimScoringTask extends SimStreamsTask {
         advance();
         Object value = entry.value();
         if (value instanceof Wish wish) {
-            return core.wish(wish);
+            return core.onWish(wish);
         } else if (value instanceof ClusterProfile profile) {
-            return core.profile(profile, offset);
+            return core.onProfile(profile, offset);
         } else if (value instanceof RescoreRequest rescore) {
             world.count("asked for more places");
-            return core.rescore(rescore);
+            return core.onRescore(rescore);
         }
         return value instanceof byte[] bytes
-                ? core.placement(Json.tryRead(bytes, Placement.class).orElseThrow())
-                : core.placementGone(ComponentKey.parse(entry.key()));
+                ? core.onPlacement(Json.tryRead(bytes, Placement.class).orElseThrow())
+                : core.onPlacementGone(ComponentKey.parse(entry.key()));
     }
 
     @Override
     List<StreamEffect> tick() {
         advance();
         List<StreamEffect> effects = new ArrayList<>();
-        while (core.hasPendingWork()) {
+        while (core.core().hasPendingWork()) {
             effects.addAll(core.next().orElse(List.of()));
         }
         return effects;
@@ -81,13 +81,13 @@ public final class SimScoringTask extends SimStreamsTask {
 
     private void advance() {
         if (world.hasReadings) {
-            core.advance(world.sources.time());
+            core.core().advance(world.sources.time());
         }
     }
 
     @Override
     List<StreamEffect> republish() {
-        core.queueRepublish(begins);
+        core.core().queueRepublish(begins);
         begins = false;
         return List.of();
     }

@@ -2,9 +2,9 @@ package io.qonnect.testbed.bench.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.qonnect.admission.application.ApplicationReader;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.ClusterAffinity;
-import io.qonnect.kb.application.reading.ApplicationReader;
 import io.qonnect.testbed.bench.observe.WatchedObjectKind;
 import java.util.HashSet;
 import java.util.List;

@@ -2,8 +2,8 @@ package io.qonnect.testbed.command.simulate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.qonnect.cli.ExitCode;
 import io.qonnect.cli.Main;
+import io.qonnect.cli.console.ExitCode;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.ArrayList;

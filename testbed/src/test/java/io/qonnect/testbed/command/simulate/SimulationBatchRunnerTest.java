@@ -3,8 +3,8 @@ package io.qonnect.testbed.command.simulate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.qonnect.cli.ExitCode;
 import io.qonnect.cli.Main;
+import io.qonnect.cli.console.ExitCode;
 import io.qonnect.kb.record.Json;
 import io.qonnect.testbed.simulation.Invariant;
 import io.qonnect.testbed.simulation.InvariantViolation;

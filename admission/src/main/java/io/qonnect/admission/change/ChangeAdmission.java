@@ -1,0 +1,208 @@
+package io.qonnect.admission.change;
+
+import io.qonnect.admission.tenant.QuotaUsage;
+import io.qonnect.admission.tenant.TenantCheck;
+import io.qonnect.kb.application.Application;
+import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.ApplicationSpecHasher;
+import io.qonnect.kb.application.ClusterAffinity;
+import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.reader.Problem;
+import io.qonnect.kb.reader.ProblemCollector;
+import io.qonnect.kb.record.ChangeHeaders;
+import io.qonnect.kb.tenant.ClusterLimit;
+import io.qonnect.kb.tenant.Tenant;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides whether a change of an application is accepted, and which versions result. Intake's decision is the one that
+ * counts. Every other caller predicts it, from the records that it has read.
+ */
+public final class ChangeAdmission {
+    private final ChangeRequest request;
+    private final AppKey key;
+    private final NamespaceState namespace;
+    private final Optional<Tenant> tenant;
+    private final Optional<CurrentVersion> current;
+    private final ObjectHandover handover;
+    private final Wish wish;
+
+    private ChangeAdmission(
+            ChangeRequest request,
+            NamespaceState namespace,
+            Optional<Tenant> tenant,
+            long offset,
+            @Nullable Instant at) {
+        this.request = request;
+        this.key = request.key();
+        this.namespace = namespace;
+        this.tenant = tenant;
+        this.current = namespace.version(key.name());
+        Wish asked = wish(request, tenant, current, offset)
+                .published(request.headers().author(), at);
+        this.handover = new ObjectHandover(asked, request, namespace);
+        this.wish = asked.withTransfers(handover.transfers());
+    }
+
+    /**
+     * Runs every {@link ChangeCheck} on a change.
+     *
+     * @param namespace the state of the application's namespace, which is not changed
+     * @param offset the offset of the change in {@code specs}
+     * @param at when Kafka appended the change; null = not known
+     */
+    public static AdmissionResult decide(
+            ChangeRequest request,
+            NamespaceState namespace,
+            Optional<Tenant> tenant,
+            long offset,
+            @Nullable Instant at) {
+        return new ChangeAdmission(request, namespace, tenant, offset, at).decide();
+    }
+
+    private static Wish wish(
+            ChangeRequest request, Optional<Tenant> tenant, Optional<CurrentVersion> current, long offset) {
+        AppKey key = request.key();
+        ApplicationSpec spec = request.spec();
+        if (spec != null) {
+            List<String> restoredTo = request.headers().restoredTo();
+            Application written = new Application(
+                    key, restoredTo == null || tenant.isPresent() ? spec : new ClusterLimit(restoredTo).applyTo(spec));
+            return tenant.map(limits -> limits.restrictToClusters(written))
+                    .orElse(written)
+                    .wish(offset)
+                    .ownedBy(request.headers().owner());
+        }
+        if (request.kind() == ChangeRequest.Kind.Release && current.isPresent()) {
+            Wish kept = current.get().wish().get();
+            return new Wish(key, offset, kept.hash(), kept.deleted(), kept.spec());
+        }
+        return new Wish(
+                        key,
+                        offset,
+                        ApplicationSpecHasher.DELETED,
+                        true,
+                        null,
+                        request.kind() == ChangeRequest.Kind.Orphan)
+                .ownedBy(request.headers().owner());
+    }
+
+    private AdmissionResult decide() {
+        Optional<String> ignored = whyIgnored();
+        if (ignored.isPresent()) {
+            return new AdmissionResult(wish, List.of(), List.of(), ignored.get());
+        }
+        boolean unchanged = current.filter(version -> version.hash().equals(wish.hash())
+                        && isSameVersion(version.wish().get(), wish))
+                .isPresent();
+        List<Problem> problems = new ArrayList<>();
+        for (ChangeCheck check : ChangeCheck.values()) {
+            if (problems.isEmpty() || !check.isAboutWriter()) {
+                problems.addAll(run(check, unchanged));
+            }
+        }
+        return new AdmissionResult(
+                wish,
+                handover.givers(),
+                problems.subList(0, Math.min(problems.size(), ProblemCollector.MAX_PROBLEMS)),
+                unchanged ? key + (wish.deleted() ? " is deleted already." : " is unchanged.") : null);
+    }
+
+    private List<Problem> run(ChangeCheck check, boolean unchanged) {
+        ChangeHeaders headers = request.headers();
+        Optional<ApplicationSpec> spec = Optional.ofNullable(request.spec());
+        return switch (check) {
+            // a backup has real values, so a mask in it is the value that was in force
+            case MaskedSecrets ->
+                spec.filter(any -> headers.restoredTo() == null)
+                        .map(written -> MaskedSecretCheck.problems(written, current))
+                        .orElse(List.of());
+            case ObjectOwners -> handover.problems();
+            case TenantLimits ->
+                spec.flatMap(written -> tenant.map(limits -> tenantProblems(limits, written)))
+                        .orElse(List.of());
+            case ApplicationOwner ->
+                ApplicationOwnershipCheck.conflict(
+                                key, current.map(CurrentVersion::owner).orElse(null), headers)
+                        .stream()
+                        .toList();
+            // a client that repeats a successful change gets "unchanged" and no conflict
+            case Generation ->
+                unchanged
+                        ? List.of()
+                        : GenerationCheck.problem(headers.expected(), key, current.orElse(null)).stream()
+                                .toList();
+        };
+    }
+
+    /**
+     * Returns why a deletion or a release does not apply. An owner sends these without knowing the outcome of its
+     * earlier records.
+     */
+    private Optional<String> whyIgnored() {
+        if (request.kind() == ChangeRequest.Kind.Publish) {
+            return Optional.empty();
+        }
+        String writer = request.headers().owner();
+        boolean owns = writer != null && current.map(CurrentVersion::owner).equals(Optional.of(writer));
+        if (request.kind() == ChangeRequest.Kind.Release) {
+            return owns
+                    ? Optional.empty()
+                    : Optional.of(key + " does not belong to the writer, so there is nothing to release.");
+        }
+        if (current.isEmpty()) {
+            return Optional.of(key + " is not there, so there is nothing to delete.");
+        }
+        return writer == null || owns || current.get().deleted()
+                ? Optional.empty()
+                : Optional.of(key + " stays, because it does not belong to its deleted resource in " + writer + ".");
+    }
+
+    /**
+     * Checks the limits of a tenant. What a giver loses is freed in the same step, so a renamed application counts
+     * once.
+     */
+    private List<Problem> tenantProblems(Tenant limits, ApplicationSpec written) {
+        if (handover.hasBegun()
+                || current.filter(version -> version.hash().equals(wish.hash())).isPresent()) {
+            return List.of();
+        }
+        QuotaUsage all = namespace.versions().stream()
+                .map(version -> version.usage().get())
+                .reduce(QuotaUsage.NONE, QuotaUsage::plus);
+        QuotaUsage others = namespace.versions().stream()
+                .filter(version -> !version.key().equals(key))
+                .map(handover::usageAfter)
+                .reduce(QuotaUsage.NONE, QuotaUsage::plus);
+        return TenantCheck.problems(limits, written, others, all.minus(others));
+    }
+
+    /**
+     * Whether accepting {@code next} would change nothing. The hash leaves out what earlier releases did not store, so
+     * an equal hash is not enough.
+     */
+    public static boolean isSameVersion(Wish stored, Wish next) {
+        ApplicationSpec before = stored.spec();
+        ApplicationSpec after = next.spec();
+        if (before == null || after == null) {
+            return stored.deleted() && next.deleted();
+        }
+        return stored.hash().equals(next.hash())
+                && Objects.equals(stored.owner(), next.owner())
+                && OwnerRelease.isReleased(stored) == OwnerRelease.isReleased(next)
+                && (before.followsUse()
+                        ? affinities(before).equals(affinities(after))
+                        : !(after.followsUse() && before.dependsOnUse()));
+    }
+
+    private static List<ClusterAffinity> affinities(ApplicationSpec spec) {
+        return spec.components().stream().map(ComponentSpec::affinity).toList();
+    }
+}

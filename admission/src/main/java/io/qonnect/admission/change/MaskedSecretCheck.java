@@ -1,0 +1,51 @@
+package io.qonnect.admission.change;
+
+import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.reader.ErrorCodes;
+import io.qonnect.kb.reader.Problem;
+import io.qonnect.kb.reader.SafeText;
+import java.util.List;
+import java.util.Optional;
+
+/** Refuses a version that would overwrite the value of a Secret with the mask that is shown in its place. */
+final class MaskedSecretCheck {
+    private MaskedSecretCheck() {}
+
+    /**
+     * Returns a problem for each Secret with a mask as a value. A mask that the current version has already overwrites
+     * nothing, and an earlier release may have accepted it.
+     */
+    static List<Problem> problems(ApplicationSpec spec, Optional<CurrentVersion> current) {
+        List<SecretValue> masks = masks(spec);
+        if (masks.isEmpty()) {
+            return List.of();
+        }
+        List<SecretValue> known = current.flatMap(
+                        version -> version.wish().get().wanted())
+                .map(MaskedSecretCheck::masks)
+                .orElse(List.of());
+        return masks.stream()
+                .filter(mask -> known.stream()
+                        .noneMatch(old -> old.secret().equals(mask.secret())
+                                && old.field().equals(mask.field())))
+                .map(SecretValue::secret)
+                .distinct()
+                .map(secret -> new Problem(
+                        ErrorCodes.MASKED_SECRET,
+                        "Secret " + SafeText.quoted(secret),
+                        0,
+                        0,
+                        "has " + SecretValue.MASK + " as a value",
+                        "that mask only stands for a hidden value",
+                        "Write the real value"))
+                .toList();
+    }
+
+    private static List<SecretValue> masks(ApplicationSpec spec) {
+        return spec.components().stream()
+                .flatMap(component -> component.manifests().stream())
+                .flatMap(manifest -> SecretValue.allIn(manifest).stream())
+                .filter(SecretValue::isMask)
+                .toList();
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.qonnect.admission.manifest;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.qonnect.agent.operators;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.qonnect.agent.reconcile.jobs;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,78 @@
+package io.qonnect.client.dryrun.simulation;
+
+import io.qonnect.kb.cluster.ClusterProfile;
+import io.qonnect.kb.cluster.ClusterRegistration;
+import io.qonnect.kb.cluster.Fact;
+import io.qonnect.kb.cluster.reading.FactConverter;
+import io.qonnect.kb.report.Report;
+import io.qonnect.qos.filter.ProfileChange;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The records that the Kafka topics hold about one cluster.
+ *
+ * @param registration null = the cluster is not registered
+ * @param profile null = the Assess stage has published no profile
+ * @param reports the last report on each subject, oldest first
+ * @param changedValues the ids of the metrics whose value is known to have changed; see
+ *     {@link io.qonnect.qos.sheet.ScoringTimeContext#changed}
+ */
+public record ClusterRecords(
+        String name,
+        @Nullable ClusterRegistration registration,
+        @Nullable ClusterProfile profile,
+        List<TimestampedReport> reports,
+        Set<String> changedValues) {
+
+    /** A report with the time at which the broker appended it. */
+    public record TimestampedReport(Report report, Instant at) {}
+
+    public ClusterRecords {
+        reports = List.copyOf(reports);
+        changedValues = Set.copyOf(changedValues);
+    }
+
+    /**
+     * Returns these records as they would be after an operator has changed the cluster's registration.
+     *
+     * @param declared the new registration
+     * @param facts the cluster's metric values after the change, such as its price, by metric id
+     */
+    public ClusterRecords with(ClusterRegistration declared, Map<String, Fact> facts) {
+        if (profile == null) {
+            return new ClusterRecords(name, declared, null, reports, changedValues);
+        }
+        ClusterProfile next = SimulatedProfileFactory.declared(profile, registration, declared)
+                .withFacts(facts);
+        Set<String> changed = new TreeSet<>(changedValues);
+        changed.addAll(new ProfileChange(profile, next).newValues());
+        return new ClusterRecords(name, declared, next, reports, changed);
+    }
+
+    /**
+     * Returns these records with another registration. A metric value in a registration, such as a price, overrides the
+     * value published by a data source. If the new registration drops the override, the published value applies again.
+     */
+    public ClusterRecords with(ClusterRegistration declared) {
+        Map<String, String> old = registration == null ? Map.of() : registration.facts();
+        Map<String, Fact> facts = new TreeMap<>(facts());
+        old.keySet().stream()
+                .filter(metric -> !declared.facts().containsKey(metric))
+                .forEach(metric -> facts.computeIfPresent(metric, (id, fact) -> fact.hidden()));
+        // parse all declared values again, because the exchange rate may have changed
+        declared.facts().forEach((metric, text) -> facts.put(metric, FactConverter.declared(metric, text)));
+        FactConverter.convert(facts);
+        return with(declared, facts);
+    }
+
+    /** Returns the cluster's metric values, such as its price, by metric id; empty if none were published. */
+    public Map<String, Fact> facts() {
+        return profile == null ? Map.of() : profile.facts();
+    }
+}

@@ -1,0 +1,79 @@
+package io.qonnect.client.dryrun.simulation;
+
+import io.qonnect.kb.cluster.Capacity;
+import io.qonnect.kb.cluster.ClusterProfile;
+import io.qonnect.kb.cluster.ClusterRegistration;
+import io.qonnect.kb.cluster.ElasticCapacity;
+import io.qonnect.kb.cluster.reading.NodeAutoscalingLimitsReader;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Derives the {@link ClusterProfile} that a cluster would have after a simulated change, such as its loss. */
+final class SimulatedProfileFactory {
+    private SimulatedProfileFactory() {}
+
+    /** Returns the profile updated for a new registration. Whatever the old registration declared is dropped. */
+    static ClusterProfile declared(
+            ClusterProfile original, @Nullable ClusterRegistration old, ClusterRegistration next) {
+        Map<String, String> labels = new TreeMap<>(original.labels());
+        if (old != null) {
+            labels.keySet().removeAll(old.labels().keySet());
+        }
+        labels.putAll(next.labels());
+        Capacity previousCapacity = original.capacity();
+        ElasticCapacity growth = NodeAutoscalingLimitsReader.maxCapacity(next)
+                .map(maxCapacity -> maxCapacity.minus(previousCapacity.allocatable()))
+                .orElse(null);
+        return new ClusterProfile(
+                original.cluster(),
+                true,
+                next.tier(),
+                next.region() == null ? original.region() : next.region(),
+                next.gatewayAddress(),
+                labels,
+                next.closed(),
+                original.ready(),
+                original.notReadyReason(),
+                original.facts(),
+                new Capacity(
+                        previousCapacity.nodes(),
+                        previousCapacity.allocatable(),
+                        previousCapacity.requested(),
+                        previousCapacity.largestNodeFree(),
+                        growth),
+                original.incarnation(),
+                original.sequence());
+    }
+
+    static ClusterProfile silent(ClusterProfile profile) {
+        return copy(profile, profile.cluster(), profile.cordoned(), "it is lost.", profile.capacity());
+    }
+
+    static ClusterProfile with(ClusterProfile profile, Capacity capacity) {
+        return copy(profile, profile.cluster(), profile.cordoned(), profile.notReadyReason(), capacity);
+    }
+
+    /** Returns the profile of a ready, uncordoned cluster with the same values as the profile {@code template}. */
+    static ClusterProfile cloneProfile(ClusterProfile template, String name, Capacity capacity) {
+        return copy(template, name, false, null, capacity);
+    }
+
+    private static ClusterProfile copy(
+            ClusterProfile original, String name, boolean cordoned, @Nullable String notReady, Capacity capacity) {
+        return new ClusterProfile(
+                name,
+                original.registered(),
+                original.tier(),
+                original.region(),
+                original.gatewayAddress(),
+                original.labels(),
+                cordoned,
+                notReady == null,
+                notReady,
+                original.facts(),
+                capacity,
+                original.incarnation(),
+                original.sequence());
+    }
+}

@@ -1,0 +1,27 @@
+package io.qonnect.client.publish.rendering;
+
+import io.qonnect.kb.reader.LocatedValue;
+import java.util.stream.Stream;
+
+/** Functions for Kubernetes objects of any kind. */
+public final class ManifestObjects {
+    private ManifestObjects() {}
+
+    /** Returns kind and name, such as {@code Deployment web}. */
+    public static String name(LocatedValue object) {
+        return object.value().path("kind").asText() + " "
+                + object.value().path("metadata").path("name").asText();
+    }
+
+    /** Returns the items of a List, as {@code kubectl get} prints it; for any other object, the object itself. */
+    public static Stream<LocatedValue> flat(LocatedValue object) {
+        boolean list = object.value().path("kind").asText().endsWith("List")
+                && object.value().path("items").isArray()
+                && !object.value().has("spec");
+        return list
+                ? object.field("items").stream()
+                        .flatMap(items -> items.items().stream())
+                        .flatMap(ManifestObjects::flat)
+                : Stream.of(object);
+    }
+}

@@ -1,0 +1,34 @@
+package io.qonnect.client.view;
+
+import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.manifest.EntryObjectFinder;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Warns users when a move would change the address of a component's entry, such as an Ingress or a load balancer. */
+public final class IngressAddressWarnings {
+    private IngressAddressWarnings() {}
+
+    /**
+     * Returns a warning for each component whose Ingress or load balancer would lose its address in a move. Components
+     * that set {@code entry}, or are pinned to one cluster, get no warning.
+     */
+    public static List<String> of(ApplicationSpec spec) {
+        return spec.components().stream()
+                .filter(component -> component.entry() == null
+                        && component.affinity().clusterNames().size() != 1
+                        && component.manifests().stream().anyMatch(EntryObjectFinder::isEntryPoint))
+                .map(IngressAddressWarnings::warning)
+                .toList();
+    }
+
+    private static String warning(ComponentSpec component) {
+        String objects = component.manifests().stream()
+                .filter(EntryObjectFinder::isEntryPoint)
+                .map(EntryObjectFinder::title)
+                .collect(Collectors.joining(", "));
+        return "When " + component.name() + " moves, users lose the address of its entry (" + objects
+                + "). Give the component `entry: Stays` to keep the address, or `entry: Follows` to move its DNS name.";
+    }
+}

@@ -1,0 +1,213 @@
+package io.qonnect.client.view;
+
+import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.CrossAppServiceRef;
+import io.qonnect.kb.application.HostReferenceScanner;
+import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.link.LinkObjectKind;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.planner.connectivity.CallGraph;
+import io.qonnect.planner.connectivity.driver.ProvidedService;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Warns the publisher of an application about calls that will not work across clusters. The warnings are derived from
+ * the specs alone, not from the state of clusters.
+ */
+public final class UnroutedCallDetector {
+    private UnroutedCallDetector() {}
+
+    /**
+     * A call that appears in the manifests but is not routed between clusters, so that it works only while both ends
+     * are in one cluster.
+     *
+     * @param caller the calling component
+     * @param application the application of the Service; null = the caller's own
+     * @param providers the components that have the Service
+     * @param why the reason and what to do, without a full stop
+     */
+    public record UnlinkedCall(
+            String caller, @Nullable AppKey application, String host, Set<String> providers, String why) {}
+
+    /** Returns a warning for each Service whose calls stop working with a new version of an application. */
+    public static List<String> ended(ApplicationSpec before, ApplicationSpec after) {
+        CallGraph old = new CallGraph(before);
+        CallGraph next = new CallGraph(after);
+        List<String> both = after.components().stream()
+                .map(ComponentSpec::name)
+                .filter(name -> before.component(name).isPresent())
+                .toList();
+        List<String> sentences = new ArrayList<>();
+        for (ProvidedService service : old.services()) {
+            Optional<ProvidedService> now = listed(after)
+                    .filter(one -> one.name().equals(service.name()))
+                    .findFirst();
+            List<String> callers = both.stream()
+                    .filter(caller -> old.calls(caller, service) && !stillReaches(next, caller, now))
+                    .toList();
+            if (callers.isEmpty()) {
+                continue;
+            }
+            String calls = calls(callers, "Service " + service.name());
+            sentences.add(
+                    now.isEmpty()
+                            ? calls + " end, because the new version does not have it."
+                            : calls + " end wherever it runs in another cluster, because "
+                                    + CallGraph.whyNeverLinked(now.get()).orElseGet(() -> notNamed(next, now.get()))
+                                    + ".");
+        }
+        for (String caller : both) {
+            old.foreignServices(caller).stream()
+                    .filter(service -> !next.foreignServices(caller).contains(service))
+                    .forEach(service -> sentences.add(calls(List.of(caller), service.host())
+                            + " end wherever it runs in another cluster, because connectivity no longer names it."));
+        }
+        return sentences;
+    }
+
+    /**
+     * Whether a component can still call a Service in the new version. It can if it has the Service's manifest or pods,
+     * if its calls are routed between clusters, or if it gets the address from a placeholder.
+     */
+    private static boolean stillReaches(CallGraph next, String caller, Optional<ProvidedService> service) {
+        return service.filter(one -> one.component().name().equals(caller)
+                        || next.providers(one).contains(caller)
+                        || (CallGraph.whyNeverLinked(one).isEmpty() && next.calls(caller, one))
+                        || next.usesPlaceholderFor(caller, one))
+                .isPresent();
+    }
+
+    /**
+     * Returns a warning for each call that an application is known to make and that is not routed between clusters.
+     *
+     * @param others the newest versions of all applications
+     */
+    public static List<String> unlinked(AppKey application, ApplicationSpec spec, Map<AppKey, Wish> others) {
+        return find(application, spec, others).stream()
+                .map(call -> calls(List.of(call.caller()), call.host())
+                        + (call.providers().isEmpty() ? " lead nowhere" : " work only within one cluster")
+                        + ", because " + call.why() + ".")
+                .toList();
+    }
+
+    /** Returns the calls that appear in an application's spec or manifests but are not routed between clusters. */
+    public static List<UnlinkedCall> find(AppKey application, ApplicationSpec spec, Map<AppKey, Wish> others) {
+        CallGraph graph = new CallGraph(spec);
+        List<ProvidedService> services = listed(spec).toList();
+        List<UnlinkedCall> found = new ArrayList<>();
+        for (ComponentSpec component : spec.components()) {
+            String caller = component.name();
+            for (ProvidedService service : services) {
+                Optional<String> never = CallGraph.whyNeverLinked(service);
+                Set<String> providers = providers(graph, service);
+                if ((never.isPresent() || !graph.calls(caller, service))
+                        && !providers.contains(caller)
+                        && graph.isKnownToCall(caller, service)) {
+                    String why = never.orElseGet(() -> notNamed(graph, service));
+                    found.add(new UnlinkedCall(caller, null, service.name(), providers, why));
+                }
+            }
+            found.addAll(foreign(application, component, graph.mentions(caller), others));
+        }
+        return found;
+    }
+
+    /**
+     * Returns a component's calls to other applications that are not routed between clusters, or whose Service does not
+     * exist.
+     */
+    private static List<UnlinkedCall> foreign(
+            AppKey application, ComponentSpec caller, HostReferenceScanner mentions, Map<AppKey, Wish> others) {
+        Set<String> namespaces = new HashSet<>(mentions.namespaces());
+        if (namespaces.remove("")) {
+            namespaces.add(application.namespace());
+        }
+        Set<AppKey> keys = new TreeSet<>();
+        caller.foreignServices().forEach(service -> keys.add(service.application()));
+        if (!namespaces.isEmpty()) {
+            others.keySet().stream()
+                    .filter(key -> namespaces.contains(key.namespace()))
+                    .forEach(keys::add);
+        }
+        keys.remove(application);
+        List<UnlinkedCall> found = new ArrayList<>();
+        List<CrossAppServiceRef> missing = new ArrayList<>(caller.foreignServices());
+        for (AppKey key : keys) {
+            ApplicationSpec other =
+                    Optional.ofNullable(others.get(key)).flatMap(Wish::wanted).orElse(null);
+            if (other == null) {
+                continue;
+            }
+            for (ProvidedService service : listed(other).toList()) {
+                CrossAppServiceRef foreign = new CrossAppServiceRef(key, service.name());
+                boolean named = caller.foreignServices().contains(foreign);
+                missing.remove(foreign);
+                boolean mentioned = key.namespace().equals(application.namespace())
+                        ? mentions.mentions(service.manifest())
+                        : mentions.mentionsWithNamespace(service.manifest());
+                whyNotLinked(application, foreign, service, named)
+                        .filter(why -> named || mentioned)
+                        .ifPresent(why -> found.add(new UnlinkedCall(
+                                caller.name(), key, foreign.host(), providers(new CallGraph(other), service), why)));
+            }
+        }
+        missing.forEach(service -> found.add(new UnlinkedCall(
+                caller.name(),
+                service.application(),
+                service.host(),
+                Set.of(),
+                "no other application " + name(service.application()) + " with a Service " + service.service()
+                        + " is published")));
+        return found;
+    }
+
+    private static Optional<String> whyNotLinked(
+            AppKey caller, CrossAppServiceRef foreign, ProvidedService service, boolean named) {
+        if (!CallGraph.admits(service, caller)) {
+            return Optional.of("its annotation " + CallGraph.CALLERS + " does not name " + name(caller));
+        }
+        return CallGraph.whyNeverLinked(service)
+                .or(() -> named
+                        ? Optional.empty()
+                        : Optional.of("it belongs to another application. Add {application: "
+                                + name(foreign.application()) + ", service: " + foreign.service()
+                                + "} to the caller's connectivity"));
+    }
+
+    private static Set<String> providers(CallGraph graph, ProvidedService service) {
+        Set<String> providers = graph.providers(service);
+        return providers.isEmpty() ? Set.of(service.component().name()) : providers;
+    }
+
+    private static String notNamed(CallGraph graph, ProvidedService service) {
+        String target = service.component().entry() == null
+                ? service.component().name()
+                : providers(graph, service).iterator().next();
+        return "only what connectivity names is linked once any component has it. Add {target: " + target
+                + ", service: " + service.name() + "} to the caller's connectivity";
+    }
+
+    private static Stream<ProvidedService> listed(ApplicationSpec spec) {
+        return spec.components().stream()
+                .flatMap(component -> component.manifests().stream()
+                        .filter(LinkObjectKind.SERVICE::isKindOf)
+                        .map(manifest -> new ProvidedService(component, manifest)));
+    }
+
+    private static String calls(List<String> callers, String service) {
+        return "Calls of " + String.join(", ", callers) + " to " + service;
+    }
+
+    private static String name(AppKey key) {
+        return key.namespace().equals(key.name()) ? key.name() : key.toString();
+    }
+}

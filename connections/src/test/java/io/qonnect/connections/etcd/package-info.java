@@ -1,0 +1,4 @@
+@NullMarked
+package io.qonnect.connections.etcd;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.qonnect.connections.kafka;
+
+import org.jspecify.annotations.NullMarked;

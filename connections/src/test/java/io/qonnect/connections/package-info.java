@@ -1,0 +1,4 @@
+@NullMarked
+package io.qonnect.connections;
+
+import org.jspecify.annotations.NullMarked;

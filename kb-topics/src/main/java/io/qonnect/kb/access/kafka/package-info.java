@@ -1,5 +1,0 @@
-/** Access to Kafka: bootstrap servers, security settings, and messages for rejected clients. */
-@NullMarked
-package io.qonnect.kb.access.kafka;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,90 @@
+package io.qonnect.kb.application.manifest;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.kb.record.Json;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/**
+ * Holds the values of a set of Secrets, in order to redact those values from texts that an admission webhook, a
+ * container or a user wrote.
+ */
+public final class SecretValueRedactor {
+    /** The text that replaces a value. */
+    private static final String HIDDEN = "***";
+
+    /** Values shorter than this are replaced only as whole words, since they also occur in other words by chance. */
+    private static final int DISTINCT_LENGTH = 8;
+
+    /**
+     * The strings to redact, longest first: each Secret value as plain text, as base64 and JSON-escaped, and each line
+     * of the value.
+     */
+    private final List<String> forms;
+
+    private SecretValueRedactor(Set<String> forms) {
+        this.forms = forms.stream()
+                .filter(form -> !form.isBlank())
+                .sorted(Comparator.comparingInt(String::length).reversed().thenComparing(Comparator.naturalOrder()))
+                .toList();
+    }
+
+    /** Creates a redactor for the values of all Secrets among the objects. */
+    public static SecretValueRedactor of(Collection<? extends JsonNode> objects) {
+        Set<String> forms = new HashSet<>();
+        for (JsonNode object : objects) {
+            if (object.path("kind").asText().equals("Secret")) {
+                object.path("stringData").forEach(value -> add(forms, value.asText()));
+                object.path("data").forEach(value -> {
+                    forms.add(value.asText());
+                    add(forms, decoded(value.asText()));
+                });
+            }
+        }
+        return new SecretValueRedactor(forms);
+    }
+
+    private static void add(Set<String> forms, String value) {
+        String quoted = Json.text(value);
+        forms.add(quoted.substring(1, quoted.length() - 1));
+        forms.add(value.strip());
+        forms.add(Base64.getEncoder().encodeToString(value.getBytes(StandardCharsets.UTF_8)));
+        value.lines()
+                .map(String::strip)
+                .filter(line -> line.length() >= DISTINCT_LENGTH)
+                .forEach(forms::add);
+    }
+
+    private static String decoded(String base64) {
+        try {
+            return new String(Base64.getMimeDecoder().decode(base64), StandardCharsets.UTF_8);
+        } catch (IllegalArgumentException notBase64) {
+            return base64;
+        }
+    }
+
+    /** Whether a text equals a Secret value or is a distinctive part of one, such as the password in a URL. */
+    public boolean matchesSecret(String text) {
+        return forms.stream()
+                .anyMatch(form -> form.equals(text) || (text.length() >= DISTINCT_LENGTH / 2 && form.contains(text)));
+    }
+
+    /** Returns a text with {@value #HIDDEN} in place of every value. */
+    public String redact(String text) {
+        String hidden = text;
+        for (String form : forms) {
+            if (form.length() >= DISTINCT_LENGTH) {
+                hidden = hidden.replace(form, HIDDEN);
+            } else if (hidden.contains(form)) {
+                hidden = hidden.replaceAll("(?<![\\p{Alnum}])" + Pattern.quote(form) + "(?![\\p{Alnum}])", HIDDEN);
+            }
+        }
+        return hidden;
+    }
+}

@@ -1,0 +1,38 @@
+package io.qonnect.kb.decision;
+
+import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The kind of a failure that a {@link Decision} records. The kind decides when the cluster may be tried again.
+ *
+ * @param missingKind for {@link Kind#MissingKind}, the kind as a heartbeat names it; null = the agent has not named it
+ * @param caller for {@link Kind#CallerFailed}, the calling component that failed
+ * @param callerCluster for {@link Kind#CallerFailed}, the cluster of that component
+ */
+public record FailureCause(
+        Kind kind,
+        @Nullable String missingKind,
+        @Nullable String caller,
+        @Nullable String callerCluster) {
+    public static final FailureCause OWN = new FailureCause(Kind.Own, null, null, null);
+
+    /** The kinds of failures. */
+    public enum Kind {
+        /** The copy did not start, or broke. A kind of a newer release is read as this one. */
+        @JsonEnumDefaultValue
+        Own,
+        /** The cluster does not serve a kind that the component uses, as with a missing CRD. */
+        MissingKind,
+        /** A component that calls the copy failed during the move. */
+        CallerFailed
+    }
+
+    public static FailureCause ofMissingKind(@Nullable String missingKind) {
+        return new FailureCause(Kind.MissingKind, missingKind, null, null);
+    }
+
+    public static FailureCause ofCaller(String caller, String cluster) {
+        return new FailureCause(Kind.CallerFailed, null, caller, cluster);
+    }
+}

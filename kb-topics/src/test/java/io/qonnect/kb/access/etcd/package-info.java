@@ -1,4 +1,0 @@
-@NullMarked
-package io.qonnect.kb.access.etcd;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.qonnect.kb.access.kafka;
-
-import org.jspecify.annotations.NullMarked;

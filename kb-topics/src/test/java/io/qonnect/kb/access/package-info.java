@@ -1,4 +1,0 @@
-@NullMarked
-package io.qonnect.kb.access;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.qonnect.kb.application.reading.manifest;
-
-import org.jspecify.annotations.NullMarked;

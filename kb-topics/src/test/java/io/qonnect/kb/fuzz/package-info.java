@@ -1,5 +1,0 @@
-/** Tests of every decoder with random bytes: seeded mutations, a stored corpus, and coverage-guided fuzzing. */
-@NullMarked
-package io.qonnect.kb.fuzz;
-
-import org.jspecify.annotations.NullMarked;

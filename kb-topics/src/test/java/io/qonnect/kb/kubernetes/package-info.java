@@ -1,5 +1,0 @@
-/** Tests of the Kubernetes schema and of the code that uses it. */
-@NullMarked
-package io.qonnect.kb.kubernetes;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,72 @@
+package io.qonnect.planner.copies.draft;
+
+import io.qonnect.kb.decision.ClusterChoice;
+import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.decision.CopyObjects;
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.DecisionBuilder;
+import io.qonnect.kb.decision.Failure;
+import io.qonnect.kb.decision.Pause;
+import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.decision.RetainedVolumeClaims;
+import io.qonnect.kb.decision.TrialMove;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * All that a decision says about an application, without who decided, when and why. The planner writes a decision
+ * exactly if this record has changed. The fields are those of {@link Decision}.
+ */
+public record DecisionContent(
+        long generation,
+        boolean deleted,
+        List<Copy> copies,
+        List<PendingComponent> pending,
+        List<ClusterChoice> choices,
+        List<RetainedVolumeClaims> kept,
+        Map<String, String> homes,
+        Map<String, Map<String, Failure>> failures,
+        List<CopyObjects> objects,
+        Map<String, TrialMove> trials,
+        @Nullable Pause pause) {
+    public static DecisionContent of(Decision decision) {
+        return new DecisionContent(
+                decision.generation(),
+                decision.deleted(),
+                decision.copies(),
+                decision.pending(),
+                decision.choices(),
+                decision.kept(),
+                decision.homes(),
+                decision.failuresWithCauses(),
+                decision.objects(),
+                decision.trials(),
+                decision.pause());
+    }
+
+    /** Sets this content in a decision that is being built. */
+    public DecisionBuilder writeTo(DecisionBuilder decision) {
+        return decision.generation(generation)
+                .deleted(deleted)
+                .copies(copies)
+                .pending(pending)
+                .choices(choices)
+                .kept(kept)
+                .homes(homes)
+                .failures(ofFailures(Failure::message))
+                .failureCauses(ofFailures(Failure::cause))
+                .objects(objects)
+                .trials(trials)
+                .pause(pause);
+    }
+
+    private <T> Map<String, Map<String, T>> ofFailures(Function<Failure, T> part) {
+        Map<String, Map<String, T>> parts = new TreeMap<>();
+        failures.forEach((component, places) -> places.forEach((cluster, failure) ->
+                parts.computeIfAbsent(component, none -> new TreeMap<>()).put(cluster, part.apply(failure))));
+        return parts;
+    }
+}

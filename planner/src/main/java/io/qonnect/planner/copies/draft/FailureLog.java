@@ -1,0 +1,186 @@
+package io.qonnect.planner.copies.draft;
+
+import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.Failure;
+import io.qonnect.kb.decision.FailureCause;
+import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.planner.copies.input.AwaitedChange;
+import io.qonnect.planner.copies.input.PlanningInput;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** The clusters in which the components have failed with the newest wish, and whether further clusters are tried. */
+public final class FailureLog {
+    /**
+     * Maximum number of failures of a component, including those for missing kinds. The limit bounds the size of
+     * decisions, each of which lists all failures.
+     */
+    private static final int MAX_FAILURES = 32;
+
+    private final PlanningInput input;
+    private final Map<String, Map<String, Failure>> failures = new TreeMap<>();
+
+    /** Components whose serving copy broke and was not repaired in time. They move if they can. */
+    private final Map<String, Failure> broken = new TreeMap<>();
+
+    /** The records with which earlier decisions stopped retrying components. */
+    private final Map<String, PendingComponent> abandoned = new TreeMap<>();
+
+    private final Set<String> atFault = new TreeSet<>();
+
+    /**
+     * Starts with the failures of the last decision and of earlier planning steps, apart from those that have ended.
+     */
+    FailureLog(PlanningInput input, ReplanTriggers triggers) {
+        this.input = input;
+        Decision current = input.current();
+        if (current != null && !input.newGeneration() && !input.resumed()) {
+            current.pending().stream()
+                    .filter(pending -> pending.has(PendingComponent.REPEATEDLY_FAILED))
+                    .forEach(pending -> abandoned.put(pending.component(), pending));
+            load(current.failuresWithCauses(), triggers);
+        }
+        load(input.failures(), triggers);
+        clearMisplacedBlame();
+    }
+
+    private void load(Map<String, Map<String, Failure>> known, ReplanTriggers triggers) {
+        known.forEach((component, places) -> places.forEach((cluster, failure) -> {
+            if (failure.is(FailureCause.Kind.MissingKind)) {
+                // the next heartbeats of the cluster may say that the kind is served
+                triggers.await(AwaitedChange.of(cluster));
+            }
+            if (!isKindServedNow(cluster, failure)) {
+                add(component, cluster, failure);
+            }
+        }));
+    }
+
+    private boolean isKindServedNow(String cluster, Failure failure) {
+        List<String> missing = input.facts().missingKinds(cluster);
+        return failure.is(FailureCause.Kind.MissingKind)
+                && missing != null
+                && missing.stream()
+                        .noneMatch(kind -> kind.equals(failure.cause().missingKind()));
+    }
+
+    /**
+     * Lets a component try a cluster again if its move there was given up for a caller that was broken itself. For
+     * example, a frontend fails while its backend moves, and later fails with a healthy backend too.
+     */
+    private void clearMisplacedBlame() {
+        failures.forEach((component, places) -> {
+            List<String> cleared = places.entrySet().stream()
+                    .filter(place -> hasCallerFailedByItself(place.getValue().cause()))
+                    .map(Map.Entry::getKey)
+                    .toList();
+            if (!cleared.isEmpty()) {
+                cleared.forEach(places::remove);
+                abandoned.remove(component);
+            }
+        });
+        failures.values().removeIf(Map::isEmpty);
+    }
+
+    /**
+     * Whether the caller has since failed by its own fault and left its cluster. This cannot repeat endlessly, because
+     * the caller does not return to a cluster in which it failed.
+     */
+    private boolean hasCallerFailedByItself(FailureCause cause) {
+        String caller = cause.caller();
+        String cluster = cause.callerCluster();
+        if (caller == null || cluster == null) {
+            return false;
+        }
+        Decision current = input.current();
+        Copy copy = current == null ? null : current.copy(caller, cluster);
+        return in(caller, cluster)
+                        .filter(own -> !own.is(FailureCause.Kind.CallerFailed))
+                        .isPresent()
+                && (copy == null || !copy.state().runs());
+    }
+
+    /** Records a failure, unless the component has failed in that cluster already. */
+    public void add(String component, String cluster, Failure failure) {
+        failures.computeIfAbsent(component, none -> new TreeMap<>()).putIfAbsent(cluster, failure);
+    }
+
+    /** Marks a component that failed because of its own image or manifest: no other cluster is tried. */
+    public void markAtFault(String component) {
+        atFault.add(component);
+    }
+
+    /** Marks a component whose serving copy broke and was not repaired in time. */
+    public void markBroken(String component, Failure failure) {
+        broken.put(component, failure);
+    }
+
+    public Optional<Failure> breakageOf(String component) {
+        return Optional.ofNullable(broken.get(component));
+    }
+
+    public boolean isBroken(String component) {
+        return broken.containsKey(component);
+    }
+
+    public Optional<Failure> in(String component, String cluster) {
+        return Optional.ofNullable(of(component).get(cluster));
+    }
+
+    public boolean hasFailed(String component, String cluster) {
+        return of(component).containsKey(cluster);
+    }
+
+    /** Returns the messages of a component's failures, by cluster. */
+    public Map<String, String> messagesOf(String component) {
+        Map<String, String> messages = new TreeMap<>();
+        of(component).forEach((cluster, failure) -> messages.put(cluster, failure.message()));
+        return messages;
+    }
+
+    private Map<String, Failure> of(String component) {
+        return failures.getOrDefault(component, Map.of());
+    }
+
+    /**
+     * Whether no further clusters are tried for the component. That is so if it failed in too many clusters, if its own
+     * image or manifest is at fault, or if an earlier decision already stopped the retries.
+     */
+    public boolean isExhausted(String component) {
+        return attemptsOf(component) >= input.limits().attempts()
+                || abandoned.containsKey(component)
+                || atFault.contains(component);
+    }
+
+    /**
+     * Counts the failures that use up attempts. A missing kind uses up none, because the next cluster may serve the
+     * kind.
+     */
+    private long attemptsOf(String component) {
+        Collection<Failure> all = of(component).values();
+        return all.size() >= MAX_FAILURES
+                ? all.size()
+                : all.stream()
+                        .filter(failure -> !failure.is(FailureCause.Kind.MissingKind))
+                        .count();
+    }
+
+    /** Returns the record with which an earlier decision stopped retrying the component; null = none. */
+    public @Nullable PendingComponent abandonment(String component) {
+        return abandoned.get(component);
+    }
+
+    /** Returns a snapshot of all failures, by component and then by cluster. */
+    public Map<String, Map<String, Failure>> all() {
+        Map<String, Map<String, Failure>> all = new TreeMap<>();
+        failures.forEach((component, places) -> all.put(component, new TreeMap<>(places)));
+        return all;
+    }
+}

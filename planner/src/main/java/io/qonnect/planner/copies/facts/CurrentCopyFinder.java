@@ -1,0 +1,74 @@
+package io.qonnect.planner.copies.facts;
+
+import io.qonnect.kb.decision.CopyState;
+import io.qonnect.planner.copies.draft.CopyDraft;
+import io.qonnect.planner.copies.draft.DecisionDraft;
+import java.util.Comparator;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the copy that represents a component's current placement when its cluster is chosen. */
+public final class CurrentCopyFinder {
+    private CurrentCopyFinder() {}
+
+    /**
+     * Returns the Serving or Preparing copy in the component's chosen cluster. If there is none, or it failed to start,
+     * returns the {@link #fallback} instead. Without a fallback, the failed copy is returned only if no other cluster
+     * will be tried; otherwise the result is null.
+     */
+    public static @Nullable CopyDraft of(DecisionDraft draft, String component) {
+        CopyDraft target = draft.targetCopy(component);
+        boolean runs = target != null && (target.is(CopyState.Serving) || target.is(CopyState.Preparing));
+        boolean failed =
+                target != null && target.is(CopyState.Preparing) && draft.failures.hasFailed(component, target.cluster);
+        if (runs && !failed) {
+            return target;
+        }
+        CopyDraft fallback = fallback(draft, component, target);
+        if (fallback != null) {
+            return fallback;
+        }
+        return runs && draft.failures.isExhausted(component) ? target : null;
+    }
+
+    /**
+     * Returns a Serving or Draining copy in a reachable cluster that can be used instead of {@code excluded}; null =
+     * none. Prefers a copy that is not failing, then a Serving one, then the newest wish.
+     */
+    public static @Nullable CopyDraft fallback(DecisionDraft draft, String component, @Nullable CopyDraft excluded) {
+        Optional<CopyDraft> best = draft.copiesOf(component).stream()
+                .filter(c -> c != excluded && draft.isReachable(c) && ComponentData.hasData(draft, c))
+                .filter(c -> c.is(CopyState.Serving) || c.is(CopyState.Draining))
+                .max(Comparator.comparing((CopyDraft c) -> !draft.isFailing(c))
+                        .thenComparing(c -> c.is(CopyState.Serving))
+                        .thenComparing(c -> c.generation())
+                        .thenComparing(c -> c.cluster, Comparator.reverseOrder()));
+        return best.orElse(null);
+    }
+
+    /**
+     * Whether a component has a Preparing copy in its chosen cluster, and that cluster is reachable. If no other
+     * cluster can take the component, this copy keeps running even after it failed: it may recover, and operators can
+     * inspect it.
+     */
+    public static boolean isLastResort(DecisionDraft draft, String component) {
+        CopyDraft target = draft.targetCopy(component);
+        return target != null && target.is(CopyState.Preparing) && draft.isReachable(target);
+    }
+
+    public static String stillRuns(CopyDraft copy) {
+        return copy.component + " -> " + copy.cluster
+                + ": it still runs there, and its other place failed or was lost.";
+    }
+
+    /**
+     * Whether a component that has used up its placement attempts keeps this serving copy, although another cluster is
+     * preferred. The copy is kept if an earlier decision already stopped the retries, or if the move away from this
+     * copy has just failed. Failures from before the copy began to serve do not prevent a move.
+     */
+    public static boolean staysWhereItServes(DecisionDraft draft, CopyDraft present) {
+        return present.is(CopyState.Serving)
+                && draft.failures.isExhausted(present.component)
+                && (draft.failures.abandonment(present.component) != null || !draft.isTarget(present));
+    }
+}

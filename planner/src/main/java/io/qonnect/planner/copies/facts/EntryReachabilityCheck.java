@@ -1,0 +1,96 @@
+package io.qonnect.planner.copies.facts;
+
+import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.EntrySpec;
+import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.score.CandidateCluster;
+import io.qonnect.kb.score.ClusterRejection;
+import io.qonnect.kb.score.ComponentScores;
+import io.qonnect.planner.connectivity.CallGraph;
+import io.qonnect.planner.connectivity.ConnectivityDrivers;
+import io.qonnect.planner.connectivity.driver.ProvidedService;
+import io.qonnect.planner.copies.draft.DecisionDraft;
+import io.qonnect.planner.copies.input.AwaitedChange;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Determines in which clusters an entry can reach its backend pods. */
+public final class EntryReachabilityCheck {
+    private EntryReachabilityCheck() {}
+
+    /**
+     * Removes from a component's candidates the clusters that its entry could not forward calls to. Only entries with
+     * the policy Stays count, because they do not follow the pods. An entry in a Lost cluster removes nothing, so that
+     * it does not block a failover.
+     */
+    public static ComponentScores reachable(DecisionDraft draft, ComponentSpec component, ComponentScores scores) {
+        ComponentScores left = scores;
+        for (ComponentSpec other : draft.input.spec().components()) {
+            String from = stays(other) && component.entry() == null ? clusterOf(draft, other) : null;
+            if (from != null && draft.input.facts().state(from).reachable()) {
+                draft.triggers.await(AwaitedChange.NETWORK_PATHS);
+                left = reachable(draft, other.name(), from, left);
+            }
+        }
+        return left;
+    }
+
+    private static boolean stays(ComponentSpec component) {
+        return component.entry() != null && component.entry().policy() == EntrySpec.Policy.Stays;
+    }
+
+    /** Returns the cluster that the wish names for an entry, else its present one; null = it has none yet. */
+    private static @Nullable String clusterOf(DecisionDraft draft, ComponentSpec entry) {
+        List<String> named = entry.affinity().clusterNames();
+        return named.size() == 1 ? named.get(0) : draft.target(entry.name());
+    }
+
+    private static ComponentScores reachable(DecisionDraft draft, String entry, String from, ComponentScores scores) {
+        List<ProvidedService> services = called(draft.input.spec(), entry, scores.component());
+        List<CandidateCluster> candidates = new ArrayList<>();
+        List<ClusterRejection> rejections = new ArrayList<>(scores.rejections());
+        Map<String, Integer> reasons = new TreeMap<>(scores.reasons());
+        for (CandidateCluster candidate : scores.candidates()) {
+            String to = candidate.cluster();
+            Optional<String> why = whyNoWay(draft, services, from, to);
+            if (why.isPresent()) {
+                String text = entry + " in " + from + " has no way to " + to + ": " + why.get();
+                rejections.add(new ClusterRejection(to, PendingComponent.NO_NETWORK_PATH, text));
+                reasons.merge(PendingComponent.NO_NETWORK_PATH, 1, Integer::sum);
+            } else {
+                candidates.add(candidate);
+            }
+        }
+        int feasible = scores.feasible() - (scores.candidates().size() - candidates.size());
+        return new ComponentScores(scores.component(), candidates, feasible, reasons, rejections, scores.offers());
+    }
+
+    /** Whether an entry in one cluster can reach all the Services that it calls on a component in another cluster. */
+    public static boolean reaches(DecisionDraft draft, String entry, String from, String component, String to) {
+        return whyNoWay(draft, called(draft.input.spec(), entry, component), from, to)
+                .isEmpty();
+    }
+
+    private static List<ProvidedService> called(ApplicationSpec spec, String entry, String component) {
+        CallGraph graph = new CallGraph(spec);
+        return graph.servicesOf(component).stream()
+                .filter(service -> !service.isAlias() && graph.calls(entry, service))
+                .toList();
+    }
+
+    private static Optional<String> whyNoWay(
+            DecisionDraft draft, List<ProvidedService> services, String from, String to) {
+        var caller = draft.input.facts().network(from);
+        var provider = draft.input.facts().network(to);
+        return services.stream()
+                .filter(service -> ConnectivityDrivers.pathBetween(caller, provider, service)
+                        .isEmpty())
+                .map(service -> ConnectivityDrivers.whyNoPath(caller, provider))
+                .findFirst();
+    }
+}

@@ -1,5 +1,0 @@
-/** Rules that detect failed copies and limit the attempts. */
-@NullMarked
-package io.qonnect.planner.copies.failure;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,56 @@
+package io.qonnect.planner.copies.input;
+
+import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.camel.CamelManifestInspector;
+import io.qonnect.kb.cluster.ServedApi;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.planner.capacity.FreeCapacity;
+import io.qonnect.planner.needs.ComponentRequirementCheck;
+import io.qonnect.planner.selection.ClusterAvailability;
+import io.qonnect.planner.selection.ExclusionReason;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Determines which clusters can take the components of one application, and how much capacity they have free.
+ *
+ * @param exclusive whether a component must never run in two clusters; it may then start only in a cluster with a
+ *     watchdog, the process that stops its pods when the cluster's agent falls silent
+ */
+public record ApplicationClusterAvailability(AppKey application, boolean exclusive, PlanningContext facts)
+        implements ClusterAvailability {
+    private static final String NO_WATCHDOG = "NoWatchdog";
+
+    @Override
+    public @Nullable ExclusionReason closed(String cluster) {
+        ExclusionReason exclusion = facts.closed(cluster);
+        return exclusion != null || !exclusive || isWatched(cluster)
+                ? exclusion
+                : new ExclusionReason(
+                        NO_WATCHDOG, cluster + " has no watchdog, without which nothing exclusive starts there");
+    }
+
+    @Override
+    public @Nullable ExclusionReason missingRequirement(String cluster, ComponentSpec component) {
+        ServedApi api = facts.servedApi(cluster);
+        ExclusionReason missingRequirement = ComponentRequirementCheck.missingRequirement(
+                component, application.namespace(), cluster, api, facts::hasOperatorAnywhere);
+        if (missingRequirement == null
+                && exclusive
+                && (api == null || api.operators() == null || !api.operators().contains(ServedApi.CAMEL_K_WATCHDOG))
+                && component.manifests().stream().anyMatch(CamelManifestInspector::isIntegration)) {
+            return new ExclusionReason(
+                    NO_WATCHDOG, cluster + " has a watchdog that lacks the version or the rights to stop integrations");
+        }
+        return missingRequirement;
+    }
+
+    private boolean isWatched(String cluster) {
+        HeartbeatGap silence = facts.silence(cluster);
+        return silence != null && silence.last().fenceMillis() != null;
+    }
+
+    @Override
+    public FreeCapacity free(String cluster, String component) {
+        return facts.free(cluster, application.component(component));
+    }
+}

@@ -1,0 +1,57 @@
+package io.qonnect.planner.copies.input;
+
+import io.qonnect.kb.report.ComponentReport;
+import io.qonnect.kb.report.CopyCondition;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * History of a copy for its latest command, derived from the reports read so far. Times are monotonic nanoseconds of
+ * this process.
+ *
+ * @param since when the first report on the latest command was read, or the first report after the copy stopped being
+ *     Available; start timeouts count from this time
+ * @param behind number of copies that the cluster was starting or stopping at the time {@code since}, and that may have
+ *     delayed this copy
+ * @param breaks how often the copy stopped being Available
+ * @param availableSince start of the present uninterrupted Available time; null = the copy is not Available
+ * @param paused total time for which the start deadline was paused (during an image pull, for example), without the
+ *     present pause
+ * @param pausedSince start of the present pause of the start deadline; null = the deadline runs
+ */
+public record CopyHistory(
+        long since,
+        int behind,
+        int breaks,
+        @Nullable Long availableSince,
+        long paused,
+        @Nullable Long pausedSince) {
+    /** Starts the history with the first report on a new command. */
+    public static CopyHistory fromFirstReport(ComponentReport report, long nanos, int behind) {
+        return new CopyHistory(
+                nanos, behind, 0, isAvailable(report) ? nanos : null, 0, isPaused(report) ? nanos : null);
+    }
+
+    /**
+     * Returns the history after another report on the same command. If the copy has stopped being Available, the
+     * interruption is counted and the start deadline begins again.
+     *
+     * @param behindNow number of copies that the cluster is starting or stopping now
+     */
+    public CopyHistory with(ComponentReport report, long nanos, int behindNow) {
+        if (availableSince != null && !isAvailable(report)) {
+            return new CopyHistory(nanos, behindNow, breaks + 1, null, 0, isPaused(report) ? nanos : null);
+        }
+        Long available = !isAvailable(report) ? null : availableSince == null ? Long.valueOf(nanos) : availableSince;
+        Long pauses = !isPaused(report) ? null : pausedSince == null ? Long.valueOf(nanos) : pausedSince;
+        long over = pausedSince != null && pauses == null ? nanos - pausedSince : 0;
+        return new CopyHistory(since, behind, breaks, available, paused + over, pauses);
+    }
+
+    private static boolean isAvailable(ComponentReport report) {
+        return report.condition() == CopyCondition.Available;
+    }
+
+    private static boolean isPaused(ComponentReport report) {
+        return report.deadlinePaused() && !isAvailable(report);
+    }
+}

@@ -1,0 +1,124 @@
+package io.qonnect.planner.copies.input;
+
+import io.qonnect.kb.decision.ClusterChoice;
+import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.name.Stamp;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds the monotonic times from which an application's deadlines and cooldowns count.
+ *
+ * <p>For each copy, this is when this process first saw its present state and command. These times are not persisted,
+ * so they restart with each new lead.
+ *
+ * <p>For each component, this is when its cluster was chosen, and when it found a cluster too slow. These times are
+ * converted once from the wall-clock times in the decision, so a later change of the system clock has no effect.
+ */
+public final class StateTimestamps {
+    /** Upper limit for an age, so that a wrong clock cannot overflow its value in nanoseconds. */
+    private static final Duration MAX_AGE = Duration.ofDays(3650);
+
+    private final Map<String, Entry> copies = new TreeMap<>();
+    private final Map<String, PlacementTime> places = new TreeMap<>();
+    private final Map<String, SlowClusterTime> slow = new TreeMap<>();
+    private long notBefore;
+
+    private record Entry(Stamp stamp, CopyState state, long since) {}
+
+    private record PlacementTime(String cluster, long since) {}
+
+    private record SlowClusterTime(Instant at, long since) {}
+
+    public StateTimestamps(long nanos) {
+        notBefore = nanos;
+    }
+
+    /** Updates the times after a new decision. */
+    public void update(@Nullable Decision decision, long nanos, Instant wallClock) {
+        Map<String, Entry> oldCopies = new TreeMap<>(copies);
+        Map<String, PlacementTime> oldPlaces = new TreeMap<>(places);
+        Map<String, SlowClusterTime> oldSlow = new TreeMap<>(slow);
+        slow.clear();
+        copies.clear();
+        places.clear();
+        if (decision == null) {
+            return;
+        }
+        for (Copy copy : decision.copies()) {
+            String key = key(copy.component(), copy.cluster());
+            Entry old = oldCopies.get(key);
+            boolean same = old != null && old.stamp.equals(copy.stamp()) && old.state == copy.state();
+            copies.put(key, same ? old : new Entry(copy.stamp(), copy.state(), nanos));
+        }
+        for (ClusterChoice choice : decision.choices()) {
+            PlacementTime old = oldPlaces.get(choice.component());
+            boolean same = old != null && old.cluster.equals(choice.cluster());
+            places.put(
+                    choice.component(),
+                    same
+                            ? old
+                            : new PlacementTime(
+                                    choice.cluster(),
+                                    nanos
+                                            - age(
+                                                    decision.lastMove(choice.component())
+                                                            .at(),
+                                                    wallClock)));
+        }
+        decision.trials()
+                .forEach((component, trial) -> trial.slow().forEach((cluster, at) -> {
+                    SlowClusterTime old = oldSlow.get(key(component, cluster));
+                    slow.put(
+                            key(component, cluster),
+                            old != null && old.at.equals(at)
+                                    ? old
+                                    : new SlowClusterTime(at, nanos - age(at, wallClock)));
+                }));
+    }
+
+    /** Returns the nanoseconds since a recorded time. A time in the future, caused by clock skew, has the age zero. */
+    private static long age(Instant at, Instant wallClock) {
+        Duration age = Duration.between(at, wallClock);
+        return age.isNegative() ? 0 : (age.compareTo(MAX_AGE) > 0 ? MAX_AGE : age).toNanos();
+    }
+
+    /** Restarts the times of all copies, because a leadership term began or this process was paused. */
+    public void restart(long nanos) {
+        notBefore = nanos;
+    }
+
+    /** Returns the given monotonic time, or the time of the last {@link #restart} if that is later. */
+    public long atLeast(long nanos) {
+        return Math.max(notBefore, nanos);
+    }
+
+    /**
+     * Returns when the copy's state or command last changed, or the time of the last {@link #restart} if that is later.
+     */
+    public long since(Copy copy) {
+        Entry entry = copies.get(key(copy.component(), copy.cluster()));
+        return entry == null ? notBefore : Math.max(notBefore, entry.since);
+    }
+
+    /** Returns when the present cluster of the component was chosen. */
+    public long placedSince(String component) {
+        PlacementTime place = places.get(component);
+        return place == null ? notBefore : place.since;
+    }
+
+    /** Returns when a cluster was found to be slow for the component. */
+    public long slowSince(String component, String cluster) {
+        SlowClusterTime found = slow.get(key(component, cluster));
+        return found == null ? notBefore : found.since;
+    }
+
+    private static String key(String component, String cluster) {
+        return component + "/" + cluster;
+    }
+}

@@ -1,5 +1,0 @@
-/** Rules that keep Jobs and CronJobs from running twice or being cut short. */
-@NullMarked
-package io.qonnect.planner.copies.jobs;
-
-import org.jspecify.annotations.NullMarked;

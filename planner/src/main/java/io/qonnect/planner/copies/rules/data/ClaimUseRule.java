@@ -1,0 +1,50 @@
+package io.qonnect.planner.copies.rules.data;
+
+import io.qonnect.planner.copies.draft.CopyDraft;
+import io.qonnect.planner.copies.draft.DecisionDraft;
+import io.qonnect.planner.copies.facts.ComponentData;
+import io.qonnect.planner.copies.facts.RecentState;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Records in each copy which claims it uses without listing them, and whether it has data. Such claims are named by
+ * the volumes of its pods, or found by its agent. The decision keeps the names, so that neither a gap in the reports
+ * nor a new lead forgets them.
+ */
+public final class ClaimUseRule {
+    private ClaimUseRule() {}
+
+    public static void apply(DecisionDraft draft) {
+        draft.all().stream().filter(copy -> copy.state().runs()).forEach(copy -> recordUse(draft, copy));
+        for (CopyDraft copy : draft.all()) {
+            if (copy.state().runs() && copy.generation() == draft.input.wish().generation()) {
+                copy.setClaims(ComponentData.hasPinningClaims(draft, copy.component));
+            } else if (copy.state().runs() && draft.input.usableSheet() != null) {
+                // an earlier wish may have used the same claims without recording or pinning them
+                copy.setClaims(copy.claims() || ComponentData.hasClaimsThatNowPin(draft, copy));
+            }
+        }
+    }
+
+    private static void recordUse(DecisionDraft draft, CopyDraft copy) {
+        Set<String> used = new TreeSet<>(RecentState.claims(draft, copy));
+        boolean newest = copy.generation() == draft.input.wish().generation();
+        if (newest) {
+            used.addAll(draft.input.claims().outside(copy.component));
+        }
+        draft.all().stream()
+                .filter(donor -> donor.cluster.equals(copy.cluster)
+                        && ComponentData.handsOverCustomResource(draft, donor, copy.component))
+                .forEach(donor -> used.addAll(donor.usedClaims()));
+        // Old pods use a claim until the roll-out has ended, and an agent may need a moment to find a claim again.
+        boolean settled = used.containsAll(copy.usedClaims())
+                || (newest
+                        && draft.hasBeenAvailableFor(copy, draft.input.limits().blip()));
+        if (!settled) {
+            used.addAll(copy.usedClaims());
+        }
+        copy.setUsedClaims(List.copyOf(used));
+    }
+}

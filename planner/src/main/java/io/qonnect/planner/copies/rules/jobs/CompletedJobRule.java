@@ -1,0 +1,96 @@
+package io.qonnect.planner.copies.rules.jobs;
+
+import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.decision.ClusterChoice;
+import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.record.Json;
+import io.qonnect.kb.record.JsonHash;
+import io.qonnect.kb.report.CopyCondition;
+import io.qonnect.planner.copies.draft.CopyDraft;
+import io.qonnect.planner.copies.draft.DecisionCause;
+import io.qonnect.planner.copies.draft.DecisionDraft;
+import io.qonnect.planner.copies.facts.ComponentData;
+import io.qonnect.planner.copies.facts.CopyJobs;
+import io.qonnect.planner.copies.input.ObservedCopy;
+
+/**
+ * Keeps completed Jobs from running again. A component whose Jobs are all complete is neither moved to a better cluster
+ * nor given new addresses for the components that it calls. If its cluster is Lost, the component waits for the cluster
+ * to return, because the results exist nowhere else. If all copies must leave the cluster, the completed copy is
+ * removed without a replacement. A replaced copy drains for its grace as usual. A copy with volume claims is kept,
+ * because the claims may hold the results. Only a wish with other manifests starts the component again.
+ */
+public final class CompletedJobRule {
+    private CompletedJobRule() {}
+
+    public static void apply(DecisionDraft draft) {
+        for (ComponentSpec component : draft.input.spec().components()) {
+            ClusterChoice choice = draft.choice(component.name());
+            if (choice == null) {
+                continue;
+            }
+            if (choice.done() != null && !choice.done().equals(manifests(component))) {
+                draft.setChoice(choice.withDone(null));
+            } else if (choice.done() == null && isComplete(draft, component)) {
+                draft.setChoice(choice.withDone(manifests(component)));
+                draft.addCause(
+                        DecisionCause.CopyReported, component.name() + " has done its work in " + choice.cluster());
+            }
+            if (draft.isDone(component.name())) {
+                draft.clearPending(component.name());
+                draft.copiesOf(component.name()).forEach(copy -> leaveIfRequired(draft, copy));
+            }
+        }
+    }
+
+    /**
+     * Whether the component is reported complete at its chosen cluster, with the Jobs of the newest wish. The report
+     * counts even if a new wish or the loss of the cluster arrives in the same step.
+     */
+    private static boolean isComplete(DecisionDraft draft, ComponentSpec component) {
+        CopyDraft copy = draft.targetCopy(component.name());
+        ObservedCopy observed = copy == null || copy.before == null ? null : draft.input.seen(copy.before);
+        if (copy == null
+                || observed == null
+                || !observed.completed()
+                || observed.condition() != CopyCondition.Available
+                || !(copy.is(CopyState.Serving) || copy.is(CopyState.Stranded))) {
+            return false;
+        }
+        return copy.generation() == draft.input.wish().generation() || CopyJobs.hasDoneAllWanted(draft, copy);
+    }
+
+    private static void leaveIfRequired(DecisionDraft draft, CopyDraft copy) {
+
+        if (copy.is(CopyState.Stranded)) {
+            if (draft.input.facts().forgotten(copy.cluster)) {
+                draft.forget(copy);
+                draft.addCause(DecisionCause.ClusterLost, copy.cluster + " is gone for good");
+            }
+        } else if (copy.state().runs()) {
+            draft.input
+                    .facts()
+                    .leaving(copy.cluster)
+                    .ifPresent(drain -> leaveDrainedCluster(draft, copy, drain.text()));
+        }
+    }
+
+    private static void leaveDrainedCluster(DecisionDraft draft, CopyDraft copy, String leaving) {
+        if (draft.isTarget(copy) && ComponentData.hasPinningClaims(draft, copy.component)) {
+            draft.allowStay(copy.component);
+            draft.markPending(
+                    copy.component,
+                    PendingComponent.DATA_KEPT,
+                    leaving + "; " + copy.component + " has done its work there, and its claims may hold the"
+                            + " results: it stays until its wish changes or is deleted");
+        } else if (!copy.is(CopyState.Draining)) {
+            copy.transitionTo(CopyState.Retired, leaving + ", and its work is done");
+            draft.addCause(DecisionCause.ClusterDrained, leaving);
+        }
+    }
+
+    private static String manifests(ComponentSpec component) {
+        return JsonHash.of(Json.mapper().createArrayNode().addAll(component.manifests()));
+    }
+}

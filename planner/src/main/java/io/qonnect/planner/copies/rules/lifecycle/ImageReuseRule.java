@@ -1,0 +1,55 @@
+package io.qonnect.planner.copies.rules.lifecycle;
+
+import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.name.ComponentKey;
+import io.qonnect.kb.report.BuiltImage;
+import io.qonnect.planner.copies.draft.CopyDraft;
+import io.qonnect.planner.copies.draft.DecisionDraft;
+import io.qonnect.planner.copies.input.ObservedCopy;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Passes already built images to a copy that starts in this planning step. The images come from the reports of the
+ * component's other copies, including copies on a Lost cluster. The agent decides whether an image is usable, because
+ * only the agent knows its cluster's registry and architecture.
+ */
+public final class ImageReuseRule {
+    private ImageReuseRule() {}
+
+    public static void apply(DecisionDraft draft) {
+        for (CopyDraft copy : draft.all()) {
+            boolean ran = copy.before != null && copy.before.state().runs();
+            // record the images when a copy starts, and also when an exclusive copy stops, because that copy is gone
+            // before its successor starts
+            if (copy.state().runs() ? !ran : ran && draft.input.spec().isExclusive()) {
+                copy.setImages(newest(draft, copy.component));
+            } else if (copy.changed() && !copy.is(CopyState.Preparing)) {
+                copy.setImages(List.of()); // the copy's objects already exist and record their images
+            }
+        }
+    }
+
+    private static List<BuiltImage> newest(DecisionDraft draft, String component) {
+        ComponentKey key = draft.input.application().component(component);
+        return draft.copiesOf(component).stream()
+                .map(other -> draft.input.facts().observed(other.cluster, key))
+                .filter(observed -> observed != null && !observed.images().isEmpty())
+                .max(Comparator.comparing(ObservedCopy::stamp))
+                .map(ObservedCopy::images)
+                .orElseGet(() -> kept(draft.input.current(), component));
+    }
+
+    private static List<BuiltImage> kept(@Nullable Decision last, String component) {
+        return Stream.ofNullable(last)
+                .flatMap(decision -> decision.copiesOf(component).stream())
+                .map(Copy::images)
+                .filter(images -> !images.isEmpty())
+                .findFirst()
+                .orElse(List.of());
+    }
+}

@@ -1,0 +1,44 @@
+package io.qonnect.planner.copies.rules.lifecycle;
+
+import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.PodPolicyMatcher;
+import io.qonnect.kb.application.manifest.ManifestKind;
+import io.qonnect.kb.decision.CopyState;
+import io.qonnect.planner.copies.draft.DecisionDraft;
+import io.qonnect.planner.copies.input.ObservedCopy;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Determines the initial number of replicas of a copy. With an autoscaler, the copy starts with as many replicas as its
+ * predecessor has now, because fewer would be overloaded when the copy takes over. A component with several workloads
+ * always starts with the number in its wish, because a copy has only one replica count for all workloads.
+ */
+public final class InitialReplicaCalculator {
+    private static final Set<String> AUTOSCALERS = Set.of("HorizontalPodAutoscaler", "ScaledObject");
+    private static final Set<String> WORKLOADS = ManifestKind.names(ManifestKind::hasReplicas);
+
+    private InitialReplicaCalculator() {}
+
+    public static int replicas(DecisionDraft draft, ComponentSpec component) {
+        boolean scaled = count(component, WORKLOADS) == 1
+                && (count(component, AUTOSCALERS) > 0
+                        || component.shared().stream().anyMatch(PodPolicyMatcher::isAutoscaler));
+        return !scaled
+                ? component.replicas()
+                : draft.copiesOf(component.name()).stream()
+                        .filter(c -> c.is(CopyState.Serving) || c.is(CopyState.Stranded))
+                        .mapToInt(c -> c.before == null ? 0 : wanted(draft.input.seen(c.before)))
+                        .reduce(component.replicas(), Math::max);
+    }
+
+    private static long count(ComponentSpec component, Set<String> kinds) {
+        return component.manifests().stream()
+                .filter(m -> kinds.contains(m.path("kind").asText()))
+                .count();
+    }
+
+    private static int wanted(@Nullable ObservedCopy observed) {
+        return observed == null ? 0 : observed.wanted();
+    }
+}
