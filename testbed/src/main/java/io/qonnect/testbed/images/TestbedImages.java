@@ -1,6 +1,7 @@
 package io.qonnect.testbed.images;
 
 import io.qonnect.testbed.ProgressListener;
+import io.qonnect.testbed.process.Folders;
 import io.qonnect.testbed.tools.ExternalToolProvider;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -161,7 +162,7 @@ public final class TestbedImages {
             Path target = checkout.resolve(module).resolve("target");
             parts.add(checkout.resolve(module).resolve("src/main/jvm"));
             parts.add(target.resolve("lib"));
-            parts.add(target.resolve("classes.lst"));
+            parts.add(ensureClassList(target));
             try (Stream<Path> files = Files.list(target)) {
                 files.filter(file -> file.toString().endsWith(".jar")
                                 && !file.toString().endsWith("-tests.jar"))
@@ -205,5 +206,17 @@ public final class TestbedImages {
 
     private CommandRunner command() {
         return new CommandRunner(cache.folder().resolve("images.log"));
+    }
+
+    /**
+     * Returns the list of classes from which an image makes its archive. A build without archives has none, so it gets
+     * the JDK's.
+     */
+    private static Path ensureClassList(Path target) {
+        Path list = target.resolve("classes.lst");
+        if (!Files.exists(list)) {
+            Folders.write(list, Folders.read(Path.of(System.getProperty("java.home"), "lib", "classlist")));
+        }
+        return list;
     }
 }

@@ -43,6 +43,11 @@ public final class ChildProcess implements ManagedProcess {
         return process.isAlive();
     }
 
+    /** Returns the processor time that the current run has used; zero if the system does not tell. */
+    Duration processorTime() {
+        return process.info().totalCpuDuration().orElse(Duration.ZERO);
+    }
+
     /** Returns the exit code of the last run, 128 + n if signal n ended it. The process must have ended. */
     public int exitCode() {
         return process.exitValue();

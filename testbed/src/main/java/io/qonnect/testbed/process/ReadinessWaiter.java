@@ -35,21 +35,25 @@ public final class ReadinessWaiter {
 
     /**
      * Polls a condition until it is true.
-     *
+     * @param timeout how long the process may make no progress, see {@link StartProgress}
      * @param everyMillis polling interval
      * @throws TestbedException with the last lines of the log, if the process ends first or the timeout expires
      */
     public static void await(ChildProcess proc, Duration timeout, int everyMillis, BooleanSupplier ready) {
-        long end = System.nanoTime() + timeout.toNanos();
+        long start = System.nanoTime();
+        StartProgress progress = new StartProgress(timeout);
         while (!ready.getAsBoolean()) {
             if (!proc.alive()) {
                 throw new TestbedException(proc.name() + " ended with code " + proc.exitCode()
                         + " before it was ready; its log " + proc.log() + " ends with:\n"
                         + LogTail.of(proc.log(), LAST_LINES));
             }
-            if (System.nanoTime() - end > 0) {
-                throw new TestbedException(proc.name() + " was not ready after " + timeout.toSeconds() + " s; its log "
-                        + proc.log() + " ends with:\n" + LogTail.of(proc.log(), LAST_LINES));
+            Duration waited = Duration.ofNanos(System.nanoTime() - start);
+            progress.observe(waited, proc.processorTime());
+            if (progress.isStuck(waited)) {
+                throw new TestbedException(proc.name() + " was not ready after " + waited.toSeconds() + " s; its log "
+                        + proc.log() + " ends with:\n" + LogTail.of(proc.log(), LAST_LINES)
+                        + "If the machine is busy, try again when it is not, or with fewer clusters.");
             }
             pollPause(everyMillis);
         }

@@ -2,7 +2,7 @@ package io.qonnect.testbed.command.federation;
 
 import io.qonnect.client.kafka.TopicFollower;
 import io.qonnect.client.view.FederationView;
-import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
+import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.topic.Topics;
 import java.time.Duration;
@@ -17,8 +17,8 @@ public final class ClusterReadinessWaiter {
     private ClusterReadinessWaiter() {}
 
     /**
-     * Waits until the given number of clusters is ready; returns the number of ready clusters, which is lower on
-     * timeout.
+     * Waits until the given number of clusters is ready; returns the number of ready clusters, which is lower if none
+     * has become ready for {@code atMost}.
      */
     public static long await(String bootstrapServers, int wanted, Duration atMost) {
         FederationView view = new FederationView();
@@ -27,7 +27,11 @@ public final class ClusterReadinessWaiter {
                 KafkaConnectionSettings.open(bootstrapServers), Topics.CLUSTER_PROFILES::equals, view::accept)) {
             follower.readToEnd();
             while (count(view) < wanted && System.nanoTime() - end < 0) {
+                long before = count(view);
                 follower.pollMore(STEP);
+                if (count(view) > before) {
+                    end = System.nanoTime() + atMost.toNanos();
+                }
             }
             return count(view);
         }

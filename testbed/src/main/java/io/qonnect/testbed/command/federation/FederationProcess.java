@@ -1,6 +1,6 @@
 package io.qonnect.testbed.command.federation;
 
-import io.qonnect.cli.LocalErrorHints;
+import io.qonnect.cli.console.LocalErrorHints;
 import io.qonnect.testbed.TestbedException;
 import io.qonnect.testbed.federation.ClusterKind;
 import io.qonnect.testbed.federation.Distribution;
@@ -10,6 +10,7 @@ import io.qonnect.testbed.federation.LocalHubCluster;
 import io.qonnect.testbed.federation.ProcessSupervisor;
 import io.qonnect.testbed.federation.TestbedClusterSpec;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
@@ -42,6 +43,7 @@ public final class FederationProcess {
     private final boolean gateway;
     private final boolean hub;
     private final CountDownLatch ending = new CountDownLatch(1);
+    private volatile boolean running;
 
     /**
      * The channel that holds the file lock. It is kept in a field, because a garbage-collected channel releases its
@@ -89,6 +91,9 @@ public final class FederationProcess {
     }
 
     private void run() throws InterruptedException {
+        Thread watcher = new Thread(this::endIfAbandoned, "keeper-watch");
+        watcher.setDaemon(true);
+        watcher.start();
         Federation federation;
         try {
             if (!tryAcquireLock()) {
@@ -106,11 +111,29 @@ public final class FederationProcess {
         }
         CountDownLatch ended = new CountDownLatch(1);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> end(federation, ended), "keeper-end"));
+        running = true;
         writeContext(federation);
+        UnfinishedStart.finish(options.folder());
         printLine("running");
         new ProcessSupervisor(federation.parts(), FederationProcess::printLine, () -> writeContext(federation))
                 .keepUntil(ending);
         ended.countDown();
+    }
+
+    /**
+     * Ends this process if {@code qonnect up} ends before the federation runs. The command holds this process's input
+     * open, and the system closes it even if the command is killed.
+     */
+    private void endIfAbandoned() {
+        try {
+            System.in.transferTo(OutputStream.nullOutputStream());
+        } catch (IOException closed) {
+            printLine("the input from `up` has failed: " + closed.getMessage());
+        }
+        if (!running) {
+            printLine("failed: `up` has ended before the federation ran");
+            System.exit(3);
+        }
     }
 
     /**

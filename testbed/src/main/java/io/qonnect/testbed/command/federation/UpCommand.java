@@ -3,12 +3,12 @@ package io.qonnect.testbed.command.federation;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
 
-import io.qonnect.cli.Console;
-import io.qonnect.cli.ExampleApplication;
-import io.qonnect.cli.ExitCode;
-import io.qonnect.cli.LocalErrorHints;
-import io.qonnect.cli.Spinner;
 import io.qonnect.cli.command.TestbedCommand;
+import io.qonnect.cli.console.Console;
+import io.qonnect.cli.console.ExampleApplication;
+import io.qonnect.cli.console.ExitCode;
+import io.qonnect.cli.console.LocalErrorHints;
+import io.qonnect.cli.console.Spinner;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.SuggestedCommandFormatter;
 import io.qonnect.client.context.FederationContext;
@@ -43,9 +43,12 @@ import picocli.CommandLine.Option;
 /** Starts a federation and leaves it running. */
 @Command(footer = {"", "Example:", "  qonnect up --members 3 --leads 1"})
 public final class UpCommand extends TestbedCommand.Up {
-    private static final Duration TIMEOUT = Duration.ofMinutes(20);
+    /** How long the background process may report no further step. Each of its steps has a time limit of its own. */
+    private static final Duration TIMEOUT = Duration.ofMinutes(45);
 
-    /** How long to wait for all clusters to report that they are ready, which is slow while the CPU is busy. */
+    private static final Duration LOCK_TIMEOUT = Duration.ofSeconds(5);
+
+    /** How long to wait for the next cluster to report that it is ready, which is slow while the CPU is busy. */
     private static final Duration HEARTBEAT_TIMEOUT = Duration.ofMinutes(1);
 
     @Option(
@@ -117,10 +120,11 @@ public final class UpCommand extends TestbedCommand.Up {
         DiskSpaceCheck.prepare(folder);
         // This command's lock covers the time before the background process has taken its own.
         try (FileChannel starting = FileChannel.open(folder.resolve("up.lock"), CREATE, WRITE)) {
-            if (starting.tryLock() == null || isLocked(folder.resolve(FederationProcess.LOCK_FILE))) {
+            if (starting.tryLock() == null || staysLocked(folder.resolve(FederationProcess.LOCK_FILE))) {
                 throw RequestFailed.notAccepted("Another process is starting or ending the federation \"" + name
                         + "\". Try again when it has finished.");
             }
+            UnfinishedStart.begin(folder, options.clusterKind());
             Files.deleteIfExists(file);
             build(options, camelK.isSet(flags), console);
             Files.deleteIfExists(log);
@@ -145,9 +149,20 @@ public final class UpCommand extends TestbedCommand.Up {
         return ExitCode.OK;
     }
 
-    private static boolean isLocked(Path file) throws IOException {
+    /**
+     * Whether a file is locked, and remains so for longer than the background process of a killed {@code up} needs to
+     * end.
+     */
+    private static boolean staysLocked(Path file) throws IOException, InterruptedException {
+        long end = System.nanoTime() + LOCK_TIMEOUT.toNanos();
         try (FileChannel channel = FileChannel.open(file, CREATE, WRITE)) {
-            return channel.tryLock() == null;
+            while (channel.tryLock() == null) {
+                if (System.nanoTime() - end > 0) {
+                    return true;
+                }
+                TimeUnit.MILLISECONDS.sleep(100);
+            }
+            return false;
         }
     }
 
@@ -165,6 +180,9 @@ public final class UpCommand extends TestbedCommand.Up {
                 spinner.printLine(
                         "Only " + ready + " of " + members + " clusters are ready yet; the others may follow.");
             }
+        } catch (RequestFailed slow) {
+            console.message("Kafka answers too slowly to say which clusters are ready. Ask later: "
+                    + console.commands().of("get clusters"));
         }
     }
 
@@ -221,7 +239,6 @@ public final class UpCommand extends TestbedCommand.Up {
                 Integer.toString(options.streams()),
                 Integer.toString(options.servers())));
         return new ProcessBuilder(command)
-                .redirectInput(new File("/dev/null"))
                 .redirectOutput(log.toFile())
                 .redirectErrorStream(true)
                 .start();
@@ -243,6 +260,7 @@ public final class UpCommand extends TestbedCommand.Up {
                 while (line != null) {
                     spinner.printLine("  " + line.substring(line.indexOf(' ') + 1));
                     line = lines.readLine();
+                    end = System.nanoTime() + TIMEOUT.toNanos();
                 }
                 if (done) {
                     return;
