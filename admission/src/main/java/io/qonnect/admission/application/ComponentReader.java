@@ -1,6 +1,6 @@
 package io.qonnect.admission.application;
 
-import io.qonnect.admission.manifest.CamelTraitReader;
+import io.qonnect.admission.camel.CamelTraitReader;
 import io.qonnect.admission.manifest.ComponentResourceRequest;
 import io.qonnect.admission.manifest.DuplicateListKeyCheck;
 import io.qonnect.admission.manifest.HookFilter;

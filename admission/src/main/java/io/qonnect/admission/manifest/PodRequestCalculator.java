@@ -1,6 +1,7 @@
 package io.qonnect.admission.manifest;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.admission.camel.CamelTraitReader;
 import io.qonnect.kb.application.manifest.ManifestKind;
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.quantity.KubernetesQuantityParser;

@@ -31,10 +31,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that the published JSON schemas agree with the readers and the records. */
 class SchemaTest {
+    private static final Path CONTRACT = Path.of("..", "kb-topics");
+
     @ParameterizedTest
     @CsvSource({"cluster, cluster-registration", "placement, placement", "event, event"})
     void describesTheGoldenRecord(String schema, String golden) {
-        assertThat(errors(schema, tree(Path.of("src/test/resources/golden", golden + ".json"))))
+        assertThat(errors(schema, tree(CONTRACT.resolve("src/test/resources/golden/" + golden + ".json"))))
                 .isEmpty();
     }
 
@@ -102,7 +104,7 @@ class SchemaTest {
 
     @Test
     void listsEveryObjectiveAndMetric() {
-        JsonNode qos = tree(Path.of("schemas", "application.schema.json")).at("/$defs/qos/properties");
+        JsonNode qos = tree(CONTRACT.resolve("schemas/application.schema.json")).at("/$defs/qos/properties");
         assertThat(Objective.byName().keySet())
                 .allMatch(name -> qos.at("/weights/properties").has(name));
         assertThat(qos.at("/constraints/items/properties/metric/examples"))
@@ -126,7 +128,7 @@ class SchemaTest {
 
     private static List<Error> errors(String schema, JsonNode value) {
         SchemaRegistry registry = SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12);
-        Schema loaded = registry.getSchema(tree(Path.of("schemas", schema + ".schema.json")));
+        Schema loaded = registry.getSchema(tree(CONTRACT.resolve("schemas/" + schema + ".schema.json")));
         return loaded.validate(value);
     }
 

@@ -1,4 +1,4 @@
-package io.qonnect.admission.manifest;
+package io.qonnect.admission.camel;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.qonnect.kb.reader.LocatedValue;
