@@ -22,9 +22,12 @@ class MoveAndFailoverIT {
     private static final String TIMEOUT = RealFederation.PATIENCE.toSeconds() + "s";
     private static final int REQUESTS_PER_SECOND = 5;
 
+    /** The number of leads. One of them runs in the cluster that is lost. */
+    private static final int LEADS = 2;
+
     @Test
     void usersNoticeNoMoveAndAreServedAgainAfterALoss() throws IOException {
-        try (RealFederation real = RealFederation.start(1)) {
+        try (RealFederation real = RealFederation.start(LEADS)) {
             Federation federation = real.federation();
             real.awaitClusters();
             real.run("publish", "-f", BookinfoTraffic.APPLICATION, "--wait", "--timeout", TIMEOUT);
