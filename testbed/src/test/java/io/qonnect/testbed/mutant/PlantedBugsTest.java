@@ -18,6 +18,7 @@ class PlantedBugsTest {
         "reported-claim-ignored, Pinned",
         "prunes-what-pods-use, Pruning",
         "job-not-awaited, Once",
+        "cron-job-never-suspended, Once",
         "pause-holds-nothing, Held",
         "blip-ends-a-wait, Blip"
     })

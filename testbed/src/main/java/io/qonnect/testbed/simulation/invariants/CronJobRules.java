@@ -124,6 +124,32 @@ public final class CronJobRules {
                         == 1) {
             plannedSince.putIfAbsent(app, world.engine.now());
         }
+        if (before != null && plannedSince.containsKey(app)) {
+            checkNewCopiesAreSuspended(before, after);
+        }
+    }
+
+    /**
+     * Checks that a move starts its new {@link Copy} with the CronJob suspended. The runs alone rarely show this fault,
+     * because the next decision may correct it before a run is due.
+     */
+    private void checkNewCopiesAreSuspended(Decision before, Decision after) {
+        List<Copy> active = holders(after)
+                .filter(copy -> copy.state().runs() && copy.suspended().isEmpty())
+                .toList();
+        for (Copy copy : active) {
+            boolean isNew = before.copy(copy.component(), copy.cluster()) == null;
+            boolean isActiveElsewhere = active.stream()
+                    .anyMatch(other -> other.component().equals(copy.component())
+                            && !other.cluster().equals(copy.cluster()));
+            InvariantViolation.unless(
+                    !isNew || !isActiveElsewhere,
+                    Invariant.Once,
+                    "%s of %s starts in %s with an active CronJob, which is active in another cluster too",
+                    copy.component(),
+                    Objects.requireNonNull(after.application()),
+                    copy.cluster());
+        }
     }
 
     /**
