@@ -45,7 +45,7 @@ class BacktestCommandTest {
     void printsWhatTheManualShows() throws IOException {
         assertThat(backtest(EXAMPLE + PRICES)).isEqualTo(ExitCode.OK);
         assertThat(out.toString()).contains("bestFixed");
-        assertThat(Files.readString(Path.of("../docs/savings.md"))).contains(out.toString());
+        assertThat(Files.readString(Path.of("../docs/backtest.md"))).contains(out.toString());
     }
 
     @ParameterizedTest
