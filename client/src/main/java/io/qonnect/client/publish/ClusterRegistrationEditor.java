@@ -1,6 +1,7 @@
 package io.qonnect.client.publish;
 
 import io.qonnect.client.RequestFailed;
+import io.qonnect.kb.cluster.Billing;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.Metric;
 import io.qonnect.kb.cluster.NodeAutoscalingLimits;
@@ -117,6 +118,7 @@ public final class ClusterRegistrationEditor {
             case "region" -> region = value.isBlank() ? null : value;
             case "gateway", "gatewayAddress" -> gateway = value.isBlank() ? null : value;
             case "cordoned" -> cordon(value);
+            case "billing" -> billing(value);
             case MAX_CPU, MAX_MEMORY, NODE_CPU, NODE_MEMORY -> put(autoscalingLimits, field, value);
             default -> setOtherField(field, value);
         }
@@ -128,6 +130,14 @@ public final class ClusterRegistrationEditor {
                 .findFirst();
         known.ifPresentOrElse(
                 t -> tier = t, () -> problems.add("tier is \"" + value + "\"; it must be cloud, fog or edge."));
+    }
+
+    private void billing(String value) {
+        if (value.isBlank() || value.equals(Billing.RENTED) || value.equals(Billing.OWNED)) {
+            put(labels, Billing.LABEL, value);
+        } else {
+            problems.add("billing is \"" + value + "\"; it must be rented or owned.");
+        }
     }
 
     private void cordon(String value) {
@@ -149,7 +159,7 @@ public final class ClusterRegistrationEditor {
         Optional<Metric> metric = Metric.named(field);
         String id = metric.map(Metric::id).orElse(field);
         if (!Metric.isId(id) || !Metric.hint(id).isEmpty()) {
-            problems.add("Field is \"" + field + "\"; it must be tier, region, gateway, cordoned, label.NAME, "
+            problems.add("Field is \"" + field + "\"; it must be tier, region, gateway, cordoned, billing, label.NAME, "
                     + String.join(", ", ELASTIC) + ", " + String.join(", ", CONNECTIVITY)
                     + ", distance.CLUSTER, load-balancer.class, load-balancer.source-ranges, load-balancer.annotation.KEY, "
                     + Arrays.stream(Metric.values())

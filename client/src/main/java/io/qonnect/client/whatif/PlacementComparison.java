@@ -13,7 +13,8 @@ import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.PendingComponent;
 import io.qonnect.kb.history.EstimatedConsumption;
 import io.qonnect.kb.name.AppKey;
-import io.qonnect.qos.objective.NodeUsageCalculator;
+import io.qonnect.qos.charge.ChargeCalculator;
+import io.qonnect.qos.charge.Demand;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -149,6 +150,8 @@ final class PlacementComparison {
         ClusterProfile profile = cluster == null ? null : settled.profiles().get(cluster);
         return profile == null || component.totalRequest().pods() == 0
                 ? EstimatedConsumption.NONE
-                : NodeUsageCalculator.perHour(component.totalRequest(), profile);
+                : ChargeCalculator.forCandidates(component, settled.profiles().values())
+                        .perHour(Demand.of(component), profile)
+                        .total();
     }
 }

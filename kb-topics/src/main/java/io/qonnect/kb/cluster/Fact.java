@@ -33,11 +33,14 @@ public record Fact(
         @Nullable ValueTrend course,
         @Nullable Fact hidden)
         implements WithFact {
+    /** The source of a value that QONNECT derived from published figures, not from this cluster. */
+    public static final String ESTIMATE = "(estimate)";
+
     /**
      * The built-in values of {@code source}. Any other value names a producer to the topic {@code readings}, such as a
      * price feed, so producers must not use these names.
      */
-    public static final Set<String> OTHER_SOURCES = Set.of("declared", "measured", "label", "none");
+    public static final Set<String> OTHER_SOURCES = Set.of("declared", "measured", "label", "none", Fact.ESTIMATE);
 
     public Fact {
         if (value != null && !Double.isFinite(value)) {
@@ -115,5 +118,17 @@ public record Fact(
 
     public static Fact unknown(String unit, String source, String problem) {
         return new Fact(null, unit, FactState.Unknown, source, null, problem);
+    }
+
+    /** Whether the value is derived from published figures. Every reading and declaration ranks above such a value. */
+    @JsonIgnore
+    public boolean isEstimate() {
+        return source.equals(ESTIMATE);
+    }
+
+    /** Whether the value may be used to compare clusters. A value from the topic {@code readings} may be used even when Stale, so that an outage of its publisher does not change the ranking. */
+    @JsonIgnore
+    public boolean isUsable() {
+        return value != null && (state == FactState.Fresh || course != null);
     }
 }

@@ -1,6 +1,7 @@
 package io.qonnect.kb.cluster;
 
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +17,10 @@ public final class FactCompatibilitySplitter {
 
     public static final String FIELD = "moreFacts";
 
+    /** The metrics that earlier releases refuse in a registration as misspellings of {@code power.node} or {@code cost.node}. */
+    private static final Set<String> TAKEN_FOR_MISSPELLINGS =
+            Set.of(Metric.IDLE_POWER.id(), Metric.CORE_POWER.id(), Metric.CORE_COST.id());
+
     private FactCompatibilitySplitter() {}
 
     static boolean has(String metric, @Nullable Fact fact) {
@@ -27,11 +32,11 @@ public final class FactCompatibilitySplitter {
     }
 
     /**
-     * Whether a declared value belongs in {@value #FIELD}, which older versions ignore, because it is a node price that
-     * is negative or not in euros.
+     * Whether a declared value belongs in {@value #FIELD}, which older versions ignore, because they would refuse the metric, or because the value is a node price that is negative or not in euros.
      */
     static boolean hasDeclared(String metric, @Nullable String text) {
-        return metric.equals(Metric.COST.id()) && text != null && text.matches("-.*/h|.* (?!EUR)[A-Z]{3}/h");
+        return TAKEN_FOR_MISSPELLINGS.contains(metric)
+                || (metric.equals(Metric.COST.id()) && text != null && text.matches("-.*/h|.* (?!EUR)[A-Z]{3}/h"));
     }
 
     static <T> Map<String, T> select(Map<String, T> facts, BiPredicate<String, T> wanted) {

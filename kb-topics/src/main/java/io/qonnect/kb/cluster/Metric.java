@@ -2,9 +2,12 @@ package io.qonnect.kb.cluster;
 
 import io.qonnect.kb.reader.DidYouMean;
 import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -32,7 +35,37 @@ public enum Metric {
     /** Price of electricity, in any currency per kWh; may be negative. */
     ENERGY_PRICE("energy.price", "EUR/kWh", false, "electricity"),
     /** Rate by which the prices of a cluster are converted: {@code 0.92 EUR/USD} turns dollars into euros. */
-    EXCHANGE_RATE("exchange.rate", "EUR/USD", false, "rate");
+    EXCHANGE_RATE("exchange.rate", "EUR/USD", false, "rate"),
+    /** Power of one node that does no work, in W. */
+    IDLE_POWER("power.idle", "W", false, "idle-power"),
+    /** Power that one core at work adds, in W. */
+    CORE_POWER("power.core", "W", false, "core-power"),
+    /** Power that one GiB of memory adds, in W. */
+    MEMORY_POWER("power.memory", "W", false, "memory-power"),
+    /** Power that one GPU at work adds, in W. */
+    GPU_POWER("power.gpu", "W", false, "gpu-power"),
+    /** Power usage effectiveness: the power of the whole site, cooling included, divided by that of its computers. */
+    PUE("power.pue", "", false, "pue"),
+    /** Price of one core, in any currency per hour. */
+    CORE_COST("cost.core", "EUR/h", false, "core-price"),
+    /** Price of one GiB of memory, in any currency per hour. */
+    MEMORY_COST("cost.memory", "EUR/h", false, "memory-price"),
+    /** Price of one GPU, in any currency per hour. */
+    GPU_COST("cost.gpu", "EUR/h", false, "gpu-price"),
+    /** Price of one GB that leaves the cluster, in any currency. {@code cost.egress.NAME} holds for one destination. */
+    EGRESS("cost.egress", "EUR/GB", false, "egress"),
+    /** Mean CPU of one node that no pod requests, millicores. Assess adds it to a measured {@link #POWER}. */
+    SPARE_CPU("cpu.spare", "m", true, "spare-cpu");
+
+    /** The metrics that nodes report. */
+    private static final Set<Metric> OF_NODES = EnumSet.range(POWER, STORAGE);
+
+    /**
+     * The ids whose near misses are refused as misspellings. The other ids are too close to valid names of custom
+     * metrics, such as {@code cost.gpu} to {@code cost.cpu}.
+     */
+    private static final List<String> SPELL_CHECKED =
+            EnumSet.range(POWER, EXCHANGE_RATE).stream().map(Metric::id).toList();
 
     /**
      * Matches metric ids, which are words separated by dots. The dots distinguish them from the names of objectives.
@@ -76,7 +109,7 @@ public enum Metric {
      * currencies.
      */
     public boolean isMoney() {
-        return this == COST || this == ENERGY_PRICE || this == EXCHANGE_RATE;
+        return unit.startsWith("EUR/");
     }
 
     /**
@@ -85,7 +118,7 @@ public enum Metric {
      */
     public static double negligible(String id) {
         return byId(id).map(metric -> switch (metric) {
-                    case POWER, LATENCY -> 0.1;
+                    case POWER, IDLE_POWER, LATENCY -> 0.1;
                     case COST, ENERGY_PRICE -> 0.001;
                     case CARBON -> 1.0;
                     default -> 0.0;
@@ -98,7 +131,7 @@ public enum Metric {
      * registration is validated.
      */
     public boolean isNodeMetric() {
-        return this != ENERGY_PRICE && this != EXCHANGE_RATE;
+        return OF_NODES.contains(this);
     }
 
     /** Whether a text is a valid id of a built-in or custom metric. */
@@ -108,9 +141,7 @@ public enum Metric {
 
     /** Suggests the built-in metric that an unknown id seems to misspell; empty = there is none. */
     public static String hint(String id) {
-        return byId(id).isPresent()
-                ? ""
-                : DidYouMean.hint(id, Arrays.stream(values()).map(Metric::id).toList());
+        return byId(id).isPresent() ? "" : DidYouMean.hint(id, SPELL_CHECKED);
     }
 
     /** Names that the command line takes beside the id. */
@@ -120,13 +151,26 @@ public enum Metric {
 
     /** Returns the metric with that id or short name. */
     public static Optional<Metric> named(String name) {
-        return byId(name)
+        return Optional.ofNullable(BY_ID.get(name))
                 .or(() -> Arrays.stream(values())
                         .filter(m -> m.shortNames().contains(name))
                         .findFirst());
     }
 
+    /** Returns the built-in metric of an id. {@code cost.egress.west} and {@code exchange.rate.gbp} are variants of one. */
     public static Optional<Metric> byId(String id) {
-        return Optional.ofNullable(BY_ID.get(id));
+        Metric exact = BY_ID.get(id);
+        if (exact != null) {
+            return Optional.of(exact);
+        }
+        if (id.startsWith("cost.egress.")) {
+            return Optional.of(EGRESS);
+        }
+        return id.startsWith("exchange.rate.") ? Optional.of(EXCHANGE_RATE) : Optional.empty();
+    }
+
+    /** Returns the id of this metric's variant for a destination or a currency, such as {@code cost.egress.west}. */
+    public String variant(String name) {
+        return id + "." + name.toLowerCase(Locale.ROOT);
     }
 }

@@ -23,12 +23,12 @@ public final class BuiltInMetricParser {
     /** Parses a number with a unit. The result is converted to the metric's unit, and is finite and at least 0. */
     public static ParsedQuantity<Double> parse(Metric metric, String text) {
         return switch (metric) {
-            case POWER -> withUnit(text, Unit.POWER, "2.4 W");
+            case POWER, IDLE_POWER, CORE_POWER, MEMORY_POWER, GPU_POWER -> withUnit(text, Unit.POWER, "2.4 W");
             case COST -> withUnit(text, Unit.PRICE, "16.3884 EUR/h");
             case BANDWIDTH -> withUnit(text, Unit.BANDWIDTH, "5 Gbit/s");
             case CARBON -> withUnit(text, Unit.CARBON, "312 gCO2eq/kWh");
             case LATENCY -> withUnit(text, Unit.LATENCY, "12.5 ms");
-            case CPU ->
+            case CPU, SPARE_CPU ->
                 KubernetesQuantityParser.parse(text.replace(" ", ""))
                         .map(cores -> cores.movePointRight(3).doubleValue());
             case MEMORY, STORAGE ->

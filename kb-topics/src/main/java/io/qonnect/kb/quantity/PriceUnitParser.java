@@ -22,6 +22,10 @@ public final class PriceUnitParser {
 
     public static final Map<String, Double> ENERGIES = Map.of("Wh", 1e-3, "kWh", 1.0, "kwh", 1.0, "MWh", 1e3);
 
+    /** Gigabytes in each amount of data. */
+    public static final Map<String, Double> VOLUMES =
+            Map.of("MB", 1e-3, "GB", 1.0, "GiB", 1.073741824, "TB", 1e3, "TiB", 1099.511627776);
+
     private static final Map<String, String> SIGNS = Map.of("$", "USD", "US$", "USD", "€", "EUR", "£", "GBP");
     private static final Map<String, String> HUNDREDTHS = Map.of("ct", "EUR", "Cent", "EUR", "¢", "USD", "p", "GBP");
     private static final Set<String> CODES = Currency.getAvailableCurrencies().stream()

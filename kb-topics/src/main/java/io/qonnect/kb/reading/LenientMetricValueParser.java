@@ -33,7 +33,26 @@ public final class LenientMetricValueParser {
     private static final double MAX_MAGNITUDE = 1e30;
 
     private static final Map<String, Double> CARBON_UNITS = Map.of(
-            "g/kWh", 1.0, "gCO2/kWh", 1.0, "gCO2e/kWh", 1.0, "gCO2eq/kWh", 1.0, "kg/MWh", 1.0, "lb/MWh", 0.45359237);
+            "g/kWh",
+            1.0,
+            "gCO2/kWh",
+            1.0,
+            "gCO2e/kWh",
+            1.0,
+            "gCO2eq/kWh",
+            1.0,
+            "kg/MWh",
+            1.0,
+            "kg/kWh",
+            1e3,
+            "kgCO2/kWh",
+            1e3,
+            "kgCO2e/kWh",
+            1e3,
+            "lbs/MWh",
+            0.45359237,
+            "lb/MWh",
+            0.45359237);
 
     private static final Map<String, Double> SHARES = Map.of("%", 0.01, "ratio", 1.0);
 
@@ -44,7 +63,7 @@ public final class LenientMetricValueParser {
         Metric known = metric.equals(ServiceReading.LATENCY)
                 ? Metric.LATENCY
                 : Metric.byId(metric).orElse(null);
-        if (known == null || known.isMoney()) {
+        if (known == null || known.isMoney() || known == Metric.PUE) {
             return parseLenient(metric, known, text)
                     .map(ParsedQuantity::ok)
                     .orElseGet(() -> wrong(metric, known, text));
@@ -120,7 +139,15 @@ public final class LenientMetricValueParser {
                     : Optional.of(new Amount(number.doubleValue(), unit));
         }
         return switch (known) {
-            case COST -> PriceUnitParser.price(number, unit, PriceUnitParser.PERIODS, "h");
+            case PUE ->
+                unit.isEmpty() && number.compareTo(BigDecimal.ONE) >= 0
+                        ? Optional.of(new Amount(number.doubleValue(), ""))
+                        : Optional.empty();
+            case EGRESS ->
+                PriceUnitParser.price(number, unit, PriceUnitParser.VOLUMES, "GB")
+                        .filter(price -> price.value() >= 0);
+            case COST, CORE_COST, MEMORY_COST, GPU_COST ->
+                PriceUnitParser.price(number, unit, PriceUnitParser.PERIODS, "h");
             case ENERGY_PRICE -> PriceUnitParser.price(number, unit, PriceUnitParser.ENERGIES, "kWh");
             case EXCHANGE_RATE -> PriceUnitParser.rate(number, unit);
             case CARBON ->
@@ -139,7 +166,12 @@ public final class LenientMetricValueParser {
 
     private static ParsedQuantity<Amount> wrong(String metric, @Nullable Metric known, String text) {
         String allowed;
-        if (known == Metric.COST) {
+        if (known == Metric.PUE) {
+            return ParsedQuantity.wrong(text, "", "it must be a number of at least 1, such as \"1.2\"");
+        }
+        if (known == Metric.EGRESS) {
+            allowed = "it must be a price per GB or TB, such as \"0.02 EUR/GB\"";
+        } else if (known != null && known.unit().equals(Metric.COST.unit())) {
             allowed = "it must be a price per hour, day or month, such as \"0.10 EUR/h\" or \"$73/month\"";
         } else if (known == Metric.ENERGY_PRICE) {
             allowed = "it must be a price per kWh or MWh, such as \"12 ct/kWh\" or \"-4.5 EUR/MWh\"";

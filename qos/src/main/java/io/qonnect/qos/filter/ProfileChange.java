@@ -3,6 +3,7 @@ package io.qonnect.qos.filter;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.QosSpec;
+import io.qonnect.kb.cluster.Billing;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.Fact;
 import io.qonnect.kb.cluster.ValueTrend;
@@ -108,7 +109,8 @@ public final class ProfileChange {
      * @param present the clusters that host each component, by component name
      */
     public boolean affects(ApplicationSpec spec, MaxResourceRequest maxRequest, Map<String, Set<String>> present) {
-        boolean weighed = before.tier() != after.tier() || affectsRanking(spec.qos());
+        boolean weighed =
+                before.tier() != after.tier() || Billing.of(before) != Billing.of(after) || affectsRanking(spec.qos());
         return (weighed || ClusterFilterChain.mayChange(this, spec, maxRequest))
                 && spec.components().stream().anyMatch(c -> affects(spec, c, present, weighed));
     }

@@ -1,61 +1,41 @@
 package io.qonnect.qos.objective;
 
 import io.qonnect.kb.cluster.ClusterProfile;
-import io.qonnect.kb.cluster.Fact;
 import io.qonnect.kb.cluster.Metric;
+import io.qonnect.qos.charge.ChargeCalculator;
+import io.qonnect.qos.charge.Demand;
 import java.util.List;
-import java.util.Objects;
+import java.util.stream.Stream;
 
-/**
- * Computes the carbon objective: emissions in gCO2eq/h, which are a node's power times the carbon intensity of its
- * electricity. If none of the compared clusters has both values, only the intensities are compared, in gCO2eq/kWh.
+/** Values of the carbon objective: the emissions that a component is charged, in gCO2eq/h. If none of the compared clusters states both an intensity and a power or PUE, only the intensities are compared, in gCO2eq/kWh.
  *
- * <p>If only some clusters lack the power, {@link NodePowerEstimator} estimates it in two cases: the emissions are
- * computed for a component's resource request, or some cluster's intensity comes from the topic {@code readings}.
- * Otherwise, the value of a cluster without a power is Unknown (or Stale).
- */
+ * <p>If only some clusters lack the power, it is assumed in two cases: the emissions are computed for a component's request, or some cluster's intensity is a reading or an estimate. Otherwise, the value of a cluster without a power is Unknown (or Stale). */
 final class CarbonObjectiveCalculator implements ObjectiveCalculator {
 
-    private static final double WATTS = 1000;
-    private static final String UNIT = "gCO2eq/h";
+    private static final List<String> METRICS = Stream.concat(
+                    Stream.of(Metric.CARBON.id()), ChargeCalculator.POWER_METRICS.stream())
+            .toList();
 
     @Override
-    public List<RawObjectiveValue> of(List<ClusterProfile> competitors, ScoredResourceDemand demand) {
-        if (competitors.stream()
-                .noneMatch(c -> CompositeValueBuilder.isUsable(c.fact(Metric.CARBON))
-                        && CompositeValueBuilder.isUsable(c.fact(Metric.POWER)))) {
+    public List<RawObjectiveValue> of(List<ClusterProfile> competitors, Demand demand) {
+        ChargeCalculator charges = new ChargeCalculator(competitors);
+        boolean anyPower = competitors.stream()
+                .anyMatch(cluster -> cluster.fact(Metric.CARBON).isUsable() && charges.hasPower(demand, cluster));
+        if (!anyPower
+                && competitors.stream()
+                        .noneMatch(cluster -> cluster.fact(Metric.PUE).isUsable())) {
             return new MetricObjectiveCalculator(Metric.CARBON).of(competitors, demand);
         }
-        boolean estimates = demand.isForComponent()
-                || competitors.stream().anyMatch(c -> c.fact(Metric.CARBON).course() != null);
-        NodePowerEstimator power = estimates ? new NodePowerEstimator(competitors) : null;
+        boolean assumesPower = !demand.wholeNode()
+                || !anyPower
+                || competitors.stream()
+                        .map(cluster -> cluster.fact(Metric.CARBON))
+                        .anyMatch(carbon -> carbon.course() != null || carbon.isEstimate());
         return competitors.stream()
-                .map(c -> power == null ? emission(c) : emission(c, power, demand.nodes(c)))
+                .map(cluster ->
+                        assumesPower ? charges.grams(demand, cluster) : charges.gramsOfStatedPower(demand, cluster))
+                .map(CompositeValueBuilder::of)
                 .toList();
-    }
-
-    private static RawObjectiveValue emission(ClusterProfile cluster) {
-        Fact intensity = cluster.fact(Metric.CARBON);
-        Fact power = cluster.fact(Metric.POWER);
-        return new CompositeValueBuilder()
-                .add(Metric.CARBON.id(), intensity)
-                .add(Metric.POWER.id(), power)
-                .value(
-                        valueOf -> valueOf.applyAsDouble(intensity) * valueOf.applyAsDouble(power) / WATTS,
-                        UNIT,
-                        0,
-                        true);
-    }
-
-    private static RawObjectiveValue emission(ClusterProfile cluster, NodePowerEstimator power, double nodes) {
-        Fact intensity = cluster.fact(Metric.CARBON);
-        CompositeValueBuilder both = new CompositeValueBuilder().add(Metric.CARBON.id(), intensity);
-        ObjectiveFormula kilowatts = power.kilowatts(cluster, both);
-        double negligible = nodes
-                * Metric.negligible(Metric.CARBON.id())
-                * kilowatts.apply(fact -> Objects.requireNonNull(fact.value()));
-        return both.value(
-                valueOf -> nodes * kilowatts.apply(valueOf) * valueOf.applyAsDouble(intensity), UNIT, negligible, true);
     }
 
     @Override
@@ -65,7 +45,7 @@ final class CarbonObjectiveCalculator implements ObjectiveCalculator {
 
     @Override
     public List<String> metrics() {
-        return List.of(Metric.CARBON.id(), Metric.POWER.id());
+        return METRICS;
     }
 
     @Override

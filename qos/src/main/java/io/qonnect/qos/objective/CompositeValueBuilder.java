@@ -3,6 +3,8 @@ package io.qonnect.qos.objective;
 import io.qonnect.kb.cluster.Fact;
 import io.qonnect.kb.cluster.FactState;
 import io.qonnect.kb.cluster.ValueTrend;
+import io.qonnect.qos.charge.ChargeFormula;
+import io.qonnect.qos.charge.Formula;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,20 +25,34 @@ final class CompositeValueBuilder {
     private final List<Instant> changes = new ArrayList<>();
     private FactState state = FactState.Fresh;
     private @Nullable Instant oldest;
+    private ChargeFormula.@Nullable OwnLoad ownLoad;
     private boolean live;
     private boolean comparable = true;
 
-    /**
-     * Whether a metric value may be used to compare clusters. A Fresh value may always be used. A value from the topic
-     * {@code readings} may be used even when Stale, so that an outage of its publisher does not change the ranking.
-     */
-    static boolean isUsable(Fact fact) {
-        return fact.value() != null && (fact.state() == FactState.Fresh || fact.course() != null);
+    /** Returns the value of a charge. The value lists its parts unless it is a share of one metric. */
+    static RawObjectiveValue of(ChargeFormula charge) {
+        if (charge.inputs().size() == 1 && !charge.assumed()) {
+            Fact only = charge.inputs().values().iterator().next();
+            if (only.value() == null) {
+                return RawObjectiveValue.missing(only);
+            }
+        }
+        CompositeValueBuilder all = new CompositeValueBuilder();
+        new TreeMap<>(charge.inputs()).forEach(all::add);
+        if (charge.assumed()) {
+            all.sources.add("estimate");
+        }
+        all.ownLoad = charge.ownLoad();
+        return all.value(
+                charge.total(),
+                charge.unit(),
+                charge.negligible(),
+                charge.inputs().size() > 1 || charge.assumed());
     }
 
     CompositeValueBuilder add(String metric, Fact fact) {
         state = state.compareTo(fact.state()) >= 0 ? state : fact.state();
-        comparable &= isUsable(fact);
+        comparable &= fact.isUsable();
         Double value = fact.value();
         if (value != null) {
             parts.put(metric, value);
@@ -49,11 +65,6 @@ final class CompositeValueBuilder {
             trend.steps().forEach(step -> changes.add(step.from()));
         }
         return this;
-    }
-
-    /** Records that part of the value is an estimate, not a known value of this cluster. */
-    void markEstimated() {
-        sources.add("estimate");
     }
 
     private static @Nullable Instant older(@Nullable Instant a, @Nullable Instant b) {
@@ -74,7 +85,7 @@ final class CompositeValueBuilder {
      * @param negligible magnitude below which the result is practically zero
      * @param withParts whether the result also lists the metric values that it combines
      */
-    RawObjectiveValue value(ObjectiveFormula formula, String unit, double negligible, boolean withParts) {
+    RawObjectiveValue value(Formula formula, String unit, double negligible, boolean withParts) {
         double value = formula.apply(fact -> Objects.requireNonNullElse(fact.value(), Double.NaN));
         boolean known = !parts.isEmpty() && !Double.isNaN(value);
         boolean lost = parts.isEmpty() || (!known && comparable);
@@ -86,6 +97,6 @@ final class CompositeValueBuilder {
                 oldest,
                 withParts ? parts : Map.of(),
                 known ? negligible : 0,
-                known && live && comparable ? new RawObjectiveValue.LiveInputs(formula, changes) : null);
+                known && live && comparable ? new RawObjectiveValue.LiveInputs(formula, changes, ownLoad) : null);
     }
 }

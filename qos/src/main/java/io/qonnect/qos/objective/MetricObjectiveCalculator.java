@@ -3,13 +3,10 @@ package io.qonnect.qos.objective;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.Fact;
 import io.qonnect.kb.cluster.Metric;
+import io.qonnect.qos.charge.Demand;
 import java.util.List;
-import java.util.Map;
 
-/**
- * Values of an objective that compares a single metric. The power and price of a node are scaled by the share of the
- * node that is used.
- */
+/** Values of an objective that compares a single metric. */
 record MetricObjectiveCalculator(String metric, boolean higherIsBetter) implements ObjectiveCalculator {
 
     MetricObjectiveCalculator(Metric metric) {
@@ -17,25 +14,18 @@ record MetricObjectiveCalculator(String metric, boolean higherIsBetter) implemen
     }
 
     @Override
-    public List<RawObjectiveValue> of(List<ClusterProfile> competitors, ScoredResourceDemand demand) {
+    public List<RawObjectiveValue> of(List<ClusterProfile> competitors, Demand demand) {
         return RawObjectiveValue.inOneUnit(
-                competitors.stream().map(cluster -> valueFor(cluster, demand)).toList());
+                competitors.stream().map(this::valueFor).toList());
     }
 
-    private RawObjectiveValue valueFor(ClusterProfile cluster, ScoredResourceDemand demand) {
+    private RawObjectiveValue valueFor(ClusterProfile cluster) {
         Fact fact = cluster.fact(metric);
-        double nodes = metric.equals(Metric.POWER.id()) || metric.equals(Metric.COST.id()) ? demand.nodes(cluster) : 1;
-        if (fact.value() == null) {
-            return new RawObjectiveValue(
-                    null, fact.unit(), fact.state(), fact.source(), fact.observedAt(), Map.of(), 0, null);
-        }
-        return new CompositeValueBuilder()
-                .add(metric, fact)
-                .value(
-                        valueOf -> nodes * valueOf.applyAsDouble(fact),
-                        fact.unit(),
-                        nodes * Metric.negligible(metric),
-                        false);
+        return fact.value() == null
+                ? RawObjectiveValue.missing(fact)
+                : new CompositeValueBuilder()
+                        .add(metric, fact)
+                        .value(valueOf -> valueOf.applyAsDouble(fact), fact.unit(), Metric.negligible(metric), false);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.qonnect.qos.objective;
 
 import io.qonnect.kb.cluster.ClusterProfile;
+import io.qonnect.qos.charge.Demand;
 import java.util.List;
 
 /**
@@ -9,7 +10,7 @@ import java.util.List;
  */
 public interface ObjectiveCalculator {
     /** Returns the raw values of competing clusters, in the order of the clusters. */
-    List<RawObjectiveValue> of(List<ClusterProfile> competitors, ScoredResourceDemand demand);
+    List<RawObjectiveValue> of(List<ClusterProfile> competitors, Demand demand);
 
     /**
      * Whether the objective measures something that a running component consumes, such as energy. Such consumption

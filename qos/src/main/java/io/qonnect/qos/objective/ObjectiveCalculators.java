@@ -4,17 +4,18 @@ import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.application.QosSpec;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.Metric;
+import io.qonnect.qos.charge.Demand;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /**
- * Maps each objective to the {@code ObjectiveCalculator} that computes its raw values. Energy, latency and objectives
+ * Maps each objective to the {@code ObjectiveCalculator} that computes its raw values. Latency and objectives
  * named by a metric id each compare one metric; the other objectives combine several metrics.
  */
 public final class ObjectiveCalculators {
     private static final Map<Objective, ObjectiveCalculator> ALL = Map.of(
-            Objective.energy, new MetricObjectiveCalculator(Metric.POWER),
+            Objective.energy, new EnergyObjectiveCalculator(),
             Objective.cost, new CostObjectiveCalculator(),
             Objective.performance, new PerformanceObjectiveCalculator(),
             Objective.carbon, new CarbonObjectiveCalculator(),
@@ -54,7 +55,7 @@ public final class ObjectiveCalculators {
      */
     private static final class UnknownObjectiveCalculator implements ObjectiveCalculator {
         @Override
-        public List<RawObjectiveValue> of(List<ClusterProfile> competitors, ScoredResourceDemand demand) {
+        public List<RawObjectiveValue> of(List<ClusterProfile> competitors, Demand demand) {
             return competitors.stream().map(c -> RawObjectiveValue.UNKNOWN).toList();
         }
 

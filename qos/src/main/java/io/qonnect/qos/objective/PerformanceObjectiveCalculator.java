@@ -3,6 +3,8 @@ package io.qonnect.qos.objective;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.Fact;
 import io.qonnect.kb.cluster.Metric;
+import io.qonnect.qos.charge.Demand;
+import io.qonnect.qos.charge.Formula;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -22,9 +24,9 @@ final class PerformanceObjectiveCalculator implements ObjectiveCalculator {
     private static final double STEP = 1e9;
 
     @Override
-    public List<RawObjectiveValue> of(List<ClusterProfile> competitors, ScoredResourceDemand demand) {
+    public List<RawObjectiveValue> of(List<ClusterProfile> competitors, Demand demand) {
         List<Scale> scales = METRICS.stream()
-                .map(m -> Scale.of(m, competitors, demand.isForComponent()))
+                .map(m -> Scale.of(m, competitors, !demand.wholeNode()))
                 .filter(Scale::isKnown)
                 .toList();
         List<RawObjectiveValue> values = new ArrayList<>(competitors.size());
@@ -37,7 +39,7 @@ final class PerformanceObjectiveCalculator implements ObjectiveCalculator {
     private static RawObjectiveValue valueFor(ClusterProfile cluster, List<Scale> scales) {
         CompositeValueBuilder all = new CompositeValueBuilder();
         scales.forEach(scale -> all.add(scale.metric.id(), cluster.fact(scale.metric)));
-        ObjectiveFormula mean = valueOf -> {
+        Formula mean = valueOf -> {
             double sum = 0;
             for (Scale scale : scales) {
                 sum += scale.part(valueOf.applyAsDouble(cluster.fact(scale.metric)));
@@ -70,7 +72,7 @@ final class PerformanceObjectiveCalculator implements ObjectiveCalculator {
             for (ClusterProfile cluster : competitors) {
                 Fact fact = cluster.fact(metric);
                 Double value = fact.value();
-                if (value != null && CompositeValueBuilder.isUsable(fact)) {
+                if (value != null && fact.isUsable()) {
                     min = Math.min(min, value);
                     max = Math.max(max, value);
                 }

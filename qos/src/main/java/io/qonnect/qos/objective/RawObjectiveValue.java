@@ -1,6 +1,9 @@
 package io.qonnect.qos.objective;
 
+import io.qonnect.kb.cluster.Fact;
 import io.qonnect.kb.cluster.FactState;
+import io.qonnect.qos.charge.ChargeFormula;
+import io.qonnect.qos.charge.Formula;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.Comparator;
@@ -40,15 +43,21 @@ public record RawObjectiveValue(
      *
      * @param formula computes the value from its input metrics
      * @param changes the future times at which an input is expected to change
+     * @param ownLoad the input that may contain the load of the component; null = none
      */
-    public record LiveInputs(ObjectiveFormula formula, List<Instant> changes) {}
+    public record LiveInputs(Formula formula, List<Instant> changes, ChargeFormula.@Nullable OwnLoad ownLoad) {}
 
     public RawObjectiveValue {
         parts = Collections.unmodifiableMap(new TreeMap<>(parts));
     }
 
-    /**
-     * Returns the value by which the cluster is ranked, or NaN if the value is unknown or stale. As an exception, a
+    /** Returns the value of an objective whose only input has no value. */
+    static RawObjectiveValue missing(Fact fact) {
+        return new RawObjectiveValue(
+                null, fact.unit(), fact.state(), fact.source(), fact.observedAt(), Map.of(), 0, null);
+    }
+
+    /** Returns the value by which the cluster is ranked, or NaN if the value is unknown or stale. As an exception, a
      * stale value from the topic {@code readings} is still returned, so that an outage of its publisher does not change
      * the ranking.
      */

@@ -11,6 +11,7 @@ import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.placement.Placement;
 import io.qonnect.kb.score.RescoreRequest;
 import io.qonnect.kb.score.ScoreSheet;
+import io.qonnect.qos.charge.Demand;
 import io.qonnect.qos.filter.ProfileChange;
 import io.qonnect.qos.sheet.ScoreRequest;
 import io.qonnect.qos.sheet.Scorer;
@@ -102,7 +103,7 @@ public final class ScoreCore {
             deleted.put(key, wish.generation());
         } else {
             deleted.remove(key);
-            ScoredApplication scored = new ScoredApplication(wish);
+            ScoredApplication scored = new ScoredApplication(whole);
             applications.put(key, scored);
             matcher.onAdded(scored);
         }
@@ -142,6 +143,15 @@ public final class ScoreCore {
         return scored == null
                 ? List.of()
                 : scored.wish().wanted().map(ApplicationSpec::components).orElse(List.of());
+    }
+
+    /** Returns what the pods of a component that run now ask of nodes. The component must be among {@link #components}. */
+    public Demand demand(ComponentKey component) {
+        return Objects.requireNonNull(demands(component.application()).get(component.component()));
+    }
+
+    private Map<String, Demand> demands(AppKey application) {
+        return known(application).demands();
     }
 
     /** Returns the clusters that host a component. */
@@ -334,7 +344,8 @@ public final class ScoreCore {
                 profileOffset,
                 copyLocations.of(application),
                 scored.full(),
-                new ScoringTimeContext(now, copyLocations.moveTimes(application), changes.all()));
+                new ScoringTimeContext(now, copyLocations.moveTimes(application), changes.all()),
+                demands(application));
     }
 
     private ScoredApplication known(AppKey application) {

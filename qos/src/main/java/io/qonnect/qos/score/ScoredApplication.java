@@ -8,6 +8,7 @@ import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.kb.score.MoveProposals;
 import io.qonnect.kb.score.ScoreSheet;
 import io.qonnect.kb.score.ScoreTerm;
+import io.qonnect.qos.charge.Demand;
 import io.qonnect.qos.filter.MaxResourceRequest;
 import java.util.List;
 import java.util.Map;
@@ -26,16 +27,25 @@ final class ScoredApplication {
     private final Wish wish;
     private final MaxResourceRequest largestRequest;
     private final Map<String, Set<String>> full = new TreeMap<>();
+    private final Map<String, Demand> demands = new TreeMap<>();
     private @Nullable ScoreSheet lastSheet;
 
-    ScoredApplication(Wish wish) {
-        this.wish = wish;
+    ScoredApplication(Wish whole) {
+        this.wish = withoutManifests(whole);
+        whole.wanted()
+                .ifPresent(all ->
+                        all.components().forEach(component -> demands.put(component.name(), Demand.of(component))));
         ApplicationSpec spec = wish.spec();
         this.largestRequest = spec == null ? MaxResourceRequest.NONE : MaxResourceRequest.of(spec);
     }
 
     Wish wish() {
         return wish;
+    }
+
+    /** Returns what the manifests of each component ask of nodes. */
+    Map<String, Demand> demands() {
+        return demands;
     }
 
     MaxResourceRequest largestRequest() {

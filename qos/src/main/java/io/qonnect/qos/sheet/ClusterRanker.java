@@ -3,12 +3,12 @@ package io.qonnect.qos.sheet;
 import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.application.QosSpec;
 import io.qonnect.kb.cluster.ClusterProfile;
+import io.qonnect.qos.charge.Demand;
 import io.qonnect.qos.method.RankingMethod;
 import io.qonnect.qos.method.ScoreNormaliser;
 import io.qonnect.qos.objective.ObjectiveCalculator;
 import io.qonnect.qos.objective.ObjectiveCalculators;
 import io.qonnect.qos.objective.RawObjectiveValue;
-import io.qonnect.qos.objective.ScoredResourceDemand;
 import io.qonnect.qos.sheet.FeasibilityResult.FeasibleCluster;
 import io.qonnect.qos.sheet.ScoredCluster.ObjectiveScore;
 import java.util.ArrayList;
@@ -38,8 +38,7 @@ final class ClusterRanker {
         return byRank.values();
     }
 
-    static List<ScoredCluster> run(
-            List<FeasibleCluster> feasible, QosSpec qos, ScoredResourceDemand demand, RankingMethod method) {
+    static List<ScoredCluster> run(List<FeasibleCluster> feasible, QosSpec qos, Demand demand, RankingMethod method) {
         List<ScoredCluster> scored = new ArrayList<>(feasible.size());
         groups(feasible).forEach(group -> scored.addAll(group(group, qos, demand, method)));
         scored.sort(ScoredCluster.ORDER);
@@ -47,7 +46,7 @@ final class ClusterRanker {
     }
 
     private static List<ScoredCluster> group(
-            List<FeasibleCluster> group, QosSpec qos, ScoredResourceDemand demand, RankingMethod method) {
+            List<FeasibleCluster> group, QosSpec qos, Demand demand, RankingMethod method) {
         List<ClusterProfile> clusters =
                 group.stream().map(FeasibleCluster::profile).toList();
         List<List<ObjectiveScore>> parts = new ArrayList<>(clusters.size());

@@ -7,6 +7,7 @@ import io.qonnect.kb.application.UnknownValuePolicy;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.FactState;
 import io.qonnect.kb.score.ClusterRejection;
+import io.qonnect.qos.charge.Demand;
 import io.qonnect.qos.filter.ClusterFilterChain;
 import io.qonnect.qos.filter.ClusterFilterChain.Verdict;
 import io.qonnect.qos.filter.ConstraintFilter;
@@ -16,10 +17,10 @@ import io.qonnect.qos.filter.RejectionCode;
 import io.qonnect.qos.filter.TierFilter;
 import io.qonnect.qos.objective.ObjectiveCalculators;
 import io.qonnect.qos.objective.RawObjectiveValue;
-import io.qonnect.qos.objective.ScoredResourceDemand;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The feasible and the rejected clusters for one component.
@@ -64,11 +65,7 @@ record FeasibilityResult(List<FeasibleCluster> feasible, List<Rejected> rejected
             }
         }
         if (request.spec().qos().whenUnknown() == UnknownValuePolicy.Exclude) {
-            rejectUnknownValues(
-                    feasible,
-                    request.spec().qos(),
-                    ScoredResourceDemand.of(request.spec().qos(), component),
-                    rejected);
+            rejectUnknownValues(feasible, request.spec().qos(), request.demandOf(component), rejected);
         }
         return new FeasibilityResult(feasible, rejected);
     }
@@ -79,7 +76,7 @@ record FeasibilityResult(List<FeasibleCluster> feasible, List<Rejected> rejected
      * no cluster reports its power, but may also need the power once another cluster reports it.
      */
     private static void rejectUnknownValues(
-            List<FeasibleCluster> feasible, QosSpec qos, ScoredResourceDemand demand, List<Rejected> rejected) {
+            List<FeasibleCluster> feasible, QosSpec qos, Demand demand, List<Rejected> rejected) {
         for (Objective objective : ObjectiveCalculators.weighted(qos)) {
             for (List<FeasibleCluster> group : ClusterRanker.groups(feasible)) {
                 List<RawObjectiveValue> values = ObjectiveCalculators.of(objective, qos)
@@ -87,21 +84,27 @@ record FeasibilityResult(List<FeasibleCluster> feasible, List<Rejected> rejected
                 for (int i = 0; i < values.size(); i++) {
                     if (values.get(i).state() != FactState.Fresh) {
                         feasible.remove(group.get(i));
-                        rejected.add(new Rejected(unknown(group.get(i), objective, qos), ClusterFilterChain.count()));
+                        rejected.add(
+                                new Rejected(unknown(group.get(i), objective, values), ClusterFilterChain.count()));
                     }
                 }
             }
         }
     }
 
-    private static ClusterRejection unknown(FeasibleCluster competitor, Objective objective, QosSpec qos) {
+    private static ClusterRejection unknown(
+            FeasibleCluster competitor, Objective objective, List<RawObjectiveValue> all) {
         String name = competitor.profile().cluster();
+        String parts = all.stream()
+                .flatMap(value -> value.parts().keySet().stream())
+                .distinct()
+                .sorted()
+                .collect(Collectors.joining(", "));
         return new ClusterRejection(
                 name,
                 RejectionCode.VALUE_UNKNOWN.text(),
-                "Of " + name + " not all is known that " + objective + " is made of for others ("
-                        + String.join(
-                                ", ", ObjectiveCalculators.of(objective, qos).metrics())
-                        + "); objective " + objective + " with whenUnknown Exclude needs it.");
+                "Of " + name + " not all is known that " + objective + " is made of for others"
+                        + (parts.isEmpty() ? "" : " (" + parts + ")") + "; objective " + objective
+                        + " with whenUnknown Exclude needs it.");
     }
 }

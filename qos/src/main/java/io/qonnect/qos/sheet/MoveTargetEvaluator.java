@@ -4,6 +4,7 @@ import io.qonnect.kb.cluster.FactState;
 import io.qonnect.kb.cluster.ValueTrend;
 import io.qonnect.kb.score.MoveProposals;
 import io.qonnect.kb.score.MoveProposals.Offer;
+import io.qonnect.qos.charge.ChargeFormula;
 import io.qonnect.qos.gain.MinimumGain;
 import io.qonnect.qos.gain.RelativeGainCalculator;
 import io.qonnect.qos.objective.RawObjectiveValue;
@@ -173,8 +174,8 @@ final class MoveTargetEvaluator {
             return RelativeGainCalculator.advantage(offer.term(), current.term());
         }
         boolean higher = offer.model().higherIsBetter();
-        double offerValue = recent(offer.raw(), !higher, time);
-        double now = recent(current.raw(), higher, time);
+        double offerValue = recent(offer.raw(), !higher, time, false);
+        double now = recent(current.raw(), higher, time, true);
         if (Double.isNaN(offerValue) || Double.isNaN(now)) {
             return 0;
         }
@@ -192,8 +193,9 @@ final class MoveTargetEvaluator {
      *
      * @param highest true to use the maximum of each input, false to use the minimum
      * @param time a future time whose announced values replace the recent ones; null = now
+     * @param runsThere whether the component runs in the cluster. What it may add to a meter is then taken off, so that it never flees its own load
      */
-    private static double recent(RawObjectiveValue raw, boolean highest, @Nullable Instant time) {
+    private static double recent(RawObjectiveValue raw, boolean highest, @Nullable Instant time, boolean runsThere) {
         RawObjectiveValue.LiveInputs readings = raw.live();
         return readings == null
                 ? raw.comparable()
@@ -204,9 +206,11 @@ final class MoveTargetEvaluator {
                     }
                     double recent =
                             highest ? trend.recent().high() : trend.recent().low();
-                    return time != null && trend.outlook() == ValueTrend.Outlook.Calendar
+                    double value = time != null && trend.outlook() == ValueTrend.Outlook.Calendar
                             ? trend.valueAt(time, recent)
                             : recent;
+                    ChargeFormula.OwnLoad own = readings.ownLoad();
+                    return runsThere && own != null && own.meter().equals(fact) ? value * own.leastShare() : value;
                 });
     }
 }

@@ -9,6 +9,7 @@ import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.FactState;
 import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.kb.score.ScoreTerm;
+import io.qonnect.qos.charge.Demand;
 import io.qonnect.qos.filter.ConstraintFilter;
 import io.qonnect.qos.filter.FilterInput;
 import io.qonnect.qos.filter.TierFilter;
@@ -17,7 +18,6 @@ import io.qonnect.qos.gain.RelativeGainCalculator;
 import io.qonnect.qos.objective.ObjectiveCalculator;
 import io.qonnect.qos.objective.ObjectiveCalculators;
 import io.qonnect.qos.objective.RawObjectiveValue;
-import io.qonnect.qos.objective.ScoredResourceDemand;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -39,7 +39,7 @@ public final class MoveTargetPrefilter {
     private final Map<String, Integer> positions = new HashMap<>();
     private final Map<Column, Values> columns = new HashMap<>();
 
-    private record Column(Objective objective, ScoredResourceDemand demand) {}
+    private record Column(Objective objective, Demand demand) {}
 
     /**
      * The values of all clusters for one objective.
@@ -82,7 +82,8 @@ public final class MoveTargetPrefilter {
         double[] gains = new double[profiles.size()];
         for (Objective objective : ObjectiveCalculators.weighted(qos)) {
             double[] leads = columns.computeIfAbsent(
-                            new Column(objective, ScoredResourceDemand.of(qos, component)), key -> values(key, qos))
+                            new Column(objective, Demand.of(component).comparedBy(qos.algorithm())),
+                            key -> values(key, qos))
                     .advantagesOver(current);
             double weight = qos.weight(objective);
             Arrays.setAll(gains, i -> gains[i] + 100 * weight * leads[i]);

@@ -1,8 +1,10 @@
 package io.qonnect.qos.sheet;
 
 import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.name.AppKey;
+import io.qonnect.qos.charge.Demand;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
@@ -21,6 +23,7 @@ import java.util.stream.Collectors;
  * @param present clusters that run or are starting the component, by component
  * @param full clusters that the leader tried without success, by component; they are scored but not listed
  * @param timing the current time and the history that are needed to evaluate moves
+ * @param demands what the pods that run ask of nodes, by component; absent = what the manifests ask
  */
 public record ScoreRequest(
         AppKey application,
@@ -30,7 +33,20 @@ public record ScoreRequest(
         long profileOffset,
         Map<String, Set<String>> present,
         Map<String, Set<String>> full,
-        ScoringTimeContext timing) {
+        ScoringTimeContext timing,
+        Map<String, Demand> demands) {
+    /** Creates a request in which every component runs the pods that its manifests ask for. */
+    public ScoreRequest(
+            AppKey application,
+            long generation,
+            ApplicationSpec spec,
+            Collection<ClusterProfile> profiles,
+            long profileOffset,
+            Map<String, Set<String>> present,
+            Map<String, Set<String>> full,
+            ScoringTimeContext timing) {
+        this(application, generation, spec, profiles, profileOffset, present, full, timing, Map.of());
+    }
 
     /**
      * Creates a request without a current time. Use this only if no cluster has values that vary over time, such as
@@ -61,7 +77,15 @@ public record ScoreRequest(
     ScoreRequest withCurrentCalendarValues() {
         List<ClusterProfile> now =
                 profiles.stream().map(profile -> profile.at(timing.now())).toList();
-        return new ScoreRequest(application, generation, spec, now, profileOffset, present, full, timing);
+        return new ScoreRequest(application, generation, spec, now, profileOffset, present, full, timing, demands);
+    }
+
+    /** Returns the demand by which clusters are compared for a component. A sleeping component is compared as it would wake. */
+    Demand demandOf(ComponentSpec component) {
+        Demand running = demands.get(component.name());
+        Demand demand = running == null ? Demand.of(component) : running;
+        return (demand.isAsleep() ? demand.running(component.totalRequest()) : demand)
+                .comparedBy(spec.qos().algorithm());
     }
 
     Set<String> presentOf(String component) {

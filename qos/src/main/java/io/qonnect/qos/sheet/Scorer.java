@@ -10,7 +10,6 @@ import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.kb.score.ScoreSheet;
 import io.qonnect.qos.method.RankingMethod;
 import io.qonnect.qos.method.ScoreNormaliser;
-import io.qonnect.qos.objective.ScoredResourceDemand;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -68,7 +67,7 @@ public final class Scorer {
             FeasibilityResult selection,
             Optional<RankingMethod> method) {
         QosSpec qos = request.spec().qos();
-        return method.map(m -> ClusterRanker.run(selection.feasible(), qos, ScoredResourceDemand.of(qos, component), m))
+        return method.map(m -> ClusterRanker.run(selection.feasible(), qos, request.demandOf(component), m))
                 .orElse(List.of());
     }
 

@@ -9,6 +9,7 @@ import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.fixture.PaperTestbed;
 import io.qonnect.kb.fixture.PaperTestbed.Kind;
 import io.qonnect.qos.ProfileEdit;
+import io.qonnect.qos.charge.Demand;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -61,6 +62,6 @@ class CarbonObjectiveCalculatorTest {
     }
 
     private static List<RawObjectiveValue> of(ClusterProfile... profiles) {
-        return new CarbonObjectiveCalculator().of(List.of(profiles), ScoredResourceDemand.NODE);
+        return new CarbonObjectiveCalculator().of(List.of(profiles), Demand.NODE);
     }
 }

@@ -9,6 +9,7 @@ import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.fixture.PaperTestbed;
 import io.qonnect.kb.fixture.PaperTestbed.Kind;
 import io.qonnect.qos.ProfileEdit;
+import io.qonnect.qos.charge.Demand;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -49,6 +50,6 @@ class PerformanceObjectiveCalculatorTest {
     }
 
     private static List<RawObjectiveValue> of(ClusterProfile... profiles) {
-        return new PerformanceObjectiveCalculator().of(List.of(profiles), ScoredResourceDemand.NODE);
+        return new PerformanceObjectiveCalculator().of(List.of(profiles), Demand.NODE);
     }
 }

@@ -3,8 +3,10 @@ package io.qonnect.streams.history;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.history.EstimatedConsumption;
-import io.qonnect.qos.objective.NodeUsageCalculator;
+import io.qonnect.qos.charge.ChargeCalculator;
+import io.qonnect.qos.charge.Demand;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -27,7 +29,9 @@ final class HourlyConsumptionCalculator {
         return cache.computeIfAbsent(
                 new CacheKey(request, cluster),
                 place -> profiles.apply(cluster)
-                        .map(profile -> NodeUsageCalculator.perHour(request, profile))
+                        .map(profile -> new ChargeCalculator(List.of(profile))
+                                .perHour(new Demand(request), profile)
+                                .total())
                         .orElse(EstimatedConsumption.NONE));
     }
 }

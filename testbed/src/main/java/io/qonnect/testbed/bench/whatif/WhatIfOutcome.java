@@ -11,7 +11,8 @@ import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.history.EstimatedConsumption;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
-import io.qonnect.qos.objective.NodeUsageCalculator;
+import io.qonnect.qos.charge.ChargeCalculator;
+import io.qonnect.qos.charge.Demand;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -63,7 +64,9 @@ record WhatIfOutcome(SortedSet<String> lines, EstimatedConsumption use) {
                 }
                 use = use.plus(Optional.ofNullable(to == null ? from : to)
                         .map(after.profiles()::get)
-                        .map(profile -> NodeUsageCalculator.perHour(component.totalRequest(), profile))
+                        .map(profile -> new ChargeCalculator(List.of(profile))
+                                .perHour(Demand.of(component), profile)
+                                .total())
                         .orElse(EstimatedConsumption.NONE));
             }
         }
