@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param problem why the given value is invalid; null = there is no problem
  * @param course the recent and expected values; null = the value does not come from the topic {@code readings}
  * @param hidden the value from the topic {@code readings} that this value overrides; null = there is none
+ * @param kind what a carbon intensity counts; null = not stated, or another metric
+ * @param basis what an estimate was derived from, such as {@code aws m5.xlarge}; null = the value is no estimate
  */
 @Value.Builder
 @RecordStyle
@@ -31,7 +33,9 @@ public record Fact(
         @Nullable Instant observedAt,
         @Nullable String problem,
         @Nullable ValueTrend course,
-        @Nullable Fact hidden)
+        @Nullable Fact hidden,
+        @Nullable CarbonKind kind,
+        @Nullable String basis)
         implements WithFact {
     /** The source of a value that QONNECT derived from published figures, not from this cluster. */
     public static final String ESTIMATE = "(estimate)";
@@ -60,6 +64,19 @@ public record Fact(
             @Nullable Instant observedAt,
             @Nullable String problem) {
         this(value, unit, state, source, observedAt, problem, null, null);
+    }
+
+    /** Creates a metric value that is no estimate and states no {@link CarbonKind}. */
+    public Fact(
+            @Nullable Double value,
+            String unit,
+            FactState state,
+            String source,
+            @Nullable Instant observedAt,
+            @Nullable String problem,
+            @Nullable ValueTrend course,
+            @Nullable Fact hidden) {
+        this(value, unit, state, source, observedAt, problem, course, hidden, null, null);
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.qonnect.kb.reading;
 
+import io.qonnect.kb.cluster.CarbonKind;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param intervals in order, without overlaps; empty = the source has a problem, or withdraws its values
  * @param measured whether the only interval is a current measurement, which may be an outlier
  * @param problem why the source has no value now; null = it reports no problem
+ * @param kind what a carbon intensity counts; null = not stated, or another metric
  */
 public record Reading(
         ReadingSubject subject,
@@ -20,7 +22,8 @@ public record Reading(
         String source,
         List<Interval> intervals,
         boolean measured,
-        @Nullable String problem) {
+        @Nullable String problem,
+        @Nullable CarbonKind kind) {
 
     /** The CloudEvents type of the records in the topic {@code readings}. */
     public static final String TYPE = "io.qonnect.reading.v1";
@@ -30,6 +33,18 @@ public record Reading(
 
     public Reading {
         intervals = List.copyOf(intervals);
+    }
+
+    /** Creates a reading that states no {@link CarbonKind}. */
+    public Reading(
+            ReadingSubject subject,
+            String metric,
+            String unit,
+            String source,
+            List<Interval> intervals,
+            boolean measured,
+            @Nullable String problem) {
+        this(subject, metric, unit, source, intervals, measured, problem, null);
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.qonnect.kb.reading;
 
+import io.qonnect.kb.cluster.CarbonKind;
 import io.qonnect.kb.cluster.Fact;
 import io.qonnect.kb.cluster.Metric;
 import io.qonnect.kb.name.AppKey;
@@ -33,6 +34,7 @@ public final class ReadingParser {
             "component",
             "metric",
             "unit",
+            "kind",
             "source",
             "value",
             "from",
@@ -103,7 +105,21 @@ public final class ReadingParser {
                 source.get(),
                 intervals,
                 at.field("value").isPresent() && values.hasNoFutureInterval(intervals),
-                problem));
+                problem,
+                at.field("kind").flatMap(kind -> kind(kind, metric.get())).orElse(null)));
+    }
+
+    private Optional<CarbonKind> kind(LocatedValue at, String metric) {
+        Optional<CarbonKind> kind = CarbonKind.byId(at.value().asText());
+        if (!metric.equals(Metric.CARBON.id())) {
+            checks.add(at.wrong(ErrorCodes.VALUE, "only " + Metric.CARBON.id() + " has a kind", "Leave it out"));
+        } else if (kind.isEmpty()) {
+            checks.add(at.wrong(
+                    ErrorCodes.VALUE,
+                    "it must be " + CarbonKind.CHOICES,
+                    "Write what the source's documentation says, or leave it out"));
+        }
+        return kind;
     }
 
     private ReadingSubject subject(LocatedValue at) {

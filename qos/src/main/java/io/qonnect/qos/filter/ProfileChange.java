@@ -152,6 +152,8 @@ public final class ProfileChange {
                 && a.unit().equals(b.unit())
                 && a.state() == b.state()
                 && a.source().equals(b.source())
+                && a.kind() == b.kind()
+                && Objects.equals(a.basis(), b.basis())
                 && Objects.equals(a.problem(), b.problem())
                 && same(a.course(), b.course());
     }

@@ -1,5 +1,6 @@
 package io.qonnect.qos.reading;
 
+import io.qonnect.kb.cluster.CarbonKind;
 import io.qonnect.kb.cluster.Fact;
 import io.qonnect.kb.cluster.FactState;
 import io.qonnect.kb.cluster.Metric;
@@ -52,6 +53,7 @@ public final class ReadingSeries {
     private final MeasurementWindow measurements;
     private final HourlyForecaster forecaster;
     private @Nullable String problem;
+    private @Nullable CarbonKind kind;
     private Instant heard;
 
     /** The stored form of a series. */
@@ -65,7 +67,8 @@ public final class ReadingSeries {
             @Nullable Interval unconfirmed,
             Map<Long, Double> pastHours,
             @Nullable String problem,
-            Instant heard) {}
+            Instant heard,
+            @Nullable CarbonKind kind) {}
 
     /** Creates an empty series for the source, subject, metric and unit of the given reading. */
     public ReadingSeries(Reading template) {
@@ -79,7 +82,8 @@ public final class ReadingSeries {
                 null,
                 Map.of(),
                 null,
-                Instant.EPOCH));
+                Instant.EPOCH,
+                template.kind()));
     }
 
     public ReadingSeries(StoredSeries stored) {
@@ -92,6 +96,7 @@ public final class ReadingSeries {
         forecaster = new HourlyForecaster(stored.pastHours());
         problem = stored.problem();
         heard = stored.heard();
+        kind = stored.kind();
     }
 
     /** Whether a measurement differs so much from the last one that it needs a confirmation. */
@@ -110,7 +115,8 @@ public final class ReadingSeries {
                 measurements.unconfirmed(),
                 forecaster.hours(),
                 problem,
-                heard);
+                heard,
+                kind);
     }
 
     public ReadingSubject subject() {
@@ -131,17 +137,18 @@ public final class ReadingSeries {
     }
 
     /**
-     * Whether a {@link Reading} can be added to this series. Returns false if its values are in another unit or
-     * currency; the caller must then start a new series.
+     * Whether a {@link Reading} can be added to this series. Returns false if its values are in another unit or currency, or of another {@link CarbonKind}; the caller must then start a new series. A source that only begins to state its kind keeps its series.
      */
     public boolean accepts(Reading reading) {
-        return reading.intervals().isEmpty() || reading.unit().equals(unit);
+        return reading.intervals().isEmpty()
+                || (reading.unit().equals(unit) && (kind == null || reading.kind() == null || kind == reading.kind()));
     }
 
     public void add(Reading reading, Instant arrival) {
         problem = reading.problem();
         for (Interval interval : reading.intervals()) {
             heard = arrival;
+            kind = reading.kind();
             if (reading.measured()) {
                 measurements.add(interval).forEach(counted -> forecaster.add(counted, arrival));
             } else {
@@ -214,6 +221,8 @@ public final class ReadingSeries {
                     heard,
                     describeProblem("no value since " + present.until().truncatedTo(ChronoUnit.SECONDS)),
                     over,
+                    null,
+                    kind,
                     null);
         }
         List<Step> steps = calendar.subMap(now, false, now.plus(HORIZON), false).values().stream()
@@ -244,6 +253,8 @@ public final class ReadingSeries {
                         pendingInterval == null ? null : pendingInterval.value(),
                         outlook,
                         steps),
+                null,
+                kind,
                 null);
     }
 

@@ -74,6 +74,8 @@ final class ProfileChangeFilter {
                 || !before.unit().equals(now.unit())
                 || hidden(metric, before.hidden(), now.hidden())
                 || !before.source().equals(now.source())
+                || before.kind() != now.kind()
+                || !Objects.equals(before.basis(), now.basis())
                 || !Objects.equals(before.problem(), now.problem())) {
             return true;
         }

@@ -7,6 +7,7 @@ import io.qonnect.cli.console.ExitCode;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.kafka.RecordSender;
 import io.qonnect.client.publish.MetricReadingWarnings;
+import io.qonnect.kb.cluster.CarbonKind;
 import io.qonnect.kb.reader.ReadResult;
 import io.qonnect.kb.reading.Reading;
 import io.qonnect.kb.reading.ReadingParser;
@@ -74,6 +75,13 @@ public final class PublishReadingCommand extends BaseCommand {
             paramLabel = "NAME",
             description = "Your name for the source (default: ${DEFAULT-VALUE}).")
     String source = "command-line";
+
+    @Option(
+            names = "--kind",
+            paramLabel = "KIND",
+            description = "What a carbon intensity counts: " + CarbonKind.CHOICES + ".")
+    @Nullable
+    String kind;
 
     @Option(
             names = "--from",
@@ -145,6 +153,7 @@ public final class PublishReadingCommand extends BaseCommand {
                 Json.mapper().createObjectNode().put("metric", metric).put("source", source);
         Optional.ofNullable(cluster).ifPresent(name -> record.put("cluster", name));
         Optional.ofNullable(component).ifPresent(name -> record.put("component", name));
+        Optional.ofNullable(kind).ifPresent(id -> record.put("kind", id));
         if (all || selector != null) {
             record.putPOJO("selector", selector == null ? Map.of() : selector);
         }
