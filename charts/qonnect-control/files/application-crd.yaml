@@ -183,6 +183,10 @@ spec:
                             type: string
                           port:
                             type: integer
+                          traffic:
+                            description: 'The data that the calls to a target carry, such as 20 GB/day: half in each direction,
+                              or requests and responses apart.'
+                            x-kubernetes-preserve-unknown-fields: true
                           maxLatency:
                             description: The longest round trip between the clusters of both components, or to the address,
                               with its unit, such as 20 ms.

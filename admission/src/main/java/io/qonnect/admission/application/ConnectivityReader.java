@@ -7,6 +7,7 @@ import io.qonnect.kb.application.Dependency;
 import io.qonnect.kb.application.EndpointPlaceholderResolver;
 import io.qonnect.kb.application.EndpointPlaceholderResolver.Placeholder;
 import io.qonnect.kb.application.ExternalEndpoint;
+import io.qonnect.kb.application.StatedTraffic;
 import io.qonnect.kb.application.manifest.ManifestKind;
 import io.qonnect.kb.camel.CamelServiceGenerator;
 import io.qonnect.kb.cluster.Metric;
@@ -59,9 +60,18 @@ final class ConnectivityReader {
                     && item.field(ADDRESS).isEmpty()) {
                 checks.fields(
                         item,
-                        List.of("target", APPLICATION, ADDRESS, "port", "service", "maxLatency", "enforcement"),
+                        List.of(
+                                "target",
+                                APPLICATION,
+                                ADDRESS,
+                                "port",
+                                "service",
+                                "maxLatency",
+                                "enforcement",
+                                TrafficReader.FIELD),
                         UnimplementedFields.EDGE);
                 Dependency.Limit limit = maxLatency(item).orElse(null);
+                StatedTraffic traffic = new TrafficReader(checks).read(item);
                 provider(item, consumer).ifPresent(provider -> {
                     String target = provider.name().orElse("");
                     if (!targets.add(target)) {
@@ -72,7 +82,8 @@ final class ConnectivityReader {
                                 "Remove one of the two"));
                     }
                     resolveDependency(item, provider)
-                            .ifPresent(dependency -> dependencies.put(target, dependency.withMaxLatency(limit)));
+                            .ifPresent(dependency -> dependencies.put(
+                                    target, dependency.withMaxLatency(limit).withTraffic(traffic)));
                 });
             }
         }
@@ -89,7 +100,7 @@ final class ConnectivityReader {
         for (LocatedValue item :
                 consumer.at().field("connectivity").map(LocatedValue::items).orElse(List.of())) {
             item.field(APPLICATION).ifPresent(at -> {
-                checks.fields(item, List.of(APPLICATION, "service"), List.of());
+                checks.fields(item, List.of(APPLICATION, "service"), List.of(TrafficReader.FIELD));
                 Optional<AppKey> application = application(at);
                 checks.required(item, "service", "Name the Service of that application that is called")
                         .flatMap(checks::dnsLabel)
@@ -109,7 +120,7 @@ final class ConnectivityReader {
         for (LocatedValue item :
                 consumer.at().field("connectivity").map(LocatedValue::items).orElse(List.of())) {
             item.field(ADDRESS).filter(at -> item.field(APPLICATION).isEmpty()).ifPresent(at -> {
-                checks.fields(item, List.of(ADDRESS, "maxLatency", "enforcement"), List.of());
+                checks.fields(item, List.of(ADDRESS, "maxLatency", "enforcement"), List.of(TrafficReader.FIELD));
                 Dependency.Limit limit = maxLatency(item).orElse(null);
                 address(at)
                         .filter(address -> addresses.put(address, new ExternalEndpoint(address, limit)) != null)

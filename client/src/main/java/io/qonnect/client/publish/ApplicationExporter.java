@@ -16,6 +16,7 @@ import io.qonnect.kb.application.IgnoredFields;
 import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.application.QosSpec;
 import io.qonnect.kb.application.ServiceLevel;
+import io.qonnect.kb.application.StatedTraffic;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.name.AppKey;
@@ -156,6 +157,24 @@ public final class ApplicationExporter {
                         .put("service", dependency.service())
                         .put("port", dependency.port()),
                 dependency.maxLatency());
+        StatedTraffic traffic = dependency.traffic();
+        if (traffic != null) {
+            writeTraffic(at, traffic);
+        }
+    }
+
+    private static void writeTraffic(ObjectNode at, StatedTraffic traffic) {
+        if (traffic.total() != null) {
+            at.put("traffic", traffic.total().text());
+            return;
+        }
+        ObjectNode directions = at.putObject("traffic");
+        if (traffic.requests() != null) {
+            directions.put("requests", traffic.requests().text());
+        }
+        if (traffic.responses() != null) {
+            directions.put("responses", traffic.responses().text());
+        }
     }
 
     private static void limit(ObjectNode at, Dependency.@Nullable Limit limit) {

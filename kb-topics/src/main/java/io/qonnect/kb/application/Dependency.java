@@ -13,9 +13,19 @@ import org.jspecify.annotations.Nullable;
  * @param service name of the called Service
  * @param port the called port of that Service, 1 to 65535
  * @param maxLatency limit for the round trip between the clusters of both components; null = none
+ * @param traffic how much data the calls carry; null = not stated
  */
 public record Dependency(
-        String target, String service, int port, @Nullable Limit maxLatency) {
+        String target,
+        String service,
+        int port,
+        @Nullable Limit maxLatency,
+        @Nullable StatedTraffic traffic) {
+    /** Creates a connection that states no traffic. */
+    public Dependency(String target, String service, int port, @Nullable Limit maxLatency) {
+        this(target, service, port, maxLatency, null);
+    }
+
     /** Creates a connection without a latency limit. */
     public Dependency(String target, String service, int port) {
         this(target, service, port, null);
@@ -35,6 +45,11 @@ public record Dependency(
 
     /** Returns the same connection with another latency limit; null = none. */
     public Dependency withMaxLatency(@Nullable Limit limit) {
-        return new Dependency(target, service, port, limit);
+        return new Dependency(target, service, port, limit, traffic);
+    }
+
+    /** Returns the same connection with another traffic; null = not stated. */
+    public Dependency withTraffic(@Nullable StatedTraffic stated) {
+        return new Dependency(target, service, port, maxLatency, stated);
     }
 }

@@ -49,6 +49,7 @@ import org.jspecify.annotations.Nullable;
  * @param moves for each component, when it last changed its cluster and how long its moves take
  * @param trials the moves that were tried for components that missed their service levels, by component
  * @param pause the order that has paused the application; null = it is not paused
+ * @param traffic the valid measurements of the traffic between components
  */
 @Value.Builder
 @RecordStyle
@@ -75,7 +76,8 @@ public record Decision(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<CopyObjects> objects,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, LastMove> moves,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, TrialMove> trials,
-        @Nullable Pause pause) {
+        @Nullable Pause pause,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<MeasuredTraffic> traffic) {
     /** Kinds of decision records. */
     public enum Kind {
         /**
@@ -102,6 +104,7 @@ public record Decision(
         copies = copies == null ? List.of() : List.copyOf(copies);
         pending = pending == null ? List.of() : List.copyOf(pending);
         choices = choices == null ? List.of() : List.copyOf(choices);
+        traffic = traffic == null ? List.of() : List.copyOf(traffic);
         kept = kept == null ? List.of() : List.copyOf(kept);
         objects = objects == null ? List.of() : List.copyOf(objects);
         homes = homes == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(homes));
@@ -151,7 +154,8 @@ public record Decision(
                 .failureCauses(Map.of())
                 .objects(List.of())
                 .moves(Map.of())
-                .trials(Map.of());
+                .trials(Map.of())
+                .traffic(List.of());
     }
 
     /**

@@ -208,7 +208,7 @@ public final class LocatedValue {
     }
 
     /** Creates the problem for a required field that this object lacks. */
-    Problem missing(String name, String fix) {
+    public Problem missing(String name, String fix) {
         String path = child(path(), name);
         return new Problem(ErrorCodes.MISSING, path, line(), column(), "is missing", "it must be given", fix, file());
     }

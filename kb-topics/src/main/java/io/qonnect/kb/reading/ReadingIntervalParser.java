@@ -1,6 +1,7 @@
 package io.qonnect.kb.reading;
 
 import io.qonnect.kb.quantity.Amount;
+import io.qonnect.kb.quantity.DataRateParser;
 import io.qonnect.kb.quantity.DurationParser;
 import io.qonnect.kb.quantity.ParsedQuantity;
 import io.qonnect.kb.reader.ErrorCodes;
@@ -44,11 +45,13 @@ final class ReadingIntervalParser {
 
     private final ValueChecks checks;
     private final String metric;
+    private final boolean isTraffic;
     private final String unit;
     private final Instant arrival;
     private @Nullable String baseUnit;
 
-    ReadingIntervalParser(ValueChecks checks, String metric, String unit, Instant arrival) {
+    ReadingIntervalParser(ValueChecks checks, String metric, boolean ofComponent, String unit, Instant arrival) {
+        this.isTraffic = ofComponent && TrafficMetric.of(metric).isPresent();
         this.checks = checks;
         this.metric = metric;
         this.unit = unit;
@@ -130,7 +133,9 @@ final class ReadingIntervalParser {
 
     private Optional<Double> value(LocatedValue at) {
         String text = at.value().isContainerNode() ? "" : (at.value().asText() + " " + unit).strip();
-        ParsedQuantity<Amount> parsed = LenientMetricValueParser.parse(metric, text);
+        ParsedQuantity<Amount> parsed = isTraffic
+                ? DataRateParser.parse(text).map(rate -> new Amount(rate, DataRateParser.UNIT))
+                : LenientMetricValueParser.parse(metric, text);
         Amount amount = parsed.orNull();
         if (amount == null) {
             checks.add(at.problem(ErrorCodes.UNIT, parsed.found(), parsed.allowed(), "Correct the value or the unit"));

@@ -96,7 +96,11 @@ public final class ReadingParser {
             return Optional.empty();
         }
         ReadingIntervalParser values = new ReadingIntervalParser(
-                checks, metric.get(), at.field("unit").flatMap(checks::text).orElse(""), arrival);
+                checks,
+                metric.get(),
+                subject.component() != null,
+                at.field("unit").flatMap(checks::text).orElse(""),
+                arrival);
         List<Reading.Interval> intervals = values.read(at);
         return Optional.of(new Reading(
                 subject,
@@ -173,12 +177,15 @@ public final class ReadingParser {
         if (id.isEmpty()) {
             return id;
         }
+        if (ofComponent && TrafficMetric.of(id.get()).isPresent()) {
+            return id;
+        }
         String hint = Metric.hint(id.get());
         if (ofComponent != Set.of(ServiceReading.LATENCY, ServiceReading.ERRORS).contains(id.get())) {
             checks.add(at.wrong(
                     ErrorCodes.VALUE,
-                    "components have " + ServiceReading.LATENCY + " and " + ServiceReading.ERRORS
-                            + ", and clusters have all other metrics",
+                    "components have " + ServiceReading.LATENCY + ", " + ServiceReading.ERRORS
+                            + ", traffic.requests.TARGET and traffic.responses.TARGET, and clusters have all other metrics",
                     "Change the metric, or what the reading is about"));
         } else if (!Metric.isId(id.get()) || !hint.isEmpty()) {
             checks.add(at.wrong(

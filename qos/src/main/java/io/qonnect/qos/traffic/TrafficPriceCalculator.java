@@ -1,0 +1,44 @@
+package io.qonnect.qos.traffic;
+
+import io.qonnect.kb.application.TrafficDirection;
+import io.qonnect.kb.cluster.ClusterProfile;
+import io.qonnect.kb.cluster.EgressPrices;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Prices the traffic of a connection, for the lead, {@code whatif} and {@code report}. The sender pays: the caller's cluster for the requests, and the called component's cluster for the responses. Traffic within a cluster is free.
+ */
+public final class TrafficPriceCalculator {
+    private TrafficPriceCalculator() {}
+
+    public static TrafficCharge perHour(TrafficVolume volume, ClusterProfile caller, ClusterProfile called) {
+        return perHour(volume, EgressPrices.of(caller), EgressPrices.of(called));
+    }
+
+    public static TrafficCharge perHour(TrafficVolume volume, EgressPrices caller, EgressPrices called) {
+        if (caller.cluster().equals(called.cluster())) {
+            return TrafficCharge.NONE;
+        }
+        Map<String, Double> money = new TreeMap<>();
+        List<String> unpriced = new ArrayList<>();
+        for (TrafficDirection direction : TrafficDirection.values()) {
+            double gigabytes = volume.gigabytesPerHour(direction);
+            if (gigabytes == 0) {
+                continue;
+            }
+            boolean callerSends = direction == TrafficDirection.requests;
+            EgressPrices sender = callerSends ? caller : called;
+            EgressPrices.Price price = sender.to(callerSends ? called : caller).orElse(null);
+            if (price == null || price.perGigabyte() == null) {
+                unpriced.add(sender.cluster());
+            } else if (price.perGigabyte() != 0) {
+                // a price of 0 is the same in every currency
+                money.merge(price.currency(), gigabytes * price.perGigabyte(), Double::sum);
+            }
+        }
+        return new TrafficCharge(money, volume.gigabytesPerHour(), unpriced);
+    }
+}
