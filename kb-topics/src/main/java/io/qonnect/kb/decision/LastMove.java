@@ -11,8 +11,15 @@ import org.jspecify.annotations.Nullable;
  * @param seconds for how long the component ran in both clusters in the last planned move that was measured; null = no
  *     move was measured
  * @param measuring whether a planned move is under way and is being measured
+ * @param cause null = the component was placed for the first time, or an earlier release moved it
  */
 public record LastMove(
         Instant at,
         @Nullable Long seconds,
-        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean measuring) {}
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean measuring, @Nullable MoveCause cause) {
+
+    /** Creates a record without a cause. */
+    public LastMove(Instant at, @Nullable Long seconds, boolean measuring) {
+        this(at, seconds, measuring, null);
+    }
+}

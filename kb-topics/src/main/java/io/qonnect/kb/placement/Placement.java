@@ -1,5 +1,6 @@
 package io.qonnect.kb.placement;
 
+import io.qonnect.kb.decision.MoveCause;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.name.ComponentKey;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param pending why it fits nowhere; null when it is placed
  * @param at wall clock of the decision; for display only
  * @param moveSeconds for how long it ran in both clusters in its last planned move; null = none was measured
+ * @param moveCause why it last changed its cluster; null = it never did, or an earlier release moved it
  */
 public record Placement(
         ComponentKey component,
@@ -29,12 +31,12 @@ public record Placement(
         List<PlacedCopy> copies,
         @Nullable String pending,
         Instant at,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long moveSeconds) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long moveSeconds, @Nullable MoveCause moveCause) {
     public Placement {
         copies = copies == null ? List.of() : List.copyOf(copies);
     }
 
-    /** Creates a record without {@code moveSeconds}, the duration of the component's last move between clusters. */
+    /** Creates a record that says nothing about the last move of the component. */
     public Placement(
             ComponentKey component,
             Stamp stamp,
@@ -43,7 +45,7 @@ public record Placement(
             List<PlacedCopy> copies,
             @Nullable String pending,
             Instant at) {
-        this(component, stamp, generation, deleted, copies, pending, at, null);
+        this(component, stamp, generation, deleted, copies, pending, at, null, null);
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.qonnect.planner.copies;
 
+import io.qonnect.planner.copies.facts.MoveCauses;
 import io.qonnect.kb.decision.CopyObjects;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.DecisionInputs;
@@ -45,7 +46,7 @@ public final class Planner {
         DecisionContent content = draft.content(stamp);
         boolean same = current == null ? input.waitsForSheet() : content.equals(DecisionContent.of(current));
         return new PlanningResult(
-                same ? null : new PlanningResult.Change(content, triggerOf(draft, content), citation(input, content)),
+                same ? null : new PlanningResult.Change(content, triggerOf(draft, content), citation(input, content), MoveCauses.of(draft)),
                 draft.failures.all(),
                 draft.fullClusters(),
                 triggers.awaitedChanges(),

@@ -1,5 +1,6 @@
 package io.qonnect.planner.copies;
 
+import io.qonnect.kb.decision.MoveCause;
 import io.qonnect.kb.decision.DecisionInputs;
 import io.qonnect.kb.decision.DecisionTrigger;
 import io.qonnect.kb.decision.Failure;
@@ -34,6 +35,7 @@ public record PlanningResult(
      * The next decision, without its author, epoch and sequence number.
      *
      * @param cited versions of the inputs used
+     * @param moveCauses why components change their clusters in this decision, by component
      */
-    public record Change(DecisionContent content, DecisionTrigger trigger, DecisionInputs cited) {}
+    public record Change(DecisionContent content, DecisionTrigger trigger, DecisionInputs cited, Map<String, MoveCause> moveCauses) {}
 }

@@ -1,5 +1,6 @@
 package io.qonnect.planner.lead;
 
+import io.qonnect.kb.decision.MoveCause;
 import io.qonnect.kb.decision.ClusterChoice;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
@@ -27,13 +28,13 @@ final class LastMoveTracker {
     /**
      * Returns the moves to record in the next decision, by component.
      *
+     * @param causes why components change their clusters in the next decision
      * @param epoch leadership term of the next decision
      * @param sinceChoice time since the present cluster of a component was chosen
      */
     static Map<String, LastMove> next(
             @Nullable Decision before,
-            DecisionContent next,
-            long epoch,
+            DecisionContent next, Map<String, MoveCause> causes, long epoch,
             Instant now,
             Function<String, Duration> sinceChoice) {
         Map<String, List<Copy>> copies = next.copies().stream().collect(Collectors.groupingBy(Copy::component));
@@ -51,7 +52,7 @@ final class LastMoveTracker {
             if (before == null || earlier == null || !earlier.cluster().equals(choice.cluster())) {
                 Long seconds =
                         before == null ? null : before.lastMove(component).seconds();
-                moves.put(component, new LastMove(now, seconds, isPlanned(choice, own)));
+                moves.put(component, new LastMove(now, seconds, isPlanned(choice, own), causes.get(component)));
                 continue;
             }
             LastMove last = before.lastMove(component);
@@ -63,7 +64,7 @@ final class LastMoveTracker {
                 moves.put(component, last);
             } else if (own.stream().anyMatch(copy -> is(copy, choice, CopyState.Serving))) {
                 long seconds = sinceChoice.apply(component).plusMillis(999).toSeconds();
-                moves.put(component, new LastMove(last.at(), seconds, false));
+                moves.put(component, new LastMove(last.at(), seconds, false, last.cause()));
             } else {
                 moves.put(component, notMeasuring(last));
             }
@@ -72,7 +73,7 @@ final class LastMoveTracker {
     }
 
     private static LastMove notMeasuring(LastMove move) {
-        return new LastMove(move.at(), move.seconds(), false);
+        return new LastMove(move.at(), move.seconds(), false, move.cause());
     }
 
     /** Whether this is a planned move: the new copy starts while an old copy still serves. */

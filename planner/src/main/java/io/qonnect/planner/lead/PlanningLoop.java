@@ -317,8 +317,7 @@ final class PlanningLoop {
                 .cited(change.cited())
                 .moves(LastMoveTracker.next(
                         state.decision,
-                        change.content(),
-                        stamp.epoch(),
+                        change.content(), change.moveCauses(), stamp.epoch(),
                         arrival.at(),
                         component -> Duration.ofNanos(arrival.nanos() - state.timestamps.placedSince(component))))
                 .build();

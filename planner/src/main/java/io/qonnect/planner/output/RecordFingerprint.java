@@ -32,6 +32,6 @@ record RecordFingerprint(Stamp stamp, String hash) {
                 placement.copies(),
                 placement.pending(),
                 Instant.EPOCH,
-                placement.moveSeconds())));
+                placement.moveSeconds(), placement.moveCause())));
     }
 }

@@ -29,7 +29,7 @@ public final class PlacementRenderer {
                 copies.stream().map(PlacementRenderer::placed).toList(),
                 pending == null ? null : pending.message(),
                 decision.at(),
-                decision.lastMove(component).seconds());
+                decision.lastMove(component).seconds(), decision.lastMove(component).cause());
     }
 
     private static Placement.PlacedCopy placed(Copy copy) {

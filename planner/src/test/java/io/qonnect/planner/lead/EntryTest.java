@@ -1,5 +1,6 @@
 package io.qonnect.planner.lead;
 
+import io.qonnect.kb.decision.MoveCause;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -49,6 +50,17 @@ class EntryTest {
         settle("b");
 
         assertThat(lead.states()).containsExactly("web@b:Serving", "web-entry@a:Serving");
+    }
+
+    @Test
+    void followsForTheSameCauseAsItsPodsMove() {
+        connect("a", "b", "c");
+        serveInA(FOLLOWS);
+
+        lead.sheet(IN_B, ENTRY);
+        settle("b");
+
+        assertThat(lead.decision().lastMove("web-entry").cause()).isEqualTo(MoveCause.Gain);
     }
 
     @Test

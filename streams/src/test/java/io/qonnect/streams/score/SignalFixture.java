@@ -136,7 +136,7 @@ final class SignalFixture {
         List<Placement.PlacedCopy> copies =
                 List.of(new Placement.PlacedCopy(cluster, CopyState.Serving, stamp, 1, 1, ""));
         scored(score.onPlacement(
-                new Placement(APP.component("web"), stamp, 1, false, copies, null, decidedAt, moveSeconds)));
+                new Placement(APP.component("web"), stamp, 1, false, copies, null, decidedAt, moveSeconds, null)));
         tick();
     }
 

@@ -54,6 +54,7 @@ public final class DecisionDraft {
     private final Map<DecisionCause, String> causes = new EnumMap<>(DecisionCause.class);
     private final Set<String> settled = new TreeSet<>();
     private final Set<String> newlyPlaced = new TreeSet<>();
+    private final Set<String> offered = new TreeSet<>();
 
     /** Copies of this step that take over the pods of a copy that was Available. */
     private final Set<CopyDraft> availableSuccessors = new HashSet<>();
@@ -214,9 +215,12 @@ public final class DecisionDraft {
         choices.put(choice.component(), choice);
     }
 
-    public void removeChoice(String component) {
-        choices.remove(component);
-    }
+    public void removeChoice(String component) { choices.remove(component); }
+
+    /** Notes that this step moves a component because another cluster scores better. */
+    public void acceptOffer(String component) { offered.add(component); }
+
+    public boolean hasAcceptedOffer(String component) { return offered.contains(component); }
 
     /** Deducts a component's whole request from the capacity of the cluster that was chosen for it. */
     public void reserve(ComponentSpec component, String cluster) {

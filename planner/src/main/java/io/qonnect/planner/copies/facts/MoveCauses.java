@@ -1,0 +1,86 @@
+package io.qonnect.planner.copies.facts;
+
+import io.qonnect.planner.copies.draft.DecisionDraft;
+import io.qonnect.kb.decision.MoveCause;
+import io.qonnect.kb.application.EntrySpec;
+import java.util.stream.Stream;
+import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.decision.ClusterChoice;
+import java.util.stream.Collectors;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.CopyState;
+import io.qonnect.planner.copies.input.PlanningContext;
+import java.util.Map;
+import java.util.Objects;
+import io.qonnect.kb.application.ComponentSpec;
+/** Tells why components change their clusters in a planning step, so that reports can keep forced moves apart from moves for gain. */
+public final class MoveCauses {
+    private MoveCauses() {}
+
+    /** Returns the causes by component. Components that stay, or get their first cluster, are left out. */
+    public static Map<String, MoveCause> of(DecisionDraft draft) {
+        Decision before = draft.input.current();
+        Map<String, MoveCause> causes = new TreeMap<>();
+        if (before == null || draft.input.wish().deleted()) {
+            return causes;
+        }
+        for (ClusterChoice choice : draft.choices()) {
+            String component = choice.component();
+            ClusterChoice earlier = before.choice(component);
+            if (earlier == null ? before.pending(component) != null : !earlier.cluster().equals(choice.cluster())) {
+                causes.put(component, causeOf(draft, before, choice));
+            }
+        }
+        return causes;
+    }
+
+    private static MoveCause causeOf(DecisionDraft draft, Decision before, ClusterChoice choice) {
+        String component = choice.component();
+        PlanningContext facts = draft.input.facts();
+        Set<String> left = clustersLeft(before, choice);
+        if (left.stream().anyMatch(cluster -> !facts.state(cluster).reachable())) {
+            return MoveCause.Failover;
+        }
+        if (left.stream().anyMatch(cluster -> facts.leaving(cluster).isPresent())) {
+            return MoveCause.Drain;
+        }
+        if (draft.trials.hasRequest(component)) {
+            return MoveCause.ServiceLevel;
+        }
+        if (draft.hasAcceptedOffer(component)) {
+            return MoveCause.Gain;
+        }
+        String followed = followedBy(draft, component);
+        ClusterChoice leader = followed == null ? null : draft.choice(followed);
+        if (leader != null && leader.cluster().equals(choice.cluster())) {
+            ClusterChoice earlier = before.choice(leader.component());
+            return earlier != null && earlier.cluster().equals(leader.cluster())
+                    ? Objects.requireNonNullElse(before.lastMove(leader.component()).cause(), MoveCause.UNKNOWN)
+                    : causeOf(draft, before, leader);
+        }
+        return draft.input.newGeneration() ? MoveCause.Wish : MoveCause.Other;
+    }
+
+    /** Returns the other clusters that were chosen for a component or have its pods, as an unfinished move has two. */
+    private static Set<String> clustersLeft(Decision before, ClusterChoice choice) {
+        return Stream.concat(
+                        Stream.ofNullable(before.choice(choice.component())).map(ClusterChoice::cluster),
+                        before.copiesOf(choice.component()).stream()
+                                .filter(copy -> copy.state() == CopyState.Serving || copy.state() == CopyState.Stranded)
+                                .map(Copy::cluster))
+                .filter(cluster -> !cluster.equals(choice.cluster()))
+                .collect(Collectors.toSet());
+    }
+
+    /** Returns the component whose pods an entry follows; null = the component is no such entry. */
+    private static @Nullable String followedBy(DecisionDraft draft, String component) {
+        return draft.input.spec().component(component)
+                .map(ComponentSpec::entry)
+                .filter(entry -> entry.policy() == EntrySpec.Policy.Follows)
+                .map(EntrySpec::of)
+                .orElse(null);
+    }
+}
