@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 public record LastMove(
         Instant at,
         @Nullable Long seconds,
-        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean measuring, @Nullable MoveCause cause) {
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean measuring,
+        @Nullable MoveCause cause) {
 
     /** Creates a record without a cause. */
     public LastMove(Instant at, @Nullable Long seconds, boolean measuring) {

@@ -1,8 +1,9 @@
 package io.qonnect.kb.placement;
 
-import io.qonnect.kb.decision.MoveCause;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.decision.MeasuredTraffic;
+import io.qonnect.kb.decision.MoveCause;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
 import java.time.Instant;
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param at wall clock of the decision; for display only
  * @param moveSeconds for how long it ran in both clusters in its last planned move; null = none was measured
  * @param moveCause why it last changed its cluster; null = it never did, or an earlier release moved it
+ * @param traffic what is measured of its calls to other components
  */
 public record Placement(
         ComponentKey component,
@@ -31,12 +33,15 @@ public record Placement(
         List<PlacedCopy> copies,
         @Nullable String pending,
         Instant at,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long moveSeconds, @Nullable MoveCause moveCause) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long moveSeconds,
+        @Nullable MoveCause moveCause,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<MeasuredTraffic> traffic) {
     public Placement {
         copies = copies == null ? List.of() : List.copyOf(copies);
+        traffic = traffic == null ? List.of() : List.copyOf(traffic);
     }
 
-    /** Creates a record that says nothing about the last move of the component. */
+    /** Creates a record that says nothing about the last move or the traffic of the component. */
     public Placement(
             ComponentKey component,
             Stamp stamp,
@@ -45,7 +50,7 @@ public record Placement(
             List<PlacedCopy> copies,
             @Nullable String pending,
             Instant at) {
-        this(component, stamp, generation, deleted, copies, pending, at, null, null);
+        this(component, stamp, generation, deleted, copies, pending, at, null, null, List.of());
     }
 
     /**

@@ -1,6 +1,5 @@
 package io.qonnect.planner.copies;
 
-import io.qonnect.planner.copies.facts.MoveCauses;
 import io.qonnect.kb.decision.CopyObjects;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.DecisionInputs;
@@ -12,6 +11,7 @@ import io.qonnect.planner.copies.draft.DecisionCause;
 import io.qonnect.planner.copies.draft.DecisionContent;
 import io.qonnect.planner.copies.draft.DecisionDraft;
 import io.qonnect.planner.copies.draft.ReplanTriggers;
+import io.qonnect.planner.copies.facts.MoveCauses;
 import io.qonnect.planner.copies.facts.ObjectTakers;
 import io.qonnect.planner.copies.facts.RecentState;
 import io.qonnect.planner.copies.input.PlanningInput;
@@ -46,7 +46,10 @@ public final class Planner {
         DecisionContent content = draft.content(stamp);
         boolean same = current == null ? input.waitsForSheet() : content.equals(DecisionContent.of(current));
         return new PlanningResult(
-                same ? null : new PlanningResult.Change(content, triggerOf(draft, content), citation(input, content), MoveCauses.of(draft)),
+                same
+                        ? null
+                        : new PlanningResult.Change(
+                                content, triggerOf(draft, content), citation(input, content), MoveCauses.of(draft)),
                 draft.failures.all(),
                 draft.fullClusters(),
                 triggers.awaitedChanges(),

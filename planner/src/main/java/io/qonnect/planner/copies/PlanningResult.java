@@ -1,9 +1,9 @@
 package io.qonnect.planner.copies;
 
-import io.qonnect.kb.decision.MoveCause;
 import io.qonnect.kb.decision.DecisionInputs;
 import io.qonnect.kb.decision.DecisionTrigger;
 import io.qonnect.kb.decision.Failure;
+import io.qonnect.kb.decision.MoveCause;
 import io.qonnect.planner.copies.draft.DecisionContent;
 import io.qonnect.planner.copies.input.AwaitedChange;
 import io.qonnect.planner.copies.input.MoveQueueKey;
@@ -37,5 +37,9 @@ public record PlanningResult(
      * @param cited versions of the inputs used
      * @param moveCauses why components change their clusters in this decision, by component
      */
-    public record Change(DecisionContent content, DecisionTrigger trigger, DecisionInputs cited, Map<String, MoveCause> moveCauses) {}
+    public record Change(
+            DecisionContent content,
+            DecisionTrigger trigger,
+            DecisionInputs cited,
+            Map<String, MoveCause> moveCauses) {}
 }

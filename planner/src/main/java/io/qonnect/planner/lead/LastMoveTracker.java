@@ -1,11 +1,11 @@
 package io.qonnect.planner.lead;
 
-import io.qonnect.kb.decision.MoveCause;
 import io.qonnect.kb.decision.ClusterChoice;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.LastMove;
+import io.qonnect.kb.decision.MoveCause;
 import io.qonnect.kb.decision.PendingComponent;
 import io.qonnect.planner.copies.draft.DecisionContent;
 import java.time.Duration;
@@ -34,7 +34,9 @@ final class LastMoveTracker {
      */
     static Map<String, LastMove> next(
             @Nullable Decision before,
-            DecisionContent next, Map<String, MoveCause> causes, long epoch,
+            DecisionContent next,
+            Map<String, MoveCause> causes,
+            long epoch,
             Instant now,
             Function<String, Duration> sinceChoice) {
         Map<String, List<Copy>> copies = next.copies().stream().collect(Collectors.groupingBy(Copy::component));

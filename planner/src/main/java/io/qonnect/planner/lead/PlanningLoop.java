@@ -317,7 +317,9 @@ final class PlanningLoop {
                 .cited(change.cited())
                 .moves(LastMoveTracker.next(
                         state.decision,
-                        change.content(), change.moveCauses(), stamp.epoch(),
+                        change.content(),
+                        change.moveCauses(),
+                        stamp.epoch(),
                         arrival.at(),
                         component -> Duration.ofNanos(arrival.nanos() - state.timestamps.placedSince(component))))
                 .build();

@@ -32,6 +32,8 @@ record RecordFingerprint(Stamp stamp, String hash) {
                 placement.copies(),
                 placement.pending(),
                 Instant.EPOCH,
-                placement.moveSeconds(), placement.moveCause())));
+                placement.moveSeconds(),
+                placement.moveCause(),
+                placement.traffic())));
     }
 }

@@ -29,7 +29,11 @@ public final class PlacementRenderer {
                 copies.stream().map(PlacementRenderer::placed).toList(),
                 pending == null ? null : pending.message(),
                 decision.at(),
-                decision.lastMove(component).seconds(), decision.lastMove(component).cause());
+                decision.lastMove(component).seconds(),
+                decision.lastMove(component).cause(),
+                decision.traffic().stream()
+                        .filter(call -> call.component().equals(component))
+                        .toList());
     }
 
     private static Placement.PlacedCopy placed(Copy copy) {

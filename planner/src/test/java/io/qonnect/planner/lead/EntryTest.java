@@ -1,6 +1,5 @@
 package io.qonnect.planner.lead;
 
-import io.qonnect.kb.decision.MoveCause;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -11,6 +10,7 @@ import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.decision.MoveCause;
 import io.qonnect.kb.decision.PendingComponent;
 import io.qonnect.kb.link.Connectivity;
 import io.qonnect.kb.report.CopyCondition;

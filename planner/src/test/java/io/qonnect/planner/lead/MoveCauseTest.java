@@ -1,15 +1,16 @@
 package io.qonnect.planner.lead;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.qonnect.kb.cluster.ClusterRegistration;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.MoveCause;
+import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.planner.render.PlacementRenderer;
 import java.time.Duration;
 import java.util.List;
-import io.qonnect.kb.report.CopyCondition;
-import static org.assertj.core.api.Assertions.assertThat;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -97,6 +98,7 @@ class MoveCauseTest {
     }
 
     private static @Nullable MoveCause cause(LeadFixture lead) {
-        return Objects.requireNonNull(PlacementRenderer.of(LeadFixture.APP.component("front"), lead.decision())).moveCause();
+        return Objects.requireNonNull(PlacementRenderer.of(LeadFixture.APP.component("front"), lead.decision()))
+                .moveCause();
     }
 }

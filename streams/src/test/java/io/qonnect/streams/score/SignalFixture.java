@@ -135,8 +135,8 @@ final class SignalFixture {
         Stamp stamp = new Stamp(1, ++offset);
         List<Placement.PlacedCopy> copies =
                 List.of(new Placement.PlacedCopy(cluster, CopyState.Serving, stamp, 1, 1, ""));
-        scored(score.onPlacement(
-                new Placement(APP.component("web"), stamp, 1, false, copies, null, decidedAt, moveSeconds, null)));
+        scored(score.onPlacement(new Placement(
+                APP.component("web"), stamp, 1, false, copies, null, decidedAt, moveSeconds, null, List.of())));
         tick();
     }
 

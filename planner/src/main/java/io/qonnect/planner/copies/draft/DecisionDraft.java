@@ -215,12 +215,18 @@ public final class DecisionDraft {
         choices.put(choice.component(), choice);
     }
 
-    public void removeChoice(String component) { choices.remove(component); }
+    public void removeChoice(String component) {
+        choices.remove(component);
+    }
 
     /** Notes that this step moves a component because another cluster scores better. */
-    public void acceptOffer(String component) { offered.add(component); }
+    public void acceptOffer(String component) {
+        offered.add(component);
+    }
 
-    public boolean hasAcceptedOffer(String component) { return offered.contains(component); }
+    public boolean hasAcceptedOffer(String component) {
+        return offered.contains(component);
+    }
 
     /** Deducts a component's whole request from the capacity of the cluster that was chosen for it. */
     public void reserve(ComponentSpec component, String cluster) {

@@ -1,21 +1,22 @@
 package io.qonnect.planner.copies.facts;
 
-import io.qonnect.planner.copies.draft.DecisionDraft;
-import io.qonnect.kb.decision.MoveCause;
+import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.EntrySpec;
-import java.util.stream.Stream;
-import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.ClusterChoice;
-import java.util.stream.Collectors;
-import java.util.Set;
-import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
-import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.MoveCause;
+import io.qonnect.planner.copies.draft.DecisionDraft;
 import io.qonnect.planner.copies.input.PlanningContext;
 import java.util.Map;
 import java.util.Objects;
-import io.qonnect.kb.application.ComponentSpec;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /** Tells why components change their clusters in a planning step, so that reports can keep forced moves apart from moves for gain. */
 public final class MoveCauses {
     private MoveCauses() {}
@@ -30,7 +31,9 @@ public final class MoveCauses {
         for (ClusterChoice choice : draft.choices()) {
             String component = choice.component();
             ClusterChoice earlier = before.choice(component);
-            if (earlier == null ? before.pending(component) != null : !earlier.cluster().equals(choice.cluster())) {
+            if (earlier == null
+                    ? before.pending(component) != null
+                    : !earlier.cluster().equals(choice.cluster())) {
                 causes.put(component, causeOf(draft, before, choice));
             }
         }
@@ -58,7 +61,8 @@ public final class MoveCauses {
         if (leader != null && leader.cluster().equals(choice.cluster())) {
             ClusterChoice earlier = before.choice(leader.component());
             return earlier != null && earlier.cluster().equals(leader.cluster())
-                    ? Objects.requireNonNullElse(before.lastMove(leader.component()).cause(), MoveCause.UNKNOWN)
+                    ? Objects.requireNonNullElse(
+                            before.lastMove(leader.component()).cause(), MoveCause.UNKNOWN)
                     : causeOf(draft, before, leader);
         }
         return draft.input.newGeneration() ? MoveCause.Wish : MoveCause.Other;
@@ -77,7 +81,9 @@ public final class MoveCauses {
 
     /** Returns the component whose pods an entry follows; null = the component is no such entry. */
     private static @Nullable String followedBy(DecisionDraft draft, String component) {
-        return draft.input.spec().component(component)
+        return draft.input
+                .spec()
+                .component(component)
                 .map(ComponentSpec::entry)
                 .filter(entry -> entry.policy() == EntrySpec.Policy.Follows)
                 .map(EntrySpec::of)

@@ -58,8 +58,10 @@ final class ClusterChoiceRecorder {
                     if (!draft.trials.hasRequest(name)) {
                         draft.addCause(cause(pick, name, present), pick.text());
                     }
-                    if (pick.kind() == SelectionResult.Kind.Offer) { draft.acceptOffer(name); }
- draft.reserve(component, cluster);
+                    if (pick.kind() == SelectionResult.Kind.Offer) {
+                        draft.acceptOffer(name);
+                    }
+                    draft.reserve(component, cluster);
                 }
             }
             case Stay -> {
