@@ -963,11 +963,16 @@ components:
         value: {type: number, description: "in `unit`; absent when Unknown; the last known value when Stale; finite"}
         unit: {type: string, description: the base unit of its metric}
         state: {$ref: "#/components/schemas/FactState", description: whether it can be counted on}
-        source: {type: string, description: "`declared`, `measured`, `label`, or the name of the source of a reading"}
+        source: {type: string, description: "`declared`, `measured`, `label`, `(estimate)`, or the name of the source of a reading"}
         observedAt: {type: string, format: date-time, description: when it was observed; absent when declared or unknown}
         problem: {type: string, description: what is wrong with what was said; absent when nothing is}
         course: {$ref: "#/components/schemas/Course", description: "absent = the value does not come from readings"}
         hidden: {$ref: "#/components/schemas/Fact", description: "the reading that this value wins over; absent = there is none"}
+        kind: {$ref: "#/components/schemas/CarbonKind", description: "absent = not stated, or no carbon intensity"}
+        basis: {type: string, description: "what an estimate was derived from, such as a region or an instance type; absent = the value is no estimate"}
+    CarbonKind:
+      description: What a carbon intensity counts.
+      enum: [life-cycle, direct, marginal, unknown]
     FactState:
       description: Whether a fact can be counted on. Only a Fresh one may win.
       enum: [Fresh, Stale, Unknown]
@@ -1361,6 +1366,7 @@ components:
         unit: {type: string}
         text: {type: string}
         state: {$ref: "#/components/schemas/FactState"}
+        estimate: {type: boolean, description: "true = the value is derived from published figures; absent = it is not"}
     Stay:
       description: The time of a component in one cluster. Stays overlap while the new copy starts.
       type: object
@@ -1394,6 +1400,15 @@ components:
         observedAt: {type: string, format: date-time, description: absent when declared or unknown}
         parts: {type: object, additionalProperties: {type: number}, description: "the values that a composite raw value was made of, by `io.qonnect.kb.cluster.Metric#id()`; empty for an objective of one metric"}
         negligible: {type: number, description: "size below which values count as next to nothing; 0 = the value is above it"}
+        notes: {$ref: "#/components/schemas/ValueNotes", description: "absent = there is nothing to note"}
+    ValueNotes:
+      description: What an explanation says about a compared value besides its size.
+      type: object
+      properties:
+        problem: {type: string, description: why the value is unknown}
+        estimated: {type: array, items: {type: string}, description: the metrics in the value that are estimates}
+        basis: {type: string, description: what those estimates were derived from}
+        kind: {$ref: "#/components/schemas/CarbonKind", description: "absent = not stated, or the value has no carbon intensity"}
     Tier:
       description: Where in the continuum a cluster stands.
       enum: [cloud, fog, edge, UNKNOWN]

@@ -122,7 +122,7 @@ interface ClusterCard {
   reason?: string;
   components: number;
   reserved: { cpu: number; memory: number };
-  values: Record<string, { value?: number; unit: string; state: string }>;
+  values: Record<string, { value?: number; unit: string; state: string; estimate?: boolean }>;
 }
 interface Fact {
   value?: number;
@@ -131,6 +131,8 @@ interface Fact {
   source: string;
   observedAt?: string;
   problem?: string;
+  kind?: string;
+  basis?: string;
 }
 interface ClusterDetail {
   card: ClusterCard;

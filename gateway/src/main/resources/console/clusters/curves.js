@@ -43,7 +43,7 @@ function CurveCard({ metric, unit, past, forecast, outlook, fact }) {
       : []),
   ];
   return html`
-    <${Card} title=${metricName(metric)} aside=${html`<strong>${fact?.value == null ? unitName(unit) : quantity(fact.value, unit)}</strong>`}>
+    <${Card} title=${metricName(metric)} note=${fact?.basis && `Estimated for ${fact.basis}`} aside=${html`<strong>${fact?.value == null ? unitName(unit) : quantity(fact.value, unit)}</strong>`}>
       <${Chart} label=${metricName(metric)} unit=${unit} series=${series} />
     <//>`;
 }

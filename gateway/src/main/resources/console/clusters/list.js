@@ -13,7 +13,9 @@ const STATES = ['Ready', 'Cordoned', 'Draining', 'NotReady', 'Silent', 'Unregist
 const valueColumn = (metric) => [
   metricName(metric),
   ({ values: { [metric]: fact } }) =>
-    fact?.value == null ? NONE : `${quantity(fact.value, fact.unit)}${fact.state === 'Stale' ? ', stale' : ''}`,
+    fact?.value == null
+      ? NONE
+      : `${quantity(fact.value, fact.unit)}${fact.state === 'Stale' ? ', stale' : ''}${fact.estimate ? ', estimate' : ''}`,
   'number',
 ];
 

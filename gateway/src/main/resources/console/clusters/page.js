@@ -15,8 +15,10 @@ const VALUES = [
   ['Metric', ([metric]) => metricName(metric)],
   [
     'Value',
-    ([, { value, unit, state, problem }]) => html`
+    ([, { value, unit, state, problem, kind, basis }]) => html`
       ${value == null ? NONE : html`<strong>${quantity(value, unit)}</strong>`} ${state === 'Stale' && html`<${Status} state=${state} />`}
+      ${kind && html`<span class="muted small">${kind}</span>`}
+      ${basis && html`<p class="muted small">Estimated for ${basis}</p>`}
       ${problem && html`<p class="muted small">${problem}</p>`}`,
   ],
   ['Source', ([, { source }]) => html`<span class="muted">${source}</span>`],

@@ -84,6 +84,11 @@ export const unitName = (unit) => unit.replace('gCO2eq', 'g');
 const METRICS = {
   'cost.node': 'Price',
   'power.node': 'Power',
+  'power.idle': 'Idle power',
+  'power.core': 'Power per core',
+  'power.memory': 'Power per GiB',
+  'power.gpu': 'Power per GPU',
+  'power.pue': 'PUE',
   'carbon.intensity': 'Carbon',
   'energy.price': 'Electricity',
   'exchange.rate': 'Exchange rate',

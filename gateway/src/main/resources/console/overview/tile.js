@@ -36,10 +36,10 @@ export function ClusterTile({ card, guests, supposition }) {
 }
 
 /** @param {{metric: string} & Partial<ClusterCard['values'][string]>} props */
-const Value = ({ metric, value, unit = '', state }) =>
+const Value = ({ metric, value, unit = '', state, estimate }) =>
   value != null &&
   html`
     <div title=${metricName(metric)}>
       <dt class="unseen">${metricName(metric)}</dt>
-      <dd>${number(value)} <span class="muted">${unitName(unit)}${state === 'Stale' && ', stale'}</span></dd>
+      <dd>${number(value)} <span class="muted">${unitName(unit)}${state === 'Stale' && ', stale'}${estimate && ', estimate'}</span></dd>
     </div>`;

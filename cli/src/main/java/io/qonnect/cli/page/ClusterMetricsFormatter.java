@@ -5,6 +5,7 @@ import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.ClusterStatus;
 import io.qonnect.kb.cluster.Fact;
 import io.qonnect.kb.cluster.FactState;
+import io.qonnect.kb.cluster.Metric;
 import io.qonnect.kb.cluster.ValueTrend;
 import io.qonnect.qos.objective.AmountFormatter;
 import java.time.Duration;
@@ -12,6 +13,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,7 +41,7 @@ final class ClusterMetricsFormatter {
             facts.keySet()
                     .forEach(metric -> table.row(
                             List.of(DisplayFormatter.plain(metric), DisplayFormatter.plain(cluster.fact(metric)))));
-            return table.rowsOnly().lines().toList();
+            return Stream.concat(table.rowsOnly().lines(), origins(facts)).toList();
         }
         Table table = new Table(List.of("METRIC", "VALUE", "SOURCE", "AGE", "NEXT"));
         List<String> footnotes = new ArrayList<>();
@@ -48,12 +50,30 @@ final class ClusterMetricsFormatter {
             String age = observed == null || !fact.isReading()
                     ? "-"
                     : DisplayFormatter.span(Duration.between(observed, now));
-            table.row(Stream.of(metric, cluster.fact(metric), fact.source(), age, next(fact))
+            table.row(Stream.of(metric, cluster.fact(metric), fact.isEstimate() ? "-" : fact.source(), age, next(fact))
                     .map(DisplayFormatter::plain)
                     .toList());
             footnote(fact).ifPresent(footnote -> footnotes.add(DisplayFormatter.plain(metric + ": " + footnote + ".")));
         });
-        return Stream.concat(table.text().lines(), footnotes.stream()).toList();
+        return Stream.of(table.text().lines(), footnotes.stream(), origins(facts))
+                .flatMap(lines -> lines)
+                .toList();
+    }
+
+    /** Returns the lines that say what the estimates were derived from, and what the carbon intensity counts. */
+    private static Stream<String> origins(Map<String, Fact> facts) {
+        Map<String, List<String>> metricsByBasis = new LinkedHashMap<>();
+        facts.forEach((metric, fact) -> Optional.ofNullable(fact.basis())
+                .ifPresent(basis -> metricsByBasis
+                        .computeIfAbsent(basis, key -> new ArrayList<>())
+                        .add(metric)));
+        List<String> lines = new ArrayList<>();
+        metricsByBasis.forEach(
+                (basis, metrics) -> lines.add(String.join(", ", metrics) + ": estimated for " + basis + "."));
+        Optional.ofNullable(facts.get(Metric.CARBON.id()))
+                .map(Fact::kind)
+                .ifPresent(kind -> lines.add(Metric.CARBON.id() + ": its kind is " + kind.id() + "."));
+        return lines.stream().map(DisplayFormatter::plain);
     }
 
     private static String next(Fact fact) {

@@ -8,11 +8,11 @@ import io.qonnect.client.view.AppExplanation;
 import io.qonnect.client.view.AppExplanation.ComponentExplanation;
 import io.qonnect.kb.application.FormatConversion;
 import io.qonnect.kb.application.Objective;
-import io.qonnect.kb.cluster.FactState;
 import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.kb.score.ClusterRejection;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.kb.score.ScoreTerm;
+import io.qonnect.qos.explain.ValueOriginExplainer;
 import io.qonnect.qos.objective.AmountFormatter;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -105,9 +105,9 @@ public final class PlacementExplanationFormatter {
         return term.map(t -> {
                     Double raw = t.raw();
                     String value = raw == null ? "unknown" : AmountFormatter.text(raw, t.unit());
-                    String state = t.state() == FactState.Fresh
-                            ? ""
-                            : ", " + t.state().name().toLowerCase(Locale.ROOT);
+                    String state = ValueOriginExplainer.mark(t)
+                            .map(mark -> ", " + mark)
+                            .orElse("");
                     return String.format(
                             Locale.ROOT,
                             "%s%s (%.2f x %.2f = %.3f)",

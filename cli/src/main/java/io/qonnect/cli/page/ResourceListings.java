@@ -75,7 +75,7 @@ public final class ResourceListings {
                             "FREE CPU",
                             c -> number(c.capacity().free().cpuMillis() / 1000.0) + " of "
                                     + number(c.capacity().allocatable().cpuMillis() / 1000.0)),
-                    column("POWER", c -> c.fact("power.node")),
+                    column("POWER", ClusterStatus::power),
                     column("PRICE", c -> c.fact("cost.node")),
                     wide(
                             "FREE MEMORY",

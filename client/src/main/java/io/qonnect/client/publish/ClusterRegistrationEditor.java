@@ -2,6 +2,7 @@ package io.qonnect.client.publish;
 
 import io.qonnect.client.RequestFailed;
 import io.qonnect.kb.cluster.Billing;
+import io.qonnect.kb.cluster.CarbonKind;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.Metric;
 import io.qonnect.kb.cluster.NodeAutoscalingLimits;
@@ -119,6 +120,7 @@ public final class ClusterRegistrationEditor {
             case "gateway", "gatewayAddress" -> gateway = value.isBlank() ? null : value;
             case "cordoned" -> cordon(value);
             case "billing" -> billing(value);
+            case "carbon-kind" -> carbonKind(value);
             case MAX_CPU, MAX_MEMORY, NODE_CPU, NODE_MEMORY -> put(autoscalingLimits, field, value);
             default -> setOtherField(field, value);
         }
@@ -137,6 +139,14 @@ public final class ClusterRegistrationEditor {
             put(labels, Billing.LABEL, value);
         } else {
             problems.add("billing is \"" + value + "\"; it must be rented or owned.");
+        }
+    }
+
+    private void carbonKind(String value) {
+        if (value.isBlank() || CarbonKind.byId(value).isPresent()) {
+            put(labels, CarbonKind.LABEL, value);
+        } else {
+            problems.add("carbon-kind is \"" + value + "\"; it must be " + CarbonKind.CHOICES + ".");
         }
     }
 
@@ -159,7 +169,8 @@ public final class ClusterRegistrationEditor {
         Optional<Metric> metric = Metric.named(field);
         String id = metric.map(Metric::id).orElse(field);
         if (!Metric.isId(id) || !Metric.hint(id).isEmpty()) {
-            problems.add("Field is \"" + field + "\"; it must be tier, region, gateway, cordoned, billing, label.NAME, "
+            problems.add("Field is \"" + field
+                    + "\"; it must be tier, region, gateway, cordoned, billing, carbon-kind, label.NAME, "
                     + String.join(", ", ELASTIC) + ", " + String.join(", ", CONNECTIVITY)
                     + ", distance.CLUSTER, load-balancer.class, load-balancer.source-ranges, load-balancer.annotation.KEY, "
                     + Arrays.stream(Metric.values())

@@ -6,6 +6,7 @@ import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.Fact;
 import io.qonnect.kb.cluster.FactState;
+import io.qonnect.kb.cluster.Metric;
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.qos.objective.AmountFormatter;
@@ -134,7 +135,7 @@ public record ClusterStatus(
                 cluster, tier, state, reason, region, gatewayAddress, copies, capacity, facts, labels, null);
     }
 
-    /** Formats the value of a metric for tables, such as {@code 2.40 W}, {@code 2.40 W (stale)} or {@code unknown}. */
+    /** Formats the value of a metric for tables, such as {@code 2.40 W}, {@code 2.40 W (stale)}, {@code 2.40 W (estimate)} or {@code unknown}. */
     @JsonIgnore
     public String fact(String metric) {
         Fact fact = facts.get(metric);
@@ -142,9 +143,21 @@ public record ClusterStatus(
         if (fact == null || value == null || fact.state() == FactState.Unknown) {
             return "unknown";
         }
-        String text = AmountFormatter.text(value, fact.unit());
+        String text = AmountFormatter.text(value, fact.unit()) + (fact.isEstimate() ? " (estimate)" : "");
         return fact.state() == FactState.Stale
                 ? text + " (" + FactState.Stale.name().toLowerCase(Locale.ROOT) + ")"
                 : text;
+    }
+
+    /** Formats the power of a node for tables, or its idle power if only that is known. */
+    @JsonIgnore
+    public String power() {
+        boolean onlyIdle = !hasValue(Metric.POWER) && hasValue(Metric.IDLE_POWER);
+        return onlyIdle ? "idle " + fact(Metric.IDLE_POWER.id()) : fact(Metric.POWER.id());
+    }
+
+    private boolean hasValue(Metric metric) {
+        Fact fact = facts.get(metric.id());
+        return fact != null && fact.value() != null;
     }
 }

@@ -8,17 +8,16 @@ import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.application.RankingAlgorithm;
-import io.qonnect.kb.cluster.FactState;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.kb.score.ScoreTerm;
+import io.qonnect.qos.explain.ValueOriginExplainer;
 import io.qonnect.qos.filter.RejectionCode;
 import io.qonnect.qos.objective.AmountFormatter;
 import io.qonnect.qos.sheet.Scorer;
 import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -96,11 +95,13 @@ public record CurrentClusterRanking(
 
     private static Points points(ScoreTerm term) {
         String value = term.raw() == null ? "unknown" : AmountFormatter.text(term.raw(), term.unit());
-        boolean stale = term.raw() != null && term.state() != FactState.Fresh;
         return new Points(
                 term.objective(),
                 term.weight(),
                 term.contribution(),
-                stale ? value + " (" + term.state().name().toLowerCase(Locale.ROOT) + ")" : value);
+                value
+                        + ValueOriginExplainer.mark(term)
+                                .map(mark -> " (" + mark + ")")
+                                .orElse(""));
     }
 }

@@ -1,5 +1,6 @@
 package io.qonnect.gateway.api;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.qonnect.client.view.ClusterStatus;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.gateway.access.Rights;
@@ -50,7 +51,12 @@ final class ClusterQueryHandlers {
     record ReservedShare(double cpu, double memory) {}
 
     /** A cluster's metric value with its display text. */
-    record ShownValue(double value, String unit, String text, FactState state) {}
+    record ShownValue(
+            double value,
+            String unit,
+            String text,
+            FactState state,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean estimate) {}
 
     /** A cluster with all its metric values, their sources and their ages. */
     record ClusterDetail(ClusterStatus status, ClusterCard card) {}
@@ -111,7 +117,12 @@ final class ClusterQueryHandlers {
             if (fact != null && value != null) {
                 values.put(
                         metric.id(),
-                        new ShownValue(value, fact.unit(), AmountFormatter.text(value, fact.unit()), fact.state()));
+                        new ShownValue(
+                                value,
+                                fact.unit(),
+                                AmountFormatter.text(value, fact.unit()),
+                                fact.state(),
+                                fact.isEstimate()));
             }
         }
         Resources all = status.capacity().allocatable();

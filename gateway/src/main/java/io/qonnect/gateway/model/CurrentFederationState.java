@@ -115,7 +115,7 @@ public final class CurrentFederationState {
                 profile.map(ClusterProfile::capacity),
                 profile.stream()
                         .flatMap(known -> known.facts().values().stream())
-                        .map(fact -> Arrays.asList(fact.value(), fact.state()))
+                        .map(fact -> Arrays.asList(fact.value(), fact.state(), fact.basis(), fact.kind()))
                         .toList());
     }
 

@@ -148,4 +148,9 @@ public record Fact(
     public boolean isUsable() {
         return value != null && (state == FactState.Fresh || course != null);
     }
+
+    /** Returns a value that is derived from published figures about {@code basis}. */
+    public static Fact estimate(Metric metric, double value, String basis) {
+        return new Fact(value, metric.unit(), FactState.Fresh, ESTIMATE, null, null, null, null, null, basis);
+    }
 }

@@ -1,5 +1,6 @@
 package io.qonnect.kb.score;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.cluster.FactState;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param parts the values that a composite raw value was made of, by {@link io.qonnect.kb.cluster.Metric#id()}; empty
  *     for an objective of one metric
  * @param negligible if the value is too close to zero to matter, the threshold that it is below; otherwise 0
+ * @param notes null = there is nothing to note
  */
 public record ScoreTerm(
         Objective objective,
@@ -36,7 +38,8 @@ public record ScoreTerm(
         String source,
         @Nullable Instant observedAt,
         Map<String, Double> parts,
-        @JsonInclude(JsonInclude.Include.NON_DEFAULT) double negligible) {
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) double negligible,
+        @Nullable ValueNotes notes) {
 
     /**
      * Creates a contribution with {@code negligible} = 0, for a value that is far enough from zero to be compared as it
@@ -53,10 +56,20 @@ public record ScoreTerm(
             String source,
             @Nullable Instant observedAt,
             Map<String, Double> parts) {
-        this(objective, raw, unit, normalized, weight, contribution, state, source, observedAt, parts, 0);
+        this(objective, raw, unit, normalized, weight, contribution, state, source, observedAt, parts, 0, null);
     }
 
     public ScoreTerm {
         parts = parts == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(parts));
+    }
+
+    public ValueNotes notesOrNone() {
+        return notes == null ? ValueNotes.NONE : notes;
+    }
+
+    /** Whether the value rests on an estimate from published figures. */
+    @JsonIgnore
+    public boolean isEstimate() {
+        return !notesOrNone().estimated().isEmpty();
     }
 }

@@ -46,6 +46,7 @@ public final class ChargeCalculator {
     private final List<ClusterProfile> candidates;
     private final boolean anyNodePrice;
     private @Nullable PowerModel power;
+    private @Nullable CarbonKindRule carbonKinds;
 
     /** Creates a calculator for clusters that are compared with each other. */
     public ChargeCalculator(Collection<ClusterProfile> candidates) {
@@ -105,13 +106,20 @@ public final class ChargeCalculator {
     public ChargeFormula grams(Demand demand, ClusterProfile whole) {
         ClusterProfile cluster = demand.viewOf(whole);
         return power().statedOrAssumed(cluster, NodeUse.of(demand, cluster))
-                .times(Metric.CARBON, cluster.fact(Metric.CARBON), WATTS_PER_KILOWATT, GRAMS_PER_HOUR);
+                .times(Metric.CARBON, intensity(cluster), WATTS_PER_KILOWATT, GRAMS_PER_HOUR);
     }
 
     /** Returns the formula of the emissions, which has no value if the cluster does not state its power. */
     public ChargeFormula gramsOfStatedPower(Demand demand, ClusterProfile cluster) {
-        return watts(demand, cluster)
-                .times(Metric.CARBON, cluster.fact(Metric.CARBON), WATTS_PER_KILOWATT, GRAMS_PER_HOUR);
+        return watts(demand, cluster).times(Metric.CARBON, intensity(cluster), WATTS_PER_KILOWATT, GRAMS_PER_HOUR);
+    }
+
+    /** Returns the carbon intensity by which a cluster is charged; see {@link CarbonKindRule}. */
+    public Fact intensity(ClusterProfile cluster) {
+        if (carbonKinds == null) {
+            carbonKinds = new CarbonKindRule(candidates);
+        }
+        return carbonKinds.intensity(cluster);
     }
 
     /** Returns the formula of the cost per hour: the nodes, plus their electricity unless they are rented. */

@@ -1,7 +1,6 @@
 package io.qonnect.qos.explain;
 
 import io.qonnect.kb.application.RankingAlgorithm;
-import io.qonnect.kb.cluster.FactState;
 import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.kb.score.MoveProposals;
@@ -69,8 +68,7 @@ public final class PlacementExplainer {
 
     /**
      * Returns sentences that tell the user what the total scores do not show. They say why the component does not move
-     * to a cluster that scores better, and which cluster has much better values without scoring higher. They also name
-     * values that were not compared because their unit or currency differs.
+     * to a cluster that scores better, and which cluster has much better values without scoring higher. They also say which values are estimates, and why others are unknown or were not compared.
      */
     public static List<String> remarks(ComponentScores scores, String chosen, RankingAlgorithm algorithm) {
         List<String> sentences = new ArrayList<>();
@@ -87,12 +85,7 @@ public final class PlacementExplainer {
                                     + RelativeGainCalculator.text(RelativeGainCalculator.percent(c, present))
                                     + ". The algorithm Proportional compares by how much."));
         }
-        scores.candidates()
-                .forEach(c -> c.terms().stream()
-                        .filter(term -> term.raw() != null && term.state() == FactState.Unknown)
-                        .forEach(term -> sentences.add(term.objective() + " of " + c.cluster()
-                                + " is not compared, because it is in " + term.unit()
-                                + " and that of other clusters is not. Prices need an exchange.rate.")));
+        sentences.addAll(ValueOriginExplainer.of(scores.candidates()));
         return sentences;
     }
 

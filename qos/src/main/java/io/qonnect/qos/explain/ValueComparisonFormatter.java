@@ -7,7 +7,6 @@ import io.qonnect.kb.score.ScoreTerm;
 import io.qonnect.qos.objective.AmountFormatter;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 
 /**
@@ -30,9 +29,8 @@ final class ValueComparisonFormatter {
         }
         Double other = otherTerm.raw();
         String text = AmountFormatter.textDistinctFrom(raw, term.unit(), other == null ? raw : other);
-        return term.state() == FactState.Fresh
-                ? text
-                : text + " (" + term.state().name().toLowerCase(Locale.ROOT) + ")";
+        return text
+                + ValueOriginExplainer.mark(term).map(mark -> " (" + mark + ")").orElse("");
     }
 
     private static String difference(ScoreTerm ownTerm, ScoreTerm other) {

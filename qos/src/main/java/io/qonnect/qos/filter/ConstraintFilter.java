@@ -12,7 +12,7 @@ import java.util.Optional;
 
 /**
  * Rejects clusters that violate a Required constraint, such as a maximum price. A cluster is also rejected if its value
- * for the constrained metric is stale or unknown.
+ * for the constrained metric is stale, unknown or only an estimate.
  *
  * <p>Values from the topic {@code readings} change often, so their recent range is checked. A component is placed in a
  * cluster only if the whole range meets the constraint. A component that already runs there may stay if either end of
@@ -35,7 +35,7 @@ public final class ConstraintFilter implements ClusterFilter {
         return spec.qos().constraints().stream().anyMatch(c -> !c.preferred() && change.factChanged(c.metric()));
     }
 
-    /** Returns the number of violated Preferred constraints. A stale or unknown value counts as a violation. */
+    /** Returns the number of violated Preferred constraints. A stale, unknown or estimated value counts as a violation. */
     public static int countViolatedPreferred(FilterInput c) {
         return (int) c.qos().constraints().stream()
                 .filter(constraint -> constraint.preferred() && check(c, constraint) instanceof Feasibility.Infeasible)
@@ -63,6 +63,12 @@ public final class ConstraintFilter implements ClusterFilter {
                     is
                             + fact.state().name().toLowerCase(Locale.ROOT)
                             + (fact.problem() == null ? "" : " (" + fact.problem() + ")")
+                            + required);
+        }
+        if (fact.isEstimate()) {
+            return Feasibility.no(
+                    RejectionCode.VALUE_UNKNOWN,
+                    is + "only an estimate (" + AmountFormatter.text(value, fact.unit()) + "), which meets no limit"
                             + required);
         }
         if (!fact.unit().equals(unit)) {

@@ -8,7 +8,7 @@ import io.qonnect.kb.cluster.FactState;
 import io.qonnect.qos.objective.ObjectiveCalculators;
 import java.util.Locale;
 
-/** With {@code whenUnknown: Exclude}, rejects clusters without a fresh value for a weighted objective. */
+/** With {@code whenUnknown: Exclude}, rejects clusters without a fresh value for a weighted objective. An estimate is not enough. */
 final class MissingMetricFilter implements ClusterFilter {
     @Override
     public Feasibility check(FilterInput c) {
@@ -18,11 +18,13 @@ final class MissingMetricFilter implements ClusterFilter {
         for (Objective objective : ObjectiveCalculators.weighted(c.qos())) {
             for (String metric : ObjectiveCalculators.of(objective, c.qos()).needed(c.cluster())) {
                 Fact fact = c.cluster().fact(metric);
-                if (fact.state() != FactState.Fresh) {
+                if (fact.state() != FactState.Fresh || fact.isEstimate()) {
                     return Feasibility.no(
                             RejectionCode.VALUE_UNKNOWN,
                             metric + " of " + c.name() + " is "
-                                    + fact.state().name().toLowerCase(Locale.ROOT)
+                                    + (fact.state() == FactState.Fresh
+                                            ? "only an estimate"
+                                            : fact.state().name().toLowerCase(Locale.ROOT))
                                     + (fact.problem() == null ? "" : " (" + fact.problem() + ")") + "; objective "
                                     + objective + " with whenUnknown Exclude needs it.");
                 }

@@ -4,8 +4,10 @@ import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.QosSpec;
 import io.qonnect.kb.cluster.Billing;
+import io.qonnect.kb.cluster.CarbonKind;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.Fact;
+import io.qonnect.kb.cluster.Metric;
 import io.qonnect.kb.cluster.ValueTrend;
 import io.qonnect.qos.objective.ObjectiveCalculators;
 import java.util.List;
@@ -41,6 +43,9 @@ public final class ProfileChange {
         Stream.concat(before.facts().keySet().stream(), after.facts().keySet().stream())
                 .filter(m -> !same(before.facts().get(m), after.facts().get(m)))
                 .forEach(metrics::add);
+        if (!CarbonKind.of(before).equals(CarbonKind.of(after))) {
+            metrics.add(Metric.CARBON.id());
+        }
     }
 
     ClusterProfile before() {

@@ -20,11 +20,14 @@ final class CarbonObjectiveCalculator implements ObjectiveCalculator {
     public List<RawObjectiveValue> of(List<ClusterProfile> competitors, Demand demand) {
         ChargeCalculator charges = new ChargeCalculator(competitors);
         boolean anyPower = competitors.stream()
-                .anyMatch(cluster -> cluster.fact(Metric.CARBON).isUsable() && charges.hasPower(demand, cluster));
+                .anyMatch(cluster -> charges.intensity(cluster).isUsable() && charges.hasPower(demand, cluster));
         if (!anyPower
                 && competitors.stream()
                         .noneMatch(cluster -> cluster.fact(Metric.PUE).isUsable())) {
-            return new MetricObjectiveCalculator(Metric.CARBON).of(competitors, demand);
+            return competitors.stream()
+                    .map(charges::intensity)
+                    .map(new MetricObjectiveCalculator(Metric.CARBON)::valueOf)
+                    .toList();
         }
         boolean assumesPower = !demand.wholeNode()
                 || !anyPower

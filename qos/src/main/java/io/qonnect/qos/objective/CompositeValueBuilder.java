@@ -7,6 +7,7 @@ import io.qonnect.qos.charge.ChargeFormula;
 import io.qonnect.qos.charge.Formula;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class CompositeValueBuilder {
 
     private final Map<String, Double> parts = new TreeMap<>();
+    private final Map<String, Fact> inputs = new LinkedHashMap<>();
     private final TreeSet<String> sources = new TreeSet<>();
     private final List<Instant> changes = new ArrayList<>();
     private FactState state = FactState.Fresh;
@@ -32,9 +34,9 @@ final class CompositeValueBuilder {
     /** Returns the value of a charge. The value lists its parts unless it is a share of one metric. */
     static RawObjectiveValue of(ChargeFormula charge) {
         if (charge.inputs().size() == 1 && !charge.assumed()) {
-            Fact only = charge.inputs().values().iterator().next();
-            if (only.value() == null) {
-                return RawObjectiveValue.missing(only);
+            Map.Entry<String, Fact> only = charge.inputs().entrySet().iterator().next();
+            if (only.getValue().value() == null) {
+                return RawObjectiveValue.missing(only.getKey(), only.getValue());
             }
         }
         CompositeValueBuilder all = new CompositeValueBuilder();
@@ -53,6 +55,7 @@ final class CompositeValueBuilder {
     CompositeValueBuilder add(String metric, Fact fact) {
         state = state.compareTo(fact.state()) >= 0 ? state : fact.state();
         comparable &= fact.isUsable();
+        inputs.put(metric, fact);
         Double value = fact.value();
         if (value != null) {
             parts.put(metric, value);
@@ -97,6 +100,7 @@ final class CompositeValueBuilder {
                 oldest,
                 withParts ? parts : Map.of(),
                 known ? negligible : 0,
-                known && live && comparable ? new RawObjectiveValue.LiveInputs(formula, changes, ownLoad) : null);
+                known && live && comparable ? new RawObjectiveValue.LiveInputs(formula, changes, ownLoad) : null,
+                ValueNotesFactory.of(inputs, known));
     }
 }

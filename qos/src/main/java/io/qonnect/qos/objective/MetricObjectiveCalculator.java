@@ -15,14 +15,14 @@ record MetricObjectiveCalculator(String metric, boolean higherIsBetter) implemen
 
     @Override
     public List<RawObjectiveValue> of(List<ClusterProfile> competitors, Demand demand) {
-        return RawObjectiveValue.inOneUnit(
-                competitors.stream().map(this::valueFor).toList());
+        return RawObjectiveValue.inOneUnit(competitors.stream()
+                .map(cluster -> valueOf(cluster.fact(metric)))
+                .toList());
     }
 
-    private RawObjectiveValue valueFor(ClusterProfile cluster) {
-        Fact fact = cluster.fact(metric);
+    RawObjectiveValue valueOf(Fact fact) {
         return fact.value() == null
-                ? RawObjectiveValue.missing(fact)
+                ? RawObjectiveValue.missing(metric, fact)
                 : new CompositeValueBuilder()
                         .add(metric, fact)
                         .value(valueOf -> valueOf.applyAsDouble(fact), fact.unit(), Metric.negligible(metric), false);

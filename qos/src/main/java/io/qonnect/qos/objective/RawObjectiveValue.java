@@ -2,6 +2,7 @@ package io.qonnect.qos.objective;
 
 import io.qonnect.kb.cluster.Fact;
 import io.qonnect.kb.cluster.FactState;
+import io.qonnect.kb.score.ValueNotes;
 import io.qonnect.qos.charge.ChargeFormula;
 import io.qonnect.qos.charge.Formula;
 import java.time.Instant;
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param negligible magnitude below which such values are practically zero
  * @param live how to recompute the value for another time; null = no input comes from the topic {@code readings}, or
  *     the value cannot be compared
+ * @param notes why the value is unknown, or which of its inputs are estimates
  */
 public record RawObjectiveValue(
         @Nullable Double value,
@@ -32,10 +34,11 @@ public record RawObjectiveValue(
         @Nullable Instant observedAt,
         Map<String, Double> parts,
         double negligible,
-        @Nullable LiveInputs live) {
+        @Nullable LiveInputs live,
+        ValueNotes notes) {
 
     static final RawObjectiveValue UNKNOWN =
-            new RawObjectiveValue(null, "", FactState.Unknown, "none", null, Map.of(), 0, null);
+            new RawObjectiveValue(null, "", FactState.Unknown, "none", null, Map.of(), 0, null, ValueNotes.NONE);
 
     /**
      * What is needed to recompute a value whose inputs vary over time, such as a cost based on hourly electricity
@@ -52,9 +55,17 @@ public record RawObjectiveValue(
     }
 
     /** Returns the value of an objective whose only input has no value. */
-    static RawObjectiveValue missing(Fact fact) {
+    static RawObjectiveValue missing(String metric, Fact fact) {
         return new RawObjectiveValue(
-                null, fact.unit(), fact.state(), fact.source(), fact.observedAt(), Map.of(), 0, null);
+                null,
+                fact.unit(),
+                fact.state(),
+                fact.source(),
+                fact.observedAt(),
+                Map.of(),
+                0,
+                null,
+                ValueNotesFactory.of(Map.of(metric, fact), false));
     }
 
     /** Returns the value by which the cluster is ranked, or NaN if the value is unknown or stale. As an exception, a
@@ -90,7 +101,15 @@ public record RawObjectiveValue(
                 .map(raw -> raw.unit.equals(usual)
                         ? raw
                         : new RawObjectiveValue(
-                                raw.value, raw.unit, FactState.Unknown, raw.source, raw.observedAt, raw.parts, 0, null))
+                                raw.value,
+                                raw.unit,
+                                FactState.Unknown,
+                                raw.source,
+                                raw.observedAt,
+                                raw.parts,
+                                0,
+                                null,
+                                raw.notes))
                 .toList();
     }
 }

@@ -182,6 +182,7 @@ final class ScoredApplication {
                 t.source(),
                 null,
                 t.parts(),
-                t.negligible());
+                t.negligible(),
+                t.notes());
     }
 }

@@ -1,9 +1,11 @@
 package io.qonnect.qos.sheet;
 
 import io.qonnect.kb.score.ClusterRejection;
+import io.qonnect.kb.score.ValueNotes;
 import io.qonnect.qos.objective.RawObjectiveValue;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * Estimates upper bounds for the JSON size of a score sheet's parts without serialising them. Names are ASCII, and long
@@ -17,6 +19,7 @@ final class ScoreSheetSizeEstimator {
     private static final int CANDIDATE = 60;
     private static final int TERM = 250;
     private static final int PART = 48;
+    private static final int NOTES = 72;
     private static final int ENTRY = 16;
     private static final int ESCAPED = 6;
 
@@ -44,9 +47,21 @@ final class ScoreSheetSizeEstimator {
             size += TERM
                     + raw.unit().length()
                     + text(raw.source())
-                    + PART * raw.parts().size();
+                    + PART * raw.parts().size()
+                    + of(raw.notes());
         }
         return size;
+    }
+
+    private static int of(ValueNotes notes) {
+        return notes.equals(ValueNotes.NONE)
+                ? 0
+                : NOTES
+                        + text(Objects.requireNonNullElse(notes.problem(), ""))
+                        + text(Objects.requireNonNullElse(notes.basis(), ""))
+                        + notes.estimated().stream()
+                                .mapToInt(metric -> metric.length() + 3)
+                                .sum();
     }
 
     /** Returns the size of a text in JSON, in bytes. */

@@ -3,6 +3,7 @@ package io.qonnect.qos.sheet;
 import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.kb.score.ScoreTerm;
+import io.qonnect.kb.score.ValueNotes;
 import io.qonnect.qos.objective.ObjectiveCalculator;
 import io.qonnect.qos.objective.RawObjectiveValue;
 import io.qonnect.qos.sheet.FeasibilityResult.FeasibleCluster;
@@ -49,7 +50,8 @@ record ScoredCluster(
                     raw.source(),
                     raw.observedAt(),
                     raw.parts(),
-                    Math.abs(raw.comparable()) < raw.negligible() ? raw.negligible() : 0);
+                    Math.abs(raw.comparable()) < raw.negligible() ? raw.negligible() : 0,
+                    raw.notes().equals(ValueNotes.NONE) ? null : raw.notes());
         }
     }
 
