@@ -9,6 +9,7 @@ import io.qonnect.agent.observe.ObjectNoteFinder;
 import io.qonnect.agent.observe.ObjectOwner;
 import io.qonnect.agent.observe.ObservedCluster;
 import io.qonnect.agent.observe.PodView;
+import io.qonnect.agent.observe.RunningPodCounter;
 import io.qonnect.agent.observe.StabilityPeriod;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.agent.reconcile.command.CommandOutcome;
@@ -123,7 +124,8 @@ final class ComponentInspector {
         }
         report = JobCompletionEvaluator.withCompletion(report, entry.objects(), expected.objects(), observed)
                 .withEntries(EntryAddressFinder.of(expected.objects(), state.command, observed));
-        return operators.inspect(scaleToZero.evaluate(state, entry, report), entry, state.command);
+        report = operators.inspect(scaleToZero.evaluate(state, entry, report), entry, state.command);
+        return RunningPodCounter.withRequests(report, entry.objects(), observed);
     }
 
     private ComponentReport stopped(ComponentKey key, ComponentState state, InventoryEntry entry) {

@@ -43,6 +43,8 @@ import org.jspecify.annotations.Nullable;
  * @param usedClaims names of the claims that the copy uses without listing them; sorted
  * @param paused whether the agent is told not to revert changes by others
  * @param jobs hash of the Jobs in the copy's generation; null = it has none, or an earlier release decided the copy
+ * @param scaled what the pods that really run request together, if an autoscaler has changed their number; null = the
+ *     pods of {@code request} run
  */
 @Value.Builder
 @RecordStyle
@@ -71,7 +73,8 @@ public record Copy(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<BuiltImage> images,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> usedClaims,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean paused,
-        @Nullable String jobs) {
+        @Nullable String jobs,
+        @Nullable Resources scaled) {
     public Copy {
         bindings = bindings == null ? List.of() : List.copyOf(bindings);
         images = images == null ? List.of() : List.copyOf(images);

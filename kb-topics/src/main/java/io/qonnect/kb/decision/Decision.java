@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.qonnect.kb.builder.RecordStyle;
+import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.Stamp;
 import java.time.Instant;
@@ -241,6 +242,15 @@ public record Decision(
         return pending.stream()
                 .filter(p -> p.component().equals(component))
                 .findFirst()
+                .orElse(null);
+    }
+
+    /** Returns what the pods that serve a component request, if an autoscaler has changed their number; null = none has. */
+    public @Nullable Resources scaled(String component) {
+        return copiesOf(component).stream()
+                .filter(copy -> copy.state() == CopyState.Serving)
+                .findFirst()
+                .map(Copy::scaled)
                 .orElse(null);
     }
 }

@@ -1,6 +1,7 @@
 package io.qonnect.kb.placement;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.MeasuredTraffic;
 import io.qonnect.kb.decision.MoveCause;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param moveSeconds for how long it ran in both clusters in its last planned move; null = none was measured
  * @param moveCause why it last changed its cluster; null = it never did, or an earlier release moved it
  * @param traffic what is measured of its calls to other components
+ * @param scaled what its pods request together, if an autoscaler has changed their number; null = as in its manifests
  */
 public record Placement(
         ComponentKey component,
@@ -35,7 +37,8 @@ public record Placement(
         Instant at,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long moveSeconds,
         @Nullable MoveCause moveCause,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<MeasuredTraffic> traffic) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<MeasuredTraffic> traffic,
+        @Nullable Resources scaled) {
     public Placement {
         copies = copies == null ? List.of() : List.copyOf(copies);
         traffic = traffic == null ? List.of() : List.copyOf(traffic);
@@ -50,7 +53,7 @@ public record Placement(
             List<PlacedCopy> copies,
             @Nullable String pending,
             Instant at) {
-        this(component, stamp, generation, deleted, copies, pending, at, null, null, List.of());
+        this(component, stamp, generation, deleted, copies, pending, at, null, null, List.of(), null);
     }
 
     /**

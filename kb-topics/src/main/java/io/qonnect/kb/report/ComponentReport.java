@@ -2,6 +2,7 @@ package io.qonnect.kb.report;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.qonnect.kb.builder.RecordStyle;
+import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
 import java.util.Collections;
@@ -37,6 +38,8 @@ import org.jspecify.annotations.Nullable;
  *     operators mount; sorted
  * @param notes lasting states of single objects
  * @param actions the newest deletions and similar actions of the agent, oldest first
+ * @param requests what the pods of an Available copy request together; null = their number is changing, the copy has
+ *     Jobs, or the agent is too old to report it
  */
 @Value.Builder
 @RecordStyle
@@ -59,7 +62,8 @@ public record ComponentReport(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<BuiltImage> images,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> claims,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ObjectNote> notes,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ObjectAction> actions)
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ObjectAction> actions,
+        @Nullable Resources requests)
         implements WithComponentReport {
     /**
      * Reason code of a component that is starting normally. Nothing is wrong, but the time counts towards its start
@@ -109,7 +113,8 @@ public record ComponentReport(
                 List.of(),
                 List.of(),
                 List.of(),
-                List.of());
+                List.of(),
+                null);
     }
 
     /** Returns this report, marked to say that the component consists only of Jobs, all of which have completed. */

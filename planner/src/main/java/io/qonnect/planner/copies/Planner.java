@@ -81,6 +81,9 @@ public final class Planner {
                 && (!current.objects().equals(objects) || draft.all().stream().anyMatch(CopyDraft::changesClaims))) {
             return new DecisionTrigger(DecisionCause.CopyReported.name(), "the objects of its copies are recorded");
         }
+        if (draft.all().stream().anyMatch(CopyDraft::changesPods)) {
+            return new DecisionTrigger(DecisionCause.CopyReported.name(), "the number of its pods has changed");
+        }
         if (current == null || current.failuresWithCauses().equals(draft.failures.all())) {
             return new DecisionTrigger(DecisionCause.CapacityFreed.name(), "the reasons of what is pending changed");
         }

@@ -38,6 +38,7 @@ import io.qonnect.planner.copies.rules.lifecycle.PauseRule;
 import io.qonnect.planner.copies.rules.lifecycle.ProviderBindingRule;
 import io.qonnect.planner.copies.rules.lifecycle.RemovedComponentRule;
 import io.qonnect.planner.copies.rules.lifecycle.ReplacedCopyDrainRule;
+import io.qonnect.planner.copies.rules.lifecycle.RunningPodsRule;
 import io.qonnect.planner.copies.rules.lifecycle.StrayCopyRule;
 import io.qonnect.planner.copies.rules.servicelevel.ServiceLevelRule;
 import io.qonnect.planner.copies.rules.servicelevel.TrialOutcomeRule;
@@ -135,7 +136,8 @@ final class PlanningRules {
                     VolumePinningRule::apply,
                     JobHashRule::apply,
                     FenceRecordRule::apply,
-                    ImageReuseRule::apply));
+                    ImageReuseRule::apply,
+                    RunningPodsRule::apply));
 
     private PlanningRules() {}
 

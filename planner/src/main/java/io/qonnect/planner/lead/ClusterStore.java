@@ -405,6 +405,7 @@ final class ClusterStore implements PlanningContext {
                 report.workOrNone(),
                 report.entries(),
                 report.images(),
+                report.requests(),
                 entry.history(),
                 entry.recent());
     }

@@ -34,6 +34,7 @@ record RecordFingerprint(Stamp stamp, String hash) {
                 Instant.EPOCH,
                 placement.moveSeconds(),
                 placement.moveCause(),
-                placement.traffic())));
+                placement.traffic(),
+                placement.scaled())));
     }
 }

@@ -33,7 +33,8 @@ public final class PlacementRenderer {
                 decision.lastMove(component).cause(),
                 decision.traffic().stream()
                         .filter(call -> call.component().equals(component))
-                        .toList());
+                        .toList(),
+                decision.scaled(component));
     }
 
     private static Placement.PlacedCopy placed(Copy copy) {

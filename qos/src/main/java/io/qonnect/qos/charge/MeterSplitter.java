@@ -16,11 +16,9 @@ import java.util.Optional;
  */
 final class MeterSplitter {
     /** The largest share of a full node's power that is taken for work when the meter's own share is not known. */
-    private static final double MAX_BORROWED_SHARE = 0.95;
+    private static final double MAX_BORROWED_SHARE = 0.99;
     /** The share of a full node's power that work may have in a server: the idle server draws a third. */
     private static final double PLAUSIBLE_SHARE = 2.0 / 3;
-    /** A change of load, as a share of a node, after which the meter is about to show what the load draws. */
-    private static final double NOTABLE_CHANGE = 0.1;
 
     /** The median share of work in a full node's power; NaN = no cluster has one. */
     private final double usualWorkShare;
@@ -87,8 +85,8 @@ final class MeterSplitter {
     private static ChargeFormula.OwnLoad ownLoad(
             Fact meter, Fact spare, double busyCores, NodeUse use, double countedShare) {
         ValueTrend trend = spare.course();
-        boolean changing = trend != null
-                && (trend.recent().high() - trend.recent().low()) / 1000 >= NOTABLE_CHANGE * use.nodeCores();
+        boolean changing =
+                trend != null && trend.recent().high() > trend.recent().low();
         double workShare = changing ? MAX_BORROWED_SHARE : PLAUSIBLE_SHARE;
         double load = busyCores / use.nodeCores();
         double without = Math.max(0, load - use.clusterShare());

@@ -127,6 +127,10 @@ public final class ReadingSeries {
         return metric;
     }
 
+    public String unit() {
+        return unit;
+    }
+
     public String source() {
         return source;
     }

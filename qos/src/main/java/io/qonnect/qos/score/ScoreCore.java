@@ -147,11 +147,15 @@ public final class ScoreCore {
 
     /** Returns what the pods of a component that run now ask of nodes. The component must be among {@link #components}. */
     public Demand demand(ComponentKey component) {
-        return Objects.requireNonNull(demands(component.application()).get(component.component()));
+        return copyLocations.running(
+                component,
+                Objects.requireNonNull(known(component.application()).demands().get(component.component())));
     }
 
     private Map<String, Demand> demands(AppKey application) {
-        return known(application).demands();
+        Map<String, Demand> running = new TreeMap<>(known(application).demands());
+        running.replaceAll((component, asked) -> copyLocations.running(application.component(component), asked));
+        return running;
     }
 
     /** Returns the clusters that host a component. */
@@ -230,6 +234,9 @@ public final class ScoreCore {
                 .forEach(copy -> hosts.computeIfAbsent(copy.component(), none -> new TreeSet<>())
                         .add(copy.cluster()));
         hosts.forEach((component, clusters) -> {
+            if (copyLocations.scale(application.component(component), decision.scaled(component))) {
+                mark(application);
+            }
             Long seconds = decision.lastMove(component).seconds();
             place(application.component(component), clusters, seconds == null ? null : Duration.ofSeconds(seconds));
         });

@@ -70,6 +70,7 @@ public final class AssessCore {
     private final MissedUnregistrationDetector restoredClusters = new MissedUnregistrationDetector();
 
     private final ReadingStore readings = new ReadingStore();
+    private final MeterLoadTracker meters = new MeterLoadTracker();
     private final ServiceReadingSampler serviceReadings = new ServiceReadingSampler();
 
     /**
@@ -95,6 +96,10 @@ public final class AssessCore {
         }
         if (key.startsWith(ReadingStore.PREFIX)) {
             readings.restore(key, value);
+            return;
+        }
+        if (key.startsWith(MeterLoadTracker.PREFIX)) {
+            meters.restore(key, value);
             return;
         }
         String[] parts = key.split("/", 3);
@@ -177,6 +182,7 @@ public final class AssessCore {
         state.register(registration);
         if (registration == null) {
             readings.forget(cluster);
+            meters.forget(cluster);
         }
         List<StreamEffect> effects = new ArrayList<>();
         effects.add(new StreamEffect.StoreValue(REGISTRATION + cluster, registration));
@@ -275,7 +281,9 @@ public final class AssessCore {
                             .orElse(true))
                     .forEach(ClusterState::assessLater);
         }
+        meters.settled(time).forEach(cluster -> state(cluster).assessLater());
         effects.addAll(readings.store(time));
+        effects.addAll(meters.store());
         return effects;
     }
 
@@ -304,7 +312,8 @@ public final class AssessCore {
     }
 
     private ClusterProfile profile(ClusterState state, long now) {
-        return ReadingMerger.of(ClusterProfileAssembler.of(state, settings, now), readings.all(), wallTime);
+        return meters.track(
+                ReadingMerger.of(ClusterProfileAssembler.of(state, settings, now), readings.all(), wallTime), wallTime);
     }
 
     /**
@@ -332,6 +341,7 @@ public final class AssessCore {
     private List<StreamEffect> forget(ClusterState state) {
         String cluster = state.name();
         clusters.remove(cluster);
+        meters.forget(cluster);
         List<StreamEffect> effects = new ArrayList<>();
         effects.add(new StreamEffect.Unpublish(cluster));
         state.nodes()

@@ -2,12 +2,14 @@ package io.qonnect.streams.assess;
 
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.Fact;
+import io.qonnect.kb.cluster.Metric;
 import io.qonnect.kb.cluster.reading.FactConverter;
 import io.qonnect.qos.reading.ReadingSeries;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 
@@ -30,13 +32,17 @@ final class ReadingMerger {
 
     static ClusterProfile of(ClusterProfile profile, Collection<ReadingSeries> all, Instant now) {
         Map<String, Match> best = new TreeMap<>();
-        all.stream()
-                .filter(series -> series.subject().matches(profile))
-                .forEach(series -> best.merge(
-                        series.metric(), new Match(series, series.fact(now)), BinaryOperator.minBy(BEST_FIRST)));
-        Map<String, Fact> facts = new TreeMap<>(profile.facts());
-        facts.replaceAll((metric, fact) -> fact.withOverriddenReading(null));
+        all.stream().filter(series -> series.subject().matches(profile)).forEach(series -> {
+            Fact fact = FactConverter.ifPossible(series.metric(), series.fact(now));
+            best.merge(slot(series.metric(), fact), new Match(series, fact), BinaryOperator.minBy(BEST_FIRST));
+        });
+        Map<String, Fact> facts = new TreeMap<>();
+        profile.facts()
+                .forEach((metric, fact) -> facts.put(
+                        slot(metric, fact),
+                        FactConverter.ifPossible(metric, fact).withOverriddenReading(null)));
         best.forEach((metric, match) -> facts.merge(metric, match.fact, ReadingMerger::winner));
+        nameFirstRate(facts);
         FactConverter.convert(facts);
         return profile.withFacts(facts);
     }
@@ -52,5 +58,21 @@ final class ReadingMerger {
                 reading.source(),
                 reading.observedAt(),
                 reading.problem()));
+    }
+
+    /** Returns the id under which values compete. Exchange rates compete only with those of the same two currencies. */
+    private static String slot(String metric, Fact fact) {
+        return FactConverter.isRate(metric) && fact.value() != null
+                ? Metric.EXCHANGE_RATE.variant(FactConverter.currencyPair(fact.unit()))
+                : metric;
+    }
+
+    /** Gives the first rate the plain id {@code exchange.rate}, so that a cluster with one rate shows it under that id. */
+    private static void nameFirstRate(Map<String, Fact> facts) {
+        facts.keySet().stream()
+                .filter(metric -> FactConverter.isRate(metric)
+                        && Objects.requireNonNull(facts.get(metric)).value() != null)
+                .findFirst()
+                .ifPresent(first -> facts.put(Metric.EXCHANGE_RATE.id(), facts.remove(first)));
     }
 }

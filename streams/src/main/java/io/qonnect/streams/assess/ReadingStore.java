@@ -1,6 +1,7 @@
 package io.qonnect.streams.assess;
 
 import io.qonnect.kb.cluster.Metric;
+import io.qonnect.kb.cluster.reading.FactConverter;
 import io.qonnect.kb.event.Event.Severity;
 import io.qonnect.kb.event.EventReasons;
 import io.qonnect.kb.reading.Reading;
@@ -19,6 +20,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -50,7 +52,7 @@ final class ReadingStore {
      */
     private static final int MAX_METRICS = 32;
 
-    private final Map<String, ReadingSeries> series = new TreeMap<>();
+    private final NavigableMap<String, ReadingSeries> series = new TreeMap<>();
     private final Map<String, Instant> nextChanges = new HashMap<>();
     private final Map<String, Integer> seriesByMetric = new HashMap<>();
     private final Set<String> dirtyKeys = new TreeSet<>();
@@ -98,12 +100,12 @@ final class ReadingStore {
             ofComponent.accept(reading);
             return List.of();
         }
-        String key = key(reading.subject(), reading);
-        ReadingSeries existing = series.get(key);
         if (reading.isWithdrawal()) {
-            remove(key);
+            withdraw(reading);
             return List.of();
         }
+        String key = keyOfSeries(reading);
+        ReadingSeries existing = series.get(key);
         if (existing == null
                 && (series.size() >= MAX_SERIES
                         || (seriesByMetric.size() >= MAX_METRICS
@@ -125,6 +127,25 @@ final class ReadingStore {
         nextChanges.put(key, Instant.EPOCH);
         dirtyKeys.add(key);
         return List.of();
+    }
+
+    /** Returns the key of a reading's series. A source has one series for each pair of currencies that it has a rate for. */
+    private String keyOfSeries(Reading reading) {
+        String key = key(reading.subject(), reading);
+        ReadingSeries first = series.get(key);
+        if (first == null
+                || first.isEmpty()
+                || reading.intervals().isEmpty()
+                || !FactConverter.isRate(reading.metric())) {
+            return key;
+        }
+        String pair = FactConverter.currencyPair(reading.unit());
+        return pair.equals(FactConverter.currencyPair(first.unit())) ? key : key + ":" + pair;
+    }
+
+    private void withdraw(Reading reading) {
+        String key = key(reading.subject(), reading);
+        List.copyOf(series.subMap(key, key + Character.MAX_VALUE).keySet()).forEach(this::remove);
     }
 
     private static String key(ReadingSubject subject, Reading reading) {

@@ -105,8 +105,8 @@ class ComparisonTest {
 
     @Test
     void countsElectricityInCostAndOrdersNegativePrices() {
-        signals.cluster("a", "power.node: 200 W, energy.price: -10 EUR/MWh");
-        signals.cluster("b", "power.node: 200 W, energy.price: -80 EUR/MWh");
+        signals.billedCluster("a", "owned", "power.node: 200 W, energy.price: -10 EUR/MWh");
+        signals.billedCluster("b", "owned", "power.node: 200 W, energy.price: -80 EUR/MWh");
         signals.cluster("c", "power.node: 200 W, energy.price: 12 ct/kWh, cost.node: 0.1 EUR/h");
         signals.cluster("d", "cost.node: 0.11 EUR/h");
         signals.wish("weights: {cost: 1}, algorithm: Proportional");

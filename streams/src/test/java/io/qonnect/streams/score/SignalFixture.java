@@ -6,6 +6,7 @@ import io.qonnect.admission.application.ApplicationReader;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ApplicationSpecHasher;
 import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.cluster.Billing;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.Fact;
 import io.qonnect.kb.cluster.Resources;
@@ -22,7 +23,10 @@ import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.kb.score.MoveProposals;
 import io.qonnect.kb.score.ScoreSheet;
+import io.qonnect.kb.score.ScoreTerm;
 import io.qonnect.kb.topic.Topics;
+import io.qonnect.qos.charge.Charge;
+import io.qonnect.qos.charge.ChargeCalculator;
 import io.qonnect.streams.assess.AssessCore;
 import io.qonnect.streams.assess.AssessSettings;
 import io.qonnect.streams.assess.ReadingValidator;
@@ -38,6 +42,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs Assess and Score in simulated time. The fixture has one application, {@code shop}, and each test decides where
@@ -58,7 +63,10 @@ final class SignalFixture {
     private final Map<String, byte[]> scoreState = new TreeMap<>();
     private final ReadingValidator gate = new ReadingValidator();
     private final List<ReadingValidator.CheckedReading> unread = new ArrayList<>();
+    private final Map<String, Long> nodeCores = new TreeMap<>();
+    private final Map<String, String> labels = new TreeMap<>();
     private ScoreTask score = new ScoreTask();
+    private @Nullable Resources scaled;
     private long offset;
 
     SignalFixture() {
@@ -71,16 +79,23 @@ final class SignalFixture {
     }
 
     void cluster(String name, long cores, String facts) {
-        String yaml =
-                "{name: %s, tier: edge, labels: {grid: %s}, facts: {%s}}".formatted(name, name.substring(0, 1), facts);
+        String yaml = "{name: %s, tier: edge, labels: {grid: %s%s}, facts: {%s}}"
+                .formatted(name, name.substring(0, 1), labels.getOrDefault(name, ""), facts);
         assessed(assess.registration(record(Topics.CLUSTERS, name, yaml.getBytes(UTF_8)), 0));
+        nodeCores.put(name, cores);
+        load(name, 0);
+    }
+
+    /** Reports the cores that the pods on the node of a cluster request. */
+    void load(String name, double requestedCores) {
+        long cores = Objects.requireNonNull(nodeCores.get(name));
         NodeReport node = new NodeReport(
                 "node",
                 true,
                 true,
                 true,
                 new Resources(cores * 1000, cores << 32, 1L << 36, 100),
-                Resources.ZERO,
+                new Resources(Math.round(requestedCores * 1000), 0, 0, 0),
                 Map.of(),
                 Map.of());
         for (Report report : List.of(
@@ -136,7 +151,7 @@ final class SignalFixture {
         List<Placement.PlacedCopy> copies =
                 List.of(new Placement.PlacedCopy(cluster, CopyState.Serving, stamp, 1, 1, ""));
         scored(score.onPlacement(new Placement(
-                APP.component("web"), stamp, 1, false, copies, null, decidedAt, moveSeconds, null, List.of())));
+                APP.component("web"), stamp, 1, false, copies, null, decidedAt, moveSeconds, null, List.of(), scaled)));
         tick();
     }
 
@@ -255,5 +270,33 @@ final class SignalFixture {
                 .flatMap(sheet -> offered(sheet.components().get(0)).stream())
                 .distinct()
                 .toList();
+    }
+
+    /** Registers a cluster with one node of 4 cores that is rented or owned. */
+    void billedCluster(String name, String billing, String facts) {
+        labels.put(name, ", " + Billing.LABEL + ": " + billing);
+        cluster(name, facts);
+    }
+
+    /** Lets an autoscaler run this many pods of the component in a cluster. */
+    void scale(String cluster, int pods) {
+        scaled = new Resources(1000, 1L << 30, 0, 1).times(pods);
+        place(cluster, 10);
+    }
+
+    /** Returns the first term of a cluster's score in the newest sheet. */
+    ScoreTerm term(String cluster) {
+        return scores().candidates().stream()
+                .filter(candidate -> candidate.cluster().equals(cluster))
+                .findFirst()
+                .orElseThrow()
+                .terms()
+                .get(0);
+    }
+
+    /** Returns what the component is charged per hour in a cluster, as reports count it. */
+    Charge charge(String cluster) {
+        return new ChargeCalculator(profiles.values())
+                .perHour(score.core().demand(APP.component("web")), Objects.requireNonNull(profiles.get(cluster)));
     }
 }

@@ -5,10 +5,10 @@ import io.qonnect.kb.cluster.FactState;
 import io.qonnect.kb.cluster.Metric;
 import io.qonnect.kb.quantity.Amount;
 import io.qonnect.kb.quantity.ParsedQuantity;
-import io.qonnect.kb.quantity.PriceUnitParser;
 import io.qonnect.kb.reading.LenientMetricValueParser;
-import java.util.List;
+import java.util.Arrays;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * Parses the metric values that operators declare for a cluster, and converts a cluster's prices to another currency.
@@ -31,24 +31,43 @@ public final class FactConverter {
     }
 
     /**
-     * Converts the node and electricity prices in the map by the exchange rate in the same map, even if that rate is
-     * stale. For example, {@code 0.92 EUR/USD} turns prices in dollars into euros and leaves other currencies
-     * unchanged.
+     * Converts all prices in the map by the exchange rates in the same map, even stale ones. For example, {@code 0.92 EUR/USD} turns prices in dollars into euros and leaves other currencies unchanged.
      */
     public static void convert(Map<String, Fact> facts) {
-        Fact rate = facts.get(Metric.EXCHANGE_RATE.id());
-        Double factor = rate == null ? null : rate.value();
-        if (rate == null || factor == null) {
-            return;
+        if (facts.keySet().stream().anyMatch(FactConverter::isRate)) {
+            CurrencyConverter converter = new CurrencyConverter(facts);
+            facts.replaceAll((metric, fact) -> !isRate(metric)
+                            && Metric.byId(metric).filter(Metric::isMoney).isPresent()
+                    ? converter.convert(fact)
+                    : fact);
         }
-        String to = PriceUnitParser.currency(rate.unit());
-        String from = rate.unit().substring(to.length() + 1);
-        for (Metric price : List.of(Metric.COST, Metric.ENERGY_PRICE)) {
-            facts.computeIfPresent(
-                    price.id(),
-                    (metric, fact) -> PriceUnitParser.currency(fact.unit()).equals(from)
-                            ? fact.converted(factor, to + fact.unit().substring(from.length()))
-                            : fact);
-        }
+    }
+
+    /** Whether a metric id is {@code exchange.rate} or one of its variants. */
+    public static boolean isRate(String metric) {
+        return metric.startsWith(Metric.EXCHANGE_RATE.id())
+                && Metric.byId(metric).isPresent();
+    }
+
+    /** Names the two currencies of a rate's unit, whichever way the rate converts: {@code EUR-USD} for {@code USD/EUR}. */
+    public static String currencyPair(String unit) {
+        return Arrays.stream(unit.split("/")).sorted().collect(Collectors.joining("-"));
+    }
+
+    /** Returns a value, or Unknown if no running node can have it. */
+    public static Fact ifPossible(String metric, Fact fact) {
+        Double value = fact.value();
+        boolean impossible = value != null
+                && value == 0
+                && (metric.equals(Metric.POWER.id()) || metric.equals(Metric.CORE_POWER.id()));
+        return impossible
+                ? Fact.unknown(
+                        fact.unit(),
+                        fact.source(),
+                        (fact.isReading()
+                                        ? "source " + fact.source() + " says"
+                                        : "it is " + (fact.source().equals(DECLARED) ? "declared" : "reported") + " as")
+                                + " 0 W, and a running node never draws 0 W. Check the meter")
+                : fact;
     }
 }

@@ -16,6 +16,7 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -95,6 +96,9 @@ public final class CopyDraft {
     /** See {@link Copy#jobs()}. */
     private @Nullable String jobs;
 
+    /** See {@link Copy#scaled()}. */
+    private @Nullable Resources scaled;
+
     /** See {@link CronJobHandover#byHand()}. */
     private List<String> suspendedByHand = List.of();
 
@@ -118,6 +122,7 @@ public final class CopyDraft {
         usedClaims = copy.usedClaims();
         paused = copy.paused();
         jobs = copy.jobs();
+        scaled = copy.scaled();
         suspendedByHand = copy.suspendedByHand();
         suspended.addAll(copy.suspended());
         if (copy.schedules() != null) {
@@ -252,6 +257,11 @@ public final class CopyDraft {
         this.usedClaims = List.copyOf(usedClaims);
     }
 
+    /** Records what the pods that run request. The copy needs no new command for that. */
+    public void setRunning(Resources pods) {
+        scaled = pods.pods() == request.pods() ? null : pods;
+    }
+
     public void setPaused(boolean paused) {
         this.paused = paused;
     }
@@ -361,6 +371,11 @@ public final class CopyDraft {
                 && (before.claims() != claims || !before.usedClaims().equals(usedClaims));
     }
 
+    /** Whether this planning step records another number of running pods. */
+    public boolean changesPods() {
+        return before != null && !Objects.equals(before.scaled(), scaled);
+    }
+
     private boolean changesMoreThanSchedules() {
         return before == null
                 || restarted
@@ -407,6 +422,7 @@ public final class CopyDraft {
                 .usedClaims(usedClaims)
                 .paused(paused)
                 .jobs(jobs)
+                .scaled(scaled)
                 .build();
     }
 

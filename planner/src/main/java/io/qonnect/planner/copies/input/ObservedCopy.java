@@ -1,5 +1,6 @@
 package io.qonnect.planner.copies.input;
 
+import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.report.BatchJobStatus;
 import io.qonnect.kb.report.BuiltImage;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param work CronJobs and unfinished Jobs of the copy
  * @param entries addresses at which users reach the copy, by object; an empty list = none yet
  * @param images images that an operator has built for the copy
+ * @param requests what the pods request together; null = not known at the moment
  * @param history what earlier reports on the same command showed
  * @param recent what the reports on all commands showed lately
  */
@@ -40,6 +42,7 @@ public record ObservedCopy(
         BatchJobStatus work,
         Map<String, List<String>> entries,
         List<BuiltImage> images,
+        @Nullable Resources requests,
         CopyHistory history,
         RecentReports recent) {
     /**

@@ -134,7 +134,8 @@ final class SimReportDisturbances {
                         truth.images(),
                         List.of(),
                         List.of(),
-                        truth.actions())
+                        truth.actions(),
+                        null)
                 .withWork(new BatchJobStatus(work.schedules(), ofCronJobs));
     }
 }

@@ -1,0 +1,31 @@
+package io.qonnect.planner.copies.rules.lifecycle;
+
+import io.qonnect.kb.cluster.Resources;
+import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.decision.CopyState;
+import io.qonnect.planner.copies.draft.CopyDraft;
+import io.qonnect.planner.copies.draft.DecisionDraft;
+import io.qonnect.planner.copies.input.ObservedCopy;
+
+/** Records the pods that a copy really runs where an autoscaler has changed their number, so that the component is charged for these. */
+public final class RunningPodsRule {
+    private RunningPodsRule() {}
+
+    public static void apply(DecisionDraft draft) {
+        for (CopyDraft copy : draft.all()) {
+            ObservedCopy observed = draft.input
+                    .facts()
+                    .observed(copy.cluster, draft.input.application().component(copy.component));
+            Resources requests = observed == null ? null : observed.requests();
+            Copy before = copy.before;
+            if (observed != null
+                    && requests != null
+                    && before != null
+                    && copy.is(CopyState.Serving)
+                    && !copy.changed()
+                    && !observed.stamp().isBelow(before.stamp())) {
+                copy.setRunning(requests);
+            }
+        }
+    }
+}
