@@ -3,15 +3,18 @@ package io.qonnect.agent.loop;
 import io.qonnect.agent.observe.NodeView;
 import io.qonnect.agent.observe.ObservedCluster;
 import io.qonnect.kb.cluster.Metric;
+import io.qonnect.kb.cluster.NodeLabels;
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.report.NodeReading;
 import io.qonnect.kb.report.NodeReport;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * Converts nodes to reports: selects the relevant labels, and reads from these labels the node's energy use, price and
@@ -42,7 +45,10 @@ final class NodeReportFactory {
                 node.allocatable(),
                 observed.requestedOn(node.name()),
                 labels(node),
-                readings);
+                readings,
+                node.gpus(),
+                node.taints(),
+                otherLabels(node));
     }
 
     static NodeReport gone(String name) {
@@ -51,8 +57,22 @@ final class NodeReportFactory {
 
     private static Map<String, String> labels(NodeView node) {
         Map<String, String> kept = new TreeMap<>(node.labels());
-        kept.keySet().removeIf(label -> PREFIXES.stream().noneMatch(label::startsWith));
+        kept.keySet().removeIf(label -> !describesCluster(label));
         return kept;
+    }
+
+    /** Whether a label becomes a label of the cluster when all nodes have it. */
+    private static boolean describesCluster(String label) {
+        return PREFIXES.stream().anyMatch(label::startsWith) || NodeLabels.isPoolOrSpotLabel(label);
+    }
+
+    /** Returns the remaining labels. If there are too many, those of hardware features are left out first. */
+    private static Map<String, String> otherLabels(NodeView node) {
+        return node.labels().entrySet().stream()
+                .filter(label -> !describesCluster(label.getKey()))
+                .sorted(Comparator.comparing(label -> label.getKey().contains("feature.node.")))
+                .limit(NodeReport.MAX_OTHER_LABELS)
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
     private static Map<String, NodeReading> readings(Map<String, String> labels, Instant now) {

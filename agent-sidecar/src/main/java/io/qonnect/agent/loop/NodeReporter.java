@@ -125,10 +125,6 @@ final class NodeReporter {
     }
 
     private static boolean isSameExceptTime(NodeReport a, NodeReport b) {
-        return a.ready() == b.ready()
-                && a.schedulable() == b.schedulable()
-                && a.allocatable().equals(b.allocatable())
-                && a.requested().equals(b.requested())
-                && a.labels().equals(b.labels());
+        return a.withReadings(Map.of()).equals(b.withReadings(Map.of()));
     }
 }

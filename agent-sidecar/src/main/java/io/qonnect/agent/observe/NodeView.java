@@ -1,7 +1,9 @@
 package io.qonnect.agent.observe;
 
+import io.qonnect.kb.cluster.NodeTaint;
 import io.qonnect.kb.cluster.Resources;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -12,11 +14,20 @@ import java.util.TreeMap;
  * @param ready whether its Ready condition is True
  * @param schedulable whether it is not cordoned and has no NoSchedule or NoExecute taint
  * @param allocatable resources that pods may request in total
- * @param labels all labels
+ * @param labels all labels, and those that {@link io.qonnect.kb.cluster.NodeLabels} derives
+ * @param gpus the GPUs that pods may request in total
+ * @param taints its NoSchedule and NoExecute taints; that of a cordon included
  */
 public record NodeView(
-        String name, boolean ready, boolean schedulable, Resources allocatable, Map<String, String> labels) {
+        String name,
+        boolean ready,
+        boolean schedulable,
+        Resources allocatable,
+        Map<String, String> labels,
+        int gpus,
+        List<NodeTaint> taints) {
     public NodeView {
         labels = Collections.unmodifiableMap(new TreeMap<>(labels));
+        taints = List.copyOf(taints);
     }
 }

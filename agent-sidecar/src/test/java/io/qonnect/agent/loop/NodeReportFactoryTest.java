@@ -9,8 +9,11 @@ import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.report.NodeReading;
 import io.qonnect.kb.report.NodeReport;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class NodeReportFactoryTest {
@@ -32,7 +35,18 @@ class NodeReportFactoryTest {
     }
 
     private static NodeReport report(Map<String, String> labels) {
-        NodeView node = new NodeView("a", true, true, Resources.ZERO, labels);
+        NodeView node = new NodeView("a", true, true, Resources.ZERO, labels, 0, List.of());
         return NodeReportFactory.of(node, new ObservedCluster(), OptionalDouble.empty(), NOW);
+    }
+
+    @Test
+    void reportsSpotLabelsAndABoundedNumberOfOthers() {
+        Map<String, String> labels = new TreeMap<>(Map.of("karpenter.sh/capacity-type", "spot", "team", "a"));
+        IntStream.range(0, 200).forEach(i -> labels.put("feature.node.kubernetes.io/cpu-" + i, "true"));
+
+        NodeReport report = report(labels);
+
+        assertThat(report.labels()).containsOnlyKeys("karpenter.sh/capacity-type");
+        assertThat(report.otherLabels()).hasSize(NodeReport.MAX_OTHER_LABELS).containsEntry("team", "a");
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.qonnect.agent.observe.NodeView;
 import io.qonnect.agent.observe.ObservedCluster;
 import io.qonnect.kb.cluster.Resources;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
 import org.junit.jupiter.api.Test;
@@ -116,6 +117,6 @@ class NodeReporterTest {
     }
 
     private static NodeView node(String name) {
-        return new NodeView(name, true, true, new Resources(4_000, 8L << 30, 0, 110), Map.of());
+        return new NodeView(name, true, true, new Resources(4_000, 8L << 30, 0, 110), Map.of(), 0, List.of());
     }
 }

@@ -5,9 +5,11 @@ import io.qonnect.client.view.FederationView;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.Fact;
 import io.qonnect.kb.cluster.ValueTrend;
+import io.qonnect.kb.cluster.reading.FactConverter;
 import io.qonnect.kb.reading.Reading;
 import io.qonnect.qos.reading.ReadingSeries;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -36,8 +38,21 @@ public final class MetricReadingWarnings {
             return List.of("No cluster has these labels now.");
         }
         return clusters.stream()
-                .flatMap(cluster -> warning(reading, cluster.cluster(), cluster.fact(reading.metric())).stream())
+                .flatMap(cluster ->
+                        fact(reading, cluster).flatMap(fact -> warning(reading, cluster.cluster(), fact)).stream())
                 .toList();
+    }
+
+    /** Returns the value that a reading is to replace; empty = its nodes have none. */
+    private static Optional<Fact> fact(Reading reading, ClusterProfile cluster) {
+        Map<String, String> nodes = reading.subject().nodes();
+        Fact whole = cluster.fact(reading.metric());
+        return nodes == null || whole.source().equals(FactConverter.DECLARED)
+                ? Optional.of(whole)
+                : cluster.pools().stream()
+                        .filter(pool -> pool.hasLabels(nodes))
+                        .findFirst()
+                        .map(pool -> pool.facts().get(reading.metric()));
     }
 
     private static Optional<String> warning(Reading reading, String cluster, Fact fact) {

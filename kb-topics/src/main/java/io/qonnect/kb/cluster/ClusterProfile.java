@@ -6,8 +6,10 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import io.qonnect.kb.builder.RecordStyle;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.immutables.value.Value;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  * @param capacity the capacity as of the report {@link #sequence}
  * @param incarnation id of the agent process whose reports the profile includes; empty = none yet
  * @param sequence the highest sequence number among that agent's reports that the profile includes
+ * @param pools the kinds of nodes, tainted ones included; empty = all nodes are alike, and {@link #facts} says all about them
  */
 @Value.Builder
 @RecordStyle
@@ -45,11 +48,45 @@ public record ClusterProfile(
         Map<String, Fact> facts,
         Capacity capacity,
         String incarnation,
-        long sequence)
+        long sequence,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<NodePool> pools)
         implements WithClusterProfile {
     public ClusterProfile {
         labels = labels == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(labels));
         facts = facts == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(facts));
+        pools = pools == null ? List.of() : List.copyOf(pools);
+    }
+
+    /** Creates the profile of a cluster whose nodes are all alike. */
+    public ClusterProfile(
+            String cluster,
+            boolean registered,
+            Tier tier,
+            @Nullable String region,
+            @Nullable String gatewayAddress,
+            Map<String, String> labels,
+            boolean cordoned,
+            boolean ready,
+            @Nullable String notReadyReason,
+            Map<String, Fact> facts,
+            Capacity capacity,
+            String incarnation,
+            long sequence) {
+        this(
+                cluster,
+                registered,
+                tier,
+                region,
+                gatewayAddress,
+                labels,
+                cordoned,
+                ready,
+                notReadyReason,
+                facts,
+                capacity,
+                incarnation,
+                sequence,
+                List.of());
     }
 
     @JsonCreator
@@ -67,7 +104,8 @@ public record ClusterProfile(
             @JsonProperty(FactCompatibilitySplitter.FIELD) @Nullable Map<String, Fact> moreFacts,
             @JsonProperty("capacity") Capacity capacity,
             @JsonProperty("incarnation") String incarnation,
-            @JsonProperty("sequence") long sequence) {
+            @JsonProperty("sequence") long sequence,
+            @JsonProperty("pools") @Nullable List<NodePool> pools) {
         return new ClusterProfile(
                 cluster,
                 registered,
@@ -81,7 +119,8 @@ public record ClusterProfile(
                 FactCompatibilitySplitter.merged(facts, moreFacts),
                 capacity,
                 incarnation,
-                sequence);
+                sequence,
+                pools == null ? List.of() : pools);
     }
 
     @JsonProperty("facts")
@@ -100,22 +139,45 @@ public record ClusterProfile(
      * Metrics without a published schedule are unchanged.
      */
     public ClusterProfile at(Instant time) {
-        if (facts.values().stream().allMatch(fact -> fact.course() == null)) {
+        if (pools.isEmpty() && facts.values().stream().allMatch(fact -> fact.course() == null)) {
             return this;
         }
-        Map<String, Fact> factsAtTime = new TreeMap<>(facts);
-        factsAtTime.replaceAll((metric, fact) -> fact.at(time));
-        return withFacts(factsAtTime);
+        return withEachFacts(values -> values.replaceAll((metric, fact) -> fact.at(time)));
+    }
+
+    /** Returns a copy in which {@code edit} has changed the values of the cluster, and those of each pool. */
+    public ClusterProfile withEachFacts(Consumer<Map<String, Fact>> edit) {
+        return new ClusterProfileBuilder()
+                .from(this)
+                .facts(edited(facts, edit))
+                .pools(pools.stream()
+                        .map(pool -> pool.withFacts(edited(pool.facts(), edit)))
+                        .toList())
+                .build();
+    }
+
+    private static Map<String, Fact> edited(Map<String, Fact> values, Consumer<Map<String, Fact>> edit) {
+        Map<String, Fact> copy = new TreeMap<>(values);
+        edit.accept(copy);
+        return copy;
+    }
+
+    /** Whether nodes come and go with the pods, as in a cloud or under a declared node autoscaler. */
+    public boolean hasElasticNodes() {
+        return capacity.growth() != null
+                || labels.containsKey(NodeLabels.PROVIDER)
+                || pools.stream().anyMatch(pool -> pool.labels().containsKey(NodeLabels.PROVIDER));
     }
 
     /**
-     * Returns a copy of this profile without the fields that change often: metric values, capacity, and the agent id
+     * Returns a copy of this profile without the fields that change often: metric values, pools, capacity, and the agent id
      * and sequence number of the last report.
      */
     public ClusterProfile withoutVolatileFields() {
         return new ClusterProfileBuilder()
                 .from(this)
                 .facts(Map.of())
+                .pools(List.of())
                 .capacity(Capacity.NONE)
                 .incarnation("")
                 .sequence(0)

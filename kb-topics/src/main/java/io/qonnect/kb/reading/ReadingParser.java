@@ -3,6 +3,7 @@ package io.qonnect.kb.reading;
 import io.qonnect.kb.cluster.CarbonKind;
 import io.qonnect.kb.cluster.Fact;
 import io.qonnect.kb.cluster.Metric;
+import io.qonnect.kb.cluster.NodePool;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.DnsLabel;
@@ -31,6 +32,7 @@ public final class ReadingParser {
     private static final List<String> FIELDS = List.of(
             "cluster",
             "selector",
+            "nodes",
             "component",
             "metric",
             "unit",
@@ -95,6 +97,14 @@ public final class ReadingParser {
         if (metric.isEmpty() || source.isEmpty()) {
             return Optional.empty();
         }
+        if (!NodePool.METRICS.contains(metric.get())) {
+            at.field("nodes")
+                    .ifPresent(nodes -> checks.add(nodes.problem(
+                            ErrorCodes.VALUE,
+                            "is given for " + metric.get(),
+                            "only " + String.join(", ", NodePool.METRICS) + " can differ between nodes",
+                            "Leave it out")));
+        }
         ReadingIntervalParser values = new ReadingIntervalParser(
                 checks,
                 metric.get(),
@@ -136,18 +146,27 @@ public final class ReadingParser {
                     "a reading has either a cluster or a component, or else a selector",
                     "Write cluster: NAME"));
         }
-        Optional<Map<String, String>> labels = selector.map(checks::texts);
-        labels.filter(all -> all.size() > MAX_LABELS || all.toString().length() > MAX_LABELS * 128)
-                .ifPresent(all -> checks.add(selector.orElseThrow()
-                        .problem(
-                                ErrorCodes.VALUE,
-                                "is too long",
-                                "it may have " + MAX_LABELS + " labels",
-                                "Select by fewer labels")));
+
         return new ReadingSubject(
                 at.field("cluster").flatMap(checks::dnsLabel).orElse(null),
-                labels.orElse(null),
-                at.field("component").flatMap(this::component).orElse(null));
+                selector.map(this::labels).orElse(null),
+                at.field("component").flatMap(this::component).orElse(null),
+                at.field("nodes")
+                        .map(this::labels)
+                        .filter(labels -> !labels.isEmpty())
+                        .orElse(null));
+    }
+
+    private Map<String, String> labels(LocatedValue at) {
+        Map<String, String> labels = checks.texts(at);
+        if (labels.size() > MAX_LABELS || labels.toString().length() > MAX_LABELS * 128) {
+            checks.add(at.problem(
+                    ErrorCodes.VALUE,
+                    "is too long",
+                    "it may have " + MAX_LABELS + " labels",
+                    "Select by fewer labels"));
+        }
+        return labels;
     }
 
     private Optional<ComponentKey> component(LocatedValue at) {

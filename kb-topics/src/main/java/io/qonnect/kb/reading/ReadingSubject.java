@@ -15,14 +15,33 @@ import org.jspecify.annotations.Nullable;
  * @param selector labels that a cluster must have, where {@code region} and {@code tier} count as labels; empty = all
  *     clusters match; null = no selector is given
  * @param component key of the component; null = the reading is about clusters
+ * @param nodes labels of the nodes, in those clusters, for which the value holds; null = it holds for all nodes
  */
 public record ReadingSubject(
         @Nullable String cluster,
         @Nullable Map<String, String> selector,
-        @Nullable ComponentKey component) {
+        @Nullable ComponentKey component,
+        @Nullable Map<String, String> nodes) {
 
     public ReadingSubject {
         selector = selector == null ? null : Collections.unmodifiableMap(new TreeMap<>(selector));
+        nodes = nodes == null ? null : Collections.unmodifiableMap(new TreeMap<>(nodes));
+    }
+
+    /** Creates a subject that is not limited to some nodes. */
+    public ReadingSubject(
+            @Nullable String cluster, @Nullable Map<String, String> selector, @Nullable ComponentKey component) {
+        this(cluster, selector, component, null);
+    }
+
+    /** Returns this subject without its limit to some nodes. */
+    public ReadingSubject withAllNodes() {
+        return new ReadingSubject(cluster, selector, component);
+    }
+
+    /** Whether the published values apply to the cluster, and to at least one of its nodes if they name {@link #nodes}. */
+    public boolean reaches(ClusterProfile profile) {
+        return matches(profile) && (nodes == null || profile.pools().stream().anyMatch(pool -> pool.hasLabels(nodes)));
     }
 
     public static ReadingSubject cluster(String name) {

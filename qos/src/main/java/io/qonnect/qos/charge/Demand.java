@@ -4,6 +4,9 @@ import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.RankingAlgorithm;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.Resources;
+import io.qonnect.qos.pool.NodeNeeds;
+import io.qonnect.qos.pool.NodeNeedsReader;
+import io.qonnect.qos.pool.NodePoolView;
 
 /**
  * What a component asks of a cluster's nodes.
@@ -11,9 +14,15 @@ import io.qonnect.kb.cluster.Resources;
  * @param request what the component's pods request together
  * @param gpus how many GPUs the pods request together
  * @param wholeNode whether one whole node is charged instead of the request
+ * @param needs what decides on which nodes the pods can run
  */
-public record Demand(Resources request, double gpus, boolean wholeNode) {
+public record Demand(Resources request, double gpus, boolean wholeNode, NodeNeeds needs) {
     public static final Demand NODE = new Demand(Resources.ZERO, 0, true);
+
+    /** Creates the demand of pods that say nothing about nodes. */
+    public Demand(Resources request, double gpus, boolean wholeNode) {
+        this(request, gpus, wholeNode, NodeNeeds.NONE);
+    }
 
     /** Creates the demand of pods without GPUs. */
     public Demand(Resources request) {
@@ -22,17 +31,18 @@ public record Demand(Resources request, double gpus, boolean wholeNode) {
 
     /** Returns the demand of the pods that a component's manifests ask for. */
     public static Demand of(ComponentSpec component) {
-        return new Demand(component.totalRequest());
+        NodeNeedsReader manifests = new NodeNeedsReader(component);
+        return new Demand(component.totalRequest(), (double) manifests.gpus(), false, manifests.needs());
     }
 
     /** Returns the demand of the same component while an autoscaler runs other pods than the manifests ask for. */
     public Demand running(Resources pods) {
-        return new Demand(pods, request.pods() == 0 ? gpus : gpus * pods.pods() / request.pods(), wholeNode);
+        return new Demand(pods, gpus * Math.max(1, pods.pods()) / Math.max(1, request.pods()), wholeNode, needs);
     }
 
     /** Returns the demand by which an algorithm compares clusters: only {@code Proportional} knows the component's size. */
     public Demand comparedBy(RankingAlgorithm algorithm) {
-        return new Demand(request, gpus, algorithm != RankingAlgorithm.Proportional);
+        return new Demand(request, gpus, algorithm != RankingAlgorithm.Proportional, needs);
     }
 
     /** Whether the component has no pod, for example because an autoscaler has put it to sleep. */
@@ -40,8 +50,12 @@ public record Demand(Resources request, double gpus, boolean wholeNode) {
         return request.pods() == 0;
     }
 
-    /** Returns a cluster with the values of the nodes on which the pods can run. */
+    /** Returns a cluster with the values of the nodes on which the pods can run. Whole nodes are compared by the mean of the labels of all nodes, as in the QONNECT paper, unless a pool has a value from elsewhere. */
     public ClusterProfile viewOf(ClusterProfile cluster) {
-        return cluster;
+        boolean byLabels = wholeNode
+                && cluster.pools().stream()
+                        .flatMap(pool -> pool.facts().values().stream())
+                        .noneMatch(fact -> fact.isReading() || fact.isEstimate());
+        return byLabels ? cluster : NodePoolView.of(cluster, needs);
     }
 }

@@ -3,12 +3,13 @@ package io.qonnect.qos.charge;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.Metric;
 import io.qonnect.kb.cluster.Resources;
+import io.qonnect.qos.pool.NodePoolView;
 import java.util.Objects;
 
 /**
  * How much of a cluster's nodes a demand uses. A figure is NaN if it depends on a node size that is not known.
  *
- * @param share the larger of the demand's CPU share and memory share of one node, because the larger share limits how many such components fit on a node; above 1 if the demand needs several nodes
+ * @param share the largest of the demand's shares of one node's CPU, memory and GPUs, because that share limits how many such components fit on a node; above 1 if the demand needs several nodes
  * @param nodeCores the cores of one node
  * @param clusterShare the share of all the cluster's cores that the component requests
  */
@@ -29,8 +30,10 @@ record NodeUse(double share, double cores, double gibibytes, double gpus, double
             return new NodeUse(1, cpu / 1000, memory / GIBIBYTE, Math.min(1, demand.gpus()), cpu / 1000, clusterShare);
         }
         Resources used = request.cpuMillis() == 0 && request.memoryBytes() == 0 ? DEFAULT_REQUESTS : request;
+        double nodeGpus = demand.gpus() > 0 ? NodePoolView.gpusPerNode(cluster) : 0;
+        double gpuShare = nodeGpus > 0 ? demand.gpus() / nodeGpus : 0;
         return new NodeUse(
-                Math.max(used.cpuMillis() / cpu, used.memoryBytes() / memory),
+                Math.max(gpuShare, Math.max(used.cpuMillis() / cpu, used.memoryBytes() / memory)),
                 used.cpuMillis() / 1000.0,
                 used.memoryBytes() / GIBIBYTE,
                 demand.gpus(),

@@ -94,7 +94,7 @@ public final class AssessCore {
             restoredClusters.restoreRead(Json.read(value, Long.class));
             return;
         }
-        if (key.startsWith(ReadingStore.PREFIX)) {
+        if (ReadingStore.owns(key)) {
             readings.restore(key, value);
             return;
         }
@@ -312,8 +312,10 @@ public final class AssessCore {
     }
 
     private ClusterProfile profile(ClusterState state, long now) {
-        return meters.track(
-                ReadingMerger.of(ClusterProfileAssembler.of(state, settings, now), readings.all(), wallTime), wallTime);
+        ClusterProfile whole = meters.track(
+                ReadingMerger.of(ClusterProfileAssembler.of(state, settings, now), readings.ofClusters(), wallTime),
+                wallTime);
+        return NodePoolAssembler.of(whole, state, readings.ofNodes(), wallTime);
     }
 
     /**

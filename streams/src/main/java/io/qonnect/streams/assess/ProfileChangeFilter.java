@@ -5,6 +5,7 @@ import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.Fact;
 import io.qonnect.kb.cluster.FactState;
 import io.qonnect.kb.cluster.Metric;
+import io.qonnect.kb.cluster.NodePool;
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.cluster.ValueTrend;
 import java.time.Duration;
@@ -12,6 +13,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,7 +54,17 @@ final class ProfileChangeFilter {
         return !before.withoutVolatileFields().equals(now.withoutVolatileFields())
                 || !before.incarnation().equals(now.incarnation())
                 || facts(before.facts(), now.facts())
+                || pools(before.pools(), now.pools())
                 || capacity(before.capacity(), now.capacity());
+    }
+
+    private boolean pools(List<NodePool> before, List<NodePool> now) {
+        return before.size() != now.size()
+                || IntStream.range(0, now.size())
+                        .anyMatch(i -> !before.get(i)
+                                        .withFacts(Map.of())
+                                        .equals(now.get(i).withFacts(Map.of()))
+                                || facts(before.get(i).facts(), now.get(i).facts()));
     }
 
     /** Whether more of any resource is free than before. Even a tiny increase may be what a pending pod needs. */

@@ -39,7 +39,10 @@ import java.util.function.Predicate;
  */
 final class ReadingStore {
 
-    static final String PREFIX = "readings:";
+    private static final String PREFIX = "readings:";
+
+    /** Earlier releases would take a series for some nodes for one of the whole cluster, so such a series has a key that they ignore. */
+    private static final String NODES_PREFIX = "node-readings:";
 
     private static final String OFFSET = PREFIX + "offset";
     private static final Duration STORE_INTERVAL = Duration.ofSeconds(10);
@@ -61,6 +64,11 @@ final class ReadingStore {
     private long nextOffset;
     private long storedOffset;
     private Instant storedAt = Instant.EPOCH;
+
+    /** Whether a key of the state store belongs to this class. */
+    static boolean owns(String key) {
+        return key.startsWith(PREFIX) || key.startsWith(NODES_PREFIX);
+    }
 
     void restore(String key, byte[] value) throws UnreadableRecordException {
         if (key.equals(OFFSET)) {
@@ -122,7 +130,10 @@ final class ReadingStore {
         }
         existing.add(reading, record.arrival());
         if (cluster != null && !reading.intervals().isEmpty()) {
-            clearGlobalProblem(reading);
+            clearProblem(new ReadingSubject(null, Map.of(), null), reading);
+        }
+        if (reading.subject().nodes() != null && !reading.intervals().isEmpty()) {
+            clearProblem(reading.subject().withAllNodes(), reading);
         }
         nextChanges.put(key, Instant.EPOCH);
         dirtyKeys.add(key);
@@ -149,18 +160,14 @@ final class ReadingStore {
     }
 
     private static String key(ReadingSubject subject, Reading reading) {
-        return PREFIX
+        return (subject.nodes() == null ? PREFIX : NODES_PREFIX)
                 + Sha256.hex(Json.bytes(List.of(subject, reading.metric(), reading.source())))
                         .substring(0, 32);
     }
 
-    /**
-     * Clears the error that a source reported for all clusters, now that the source has delivered a value. A source
-     * that fails before its first value does not know yet which clusters it measures, and therefore reports the error
-     * for all clusters.
-     */
-    private void clearGlobalProblem(Reading reading) {
-        String key = key(new ReadingSubject(null, Map.of(), null), reading);
+    /** Clears the error that a source reported for a wider subject, now that the source has delivered a value. A source that fails before its first value does not know yet which clusters and nodes it measures, and therefore reports the error for all of them. */
+    private void clearProblem(ReadingSubject wider, Reading reading) {
+        String key = key(wider, reading);
         ReadingSeries ofAll = series.get(key);
         if (ofAll != null && ofAll.isEmpty()) {
             remove(key);
@@ -244,5 +251,15 @@ final class ReadingStore {
 
     Collection<ReadingSeries> all() {
         return series.values();
+    }
+
+    /** Returns the series that hold for all nodes of their clusters. */
+    Collection<ReadingSeries> ofClusters() {
+        return series.tailMap(PREFIX).values();
+    }
+
+    /** Returns the series that hold for some nodes only. */
+    Collection<ReadingSeries> ofNodes() {
+        return series.headMap(PREFIX).values();
     }
 }

@@ -1,5 +1,6 @@
 package io.qonnect.streams.assess;
 
+import io.qonnect.kb.cluster.GpuResources;
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.reader.SafeText;
 import io.qonnect.kb.record.Json;
@@ -14,6 +15,9 @@ import org.jspecify.annotations.Nullable;
 final class ReportReader {
     /** Upper limit for any resource of a node. It keeps sums over thousands of nodes far from overflow. */
     private static final long MAX_AMOUNT = 1L << 50;
+
+    /** The longest key, value and effect that Kubernetes allows, together. */
+    private static final int MAX_TAINT_LENGTH = 400;
 
     private ReportReader() {}
 
@@ -54,6 +58,12 @@ final class ReportReader {
             throw new UnreadableRecordException(
                     "allocatable or requested of node " + printable(node.name()) + " is missing or makes no sense",
                     null);
+        }
+        if (node.gpus() < 0
+                || node.gpus() > GpuResources.MAX
+                || node.taints().stream().anyMatch(taint -> taint.text().length() > MAX_TAINT_LENGTH)) {
+            throw new UnreadableRecordException(
+                    "the GPUs or taints of node " + printable(node.name()) + " make no sense", null);
         }
     }
 

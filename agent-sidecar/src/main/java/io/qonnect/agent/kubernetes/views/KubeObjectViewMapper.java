@@ -11,10 +11,16 @@ import io.qonnect.agent.observe.ReplicaSetView;
 import io.qonnect.agent.observe.WorkloadView;
 import io.qonnect.agent.operators.OperatorManagedKind;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
+import io.qonnect.kb.cluster.GpuResources;
+import io.qonnect.kb.cluster.NodeLabels;
+import io.qonnect.kb.cluster.NodeTaint;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** Converts Kubernetes objects to views with only the data that the agent needs. */
@@ -169,22 +175,32 @@ public final class KubeObjectViewMapper {
     }
 
     public static NodeView node(JsonNode node) {
-        boolean tainted = false;
+        Set<NodeTaint> taints = new TreeSet<>(Comparator.comparing(NodeTaint::text));
         for (JsonNode taint : node.path("spec").path("taints")) {
             String effect = taint.path("effect").asText();
-            tainted |= effect.equals("NoSchedule") || effect.equals("NoExecute");
+            if (effect.equals("NoSchedule") || effect.equals("NoExecute")) {
+                taints.add(new NodeTaint(
+                        taint.path("key").asText(), taint.path("value").asText(""), effect));
+            }
+        }
+        if (node.path("spec").path("unschedulable").asBoolean()) {
+            taints.add(NodeTaint.CORDONED);
         }
         Map<String, String> labels = new HashMap<>();
         node.path("metadata")
                 .path("labels")
                 .properties()
                 .forEach(l -> labels.put(l.getKey(), l.getValue().asText()));
+        JsonNode allocatable = node.path("status").path("allocatable");
         return new NodeView(
                 name(node),
                 hasCondition(node, "Ready", "True"),
-                !tainted && !node.path("spec").path("unschedulable").asBoolean(),
-                PodResourceCalculator.amounts(node.path("status").path("allocatable")),
-                labels);
+                taints.isEmpty(),
+                PodResourceCalculator.amounts(allocatable),
+                NodeLabels.normalise(
+                        labels, node.path("spec").path("providerID").asText()),
+                GpuResources.count(allocatable),
+                List.copyOf(taints));
     }
 
     private static String name(JsonNode object) {

@@ -60,6 +60,14 @@ public final class PublishReadingCommand extends BaseCommand {
     @Nullable
     Map<String, String> selector;
 
+    @Option(
+            names = "--nodes",
+            paramLabel = "LABEL=VALUE",
+            split = ",",
+            description = "Only the nodes with these labels, for a price or power.")
+    @Nullable
+    Map<String, String> nodes;
+
     @Option(names = "--all", description = "All clusters.")
     boolean all;
 
@@ -157,6 +165,7 @@ public final class PublishReadingCommand extends BaseCommand {
         if (all || selector != null) {
             record.putPOJO("selector", selector == null ? Map.of() : selector);
         }
+        Optional.ofNullable(nodes).ifPresent(labels -> record.putPOJO("nodes", labels));
         if (withdraw) {
             return record.put("withdrawn", true);
         }

@@ -146,17 +146,7 @@ final class SimulatedNodes {
     }
 
     private void add(NodeReport node, Resources more) {
-        nodes.put(
-                node.name(),
-                new NodeReport(
-                        node.name(),
-                        true,
-                        node.ready(),
-                        node.schedulable(),
-                        node.allocatable(),
-                        node.requested().plus(more),
-                        node.labels(),
-                        node.readings()));
+        nodes.put(node.name(), node.withRequested(node.requested().plus(more)));
         changed.add(node.name());
     }
 

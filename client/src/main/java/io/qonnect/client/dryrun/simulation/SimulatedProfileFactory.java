@@ -43,7 +43,8 @@ final class SimulatedProfileFactory {
                         previousCapacity.largestNodeFree(),
                         growth),
                 original.incarnation(),
-                original.sequence());
+                original.sequence(),
+                original.pools());
     }
 
     static ClusterProfile silent(ClusterProfile profile) {
@@ -74,6 +75,7 @@ final class SimulatedProfileFactory {
                 original.facts(),
                 capacity,
                 original.incarnation(),
-                original.sequence());
+                original.sequence(),
+                original.pools());
     }
 }

@@ -1,0 +1,98 @@
+package io.qonnect.streams.assess;
+
+import io.qonnect.kb.cluster.ClusterProfile;
+import io.qonnect.kb.cluster.Fact;
+import io.qonnect.kb.cluster.NodePool;
+import io.qonnect.kb.cluster.reading.FactConverter;
+import io.qonnect.qos.pool.NodeNeeds;
+import io.qonnect.qos.pool.NodePoolView;
+import io.qonnect.qos.pool.PoolMix;
+import io.qonnect.qos.reading.ReadingSeries;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * Adds the readings that name some nodes to the {@link NodePool}s of these nodes.
+ *
+ * <p>As for clusters, a reading overrides a label, and a fresh reading wins over a stale one. Next, the reading that names more node labels wins, so a reading for the whole cluster holds for the pools that have none of their own.
+ */
+final class NodePoolReadingMerger {
+    private record Match(ReadingSeries series, Map<String, String> nodes, Fact fact) {}
+
+    private static final Comparator<Match> BEST_FIRST = Comparator.comparing((Match match) -> match.fact.state())
+            .thenComparing(match -> -match.nodes.size())
+            .thenComparing(match -> -match.series.subject().specificity())
+            .thenComparing(match -> match.series.source());
+
+    private NodePoolReadingMerger() {}
+
+    /**
+     * Returns the pools with their readings, and with their prices in the cluster's currency.
+     *
+     * @param cluster the profile with the readings that hold for all nodes
+     * @param series the series for some nodes of this cluster
+     */
+    static List<NodePool> merge(ClusterProfile cluster, List<NodePool> pools, List<ReadingSeries> series, Instant now) {
+        List<Match> matches = series.stream()
+                .map(one -> new Match(
+                        one,
+                        Objects.requireNonNull(one.subject().nodes()),
+                        FactConverter.ifPossible(one.metric(), one.fact(now))))
+                .filter(match -> pools.stream().anyMatch(pool -> pool.hasLabels(match.nodes)))
+                .sorted(BEST_FIRST)
+                .toList();
+        Set<String> readByPool =
+                matches.stream().map(match -> match.series.metric()).collect(Collectors.toSet());
+        return pools.stream()
+                .map(pool -> pool.withFacts(facts(cluster, pool, matches, readByPool)))
+                .toList();
+    }
+
+    /** Returns the cluster with the values of the pools by which an ordinary pod is priced, for the metrics of which pools have readings. Constraints and listings use these values. */
+    static ClusterProfile withOrdinaryValues(ClusterProfile cluster) {
+        Map<String, Fact> facts = new TreeMap<>(cluster.facts());
+        PoolMix ordinary = PoolMix.of(cluster, NodeNeeds.NONE).orElseGet(() -> new PoolMix(cluster.pools(), true));
+        for (String metric : NodePool.METRICS) {
+            if (NodePoolView.isByPool(cluster, metric)
+                    && ordinary.pools().stream()
+                            .map(pool -> pool.facts().get(metric))
+                            .anyMatch(fact -> fact != null && fact.isReading())) {
+                ordinary.fact(metric).ifPresent(fact -> facts.put(metric, fact));
+            }
+        }
+        return cluster.withFacts(facts);
+    }
+
+    private static Map<String, Fact> facts(
+            ClusterProfile cluster, NodePool pool, List<Match> bestFirst, Set<String> readByPool) {
+        Map<String, Fact> readings = new HashMap<>();
+        bestFirst.stream()
+                .filter(match -> pool.hasLabels(match.nodes))
+                .forEach(match -> readings.putIfAbsent(match.series.metric(), match.fact));
+        // the cluster's other values are needed for their exchange rates
+        Map<String, Fact> facts = new TreeMap<>(cluster.facts());
+        facts.keySet().removeAll(NodePool.METRICS);
+        pool.facts().forEach((metric, fact) -> facts.put(metric, FactConverter.ifPossible(metric, fact)));
+        for (String metric : NodePool.METRICS) {
+            Fact ofAll = cluster.fact(metric);
+            Fact own = readings.get(metric);
+            if (ofAll.isReading()
+                    && ofAll.value() != null
+                    && (own == null || ofAll.state().compareTo(own.state()) < 0)) {
+                facts.compute(metric, (id, label) -> readByPool.contains(id) ? ofAll : null);
+            } else if (own != null) {
+                facts.merge(metric, own, (label, reading) -> reading.value() == null ? label : reading);
+            }
+        }
+        FactConverter.convert(facts);
+        facts.keySet().retainAll(NodePool.METRICS);
+        return facts;
+    }
+}
