@@ -1,5 +1,6 @@
 package io.qonnect.it.real;
 
+import io.qonnect.it.operations.Gauges;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.client.kafka.TopicFollower;

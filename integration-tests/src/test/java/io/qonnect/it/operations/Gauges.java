@@ -1,4 +1,4 @@
-package io.qonnect.it.real;
+package io.qonnect.it.operations;
 
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
@@ -13,13 +13,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /** Values that a test sets and a Prometheus scrapes. */
-final class Gauges implements AutoCloseable {
+public final class Gauges implements AutoCloseable {
 
     private final HttpServer server;
     private final Map<String, Double> values = new ConcurrentHashMap<>();
     private volatile CompletableFuture<Instant> nextScrape = new CompletableFuture<>();
 
-    Gauges() throws IOException {
+    public Gauges() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/metrics", exchange -> {
             CompletableFuture<Instant> scrape = nextScrape;
@@ -36,16 +36,18 @@ final class Gauges implements AutoCloseable {
         server.start();
     }
 
-    String address() {
+    public String address() {
         return "127.0.0.1:" + server.getAddress().getPort();
     }
 
-    void set(String name, String cluster, double value) {
-        values.put("%s{cluster=\"%s\"}".formatted(name, cluster), value);
-    }
+    public void set(String name, String cluster, double value) {
+        set(name, cluster, "", value); }
+
+/** Sets a series that has more labels, such as {@code zone="package"}. */
+void set(String name, String cluster, String labels, double value) { values.put("%s{cluster=\"%s\",%s}".formatted(name, cluster, labels), value); }
 
     /** Waits for the next scrape, and returns its time. */
-    Instant awaitScrape() {
+    public Instant awaitScrape() {
         nextScrape = new CompletableFuture<>();
         return nextScrape.orTimeout(1, TimeUnit.MINUTES).join();
     }
