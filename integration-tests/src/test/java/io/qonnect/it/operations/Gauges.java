@@ -41,10 +41,13 @@ public final class Gauges implements AutoCloseable {
     }
 
     public void set(String name, String cluster, double value) {
-        set(name, cluster, "", value); }
+        set(name, cluster, "", value);
+    }
 
-/** Sets a series that has more labels, such as {@code zone="package"}. */
-void set(String name, String cluster, String labels, double value) { values.put("%s{cluster=\"%s\",%s}".formatted(name, cluster, labels), value); }
+    /** Sets a series that has more labels, such as {@code zone="package"}. */
+    void set(String name, String cluster, String labels, double value) {
+        values.put("%s{cluster=\"%s\",%s}".formatted(name, cluster, labels), value);
+    }
 
     /** Waits for the next scrape, and returns its time. */
     public Instant awaitScrape() {

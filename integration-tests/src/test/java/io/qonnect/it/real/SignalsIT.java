@@ -1,11 +1,11 @@
 package io.qonnect.it.real;
 
-import io.qonnect.it.operations.Gauges;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.client.kafka.TopicFollower;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.connections.kafka.KafkaConnectionSettings;
+import io.qonnect.it.operations.Gauges;
 import io.qonnect.it.operations.Operator;
 import io.qonnect.it.operations.Prometheus;
 import io.qonnect.kb.event.Event;

@@ -132,7 +132,9 @@ public final class ChargeCalculator {
         Fact tariff = cluster.fact(Metric.ENERGY_PRICE);
         ChargeFormula electricity = power().statedOrAssumed(cluster, use)
                 .times(Metric.ENERGY_PRICE, tariff, WATTS_PER_KILOWATT, PriceUnitParser.currency(tariff.unit()) + "/h");
-        if (!NodePriceModel.isStated(cluster) && (!anyNodePrice || Billing.of(cluster) == Billing.Owned)) {
+        boolean needsNoPrice =
+                Billing.of(cluster) == Billing.Owned && !cluster.facts().containsKey(Metric.COST.id());
+        if (!NodePriceModel.isStated(cluster) && (!anyNodePrice || needsNoPrice)) {
             return electricity;
         }
         ChargeFormula nodes = NodePriceModel.price(cluster, use);

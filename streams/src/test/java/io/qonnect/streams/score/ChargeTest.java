@@ -75,6 +75,14 @@ class ChargeTest {
     }
 
     @Test
+    void ownedNodesWhosePriceSourceFailsAreUnknown() {
+        world.cluster("a", "cost.node: 0.4 EUR/h");
+        world.billedCluster("b", "owned", "");
+        run(COST, TARIFF, "{cluster: b, metric: cost.node, problem: no answer, source: bill}");
+        assertThat(world.term("b").state()).isEqualTo(FactState.Unknown);
+    }
+
+    @Test
     void declaringRentScoresAgain() {
         world.cluster("a", "cost.node: 0.4 EUR/h, power.node: 200 W");
         run(COST, TARIFF);
