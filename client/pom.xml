@@ -19,7 +19,6 @@
       <exclusion><groupId>io.prometheus</groupId><artifactId>*</artifactId></exclusion>
     </exclusions></dependency>
     <dependency><groupId>io.qonnect</groupId><artifactId>planner</artifactId></dependency>
-    <dependency><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-csv</artifactId></dependency>
     <dependency><groupId>io.github.java-diff-utils</groupId><artifactId>java-diff-utils</artifactId></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId></dependency>
     <dependency><groupId>io.qonnect</groupId><artifactId>kb-topics</artifactId><type>test-jar</type><scope>test</scope></dependency>

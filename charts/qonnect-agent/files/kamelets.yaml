@@ -68,7 +68,7 @@ metadata:
 spec:
   definition:
     title: "QONNECT: a calendar from a CSV file"
-    description: Emits the rows of a file with the columns time,value or time,zone,value. Each value holds until the next row of its zone.
+    description: Emits the rows of a file with the columns time,value or time,zone,value. Each value holds until the next row of its zone. QONNECT's process signals also reads every file that backtest reads.
     type: object
     required: [source, file, metric]
     properties:
@@ -88,6 +88,11 @@ spec:
         title: Unit
         description: The unit of the values, such as EUR/MWh.
         type: string
+      kind:
+        title: Kind of carbon intensity
+        description: What the values of carbon.intensity count.
+        type: string
+        enum: [life-cycle, direct, marginal]
       zone:
         title: Zone
         description: Takes only the rows of this zone.
@@ -100,6 +105,24 @@ spec:
         title: Time zone
         description: The time zone of times without an offset, such as Europe/Berlin.
         type: string
+      column:
+        title: Column of values
+        description: The column of values, if the file has several that are not zones. Only in QONNECT's process signals.
+        type: string
+      zoneColumn:
+        title: Column of zones
+        description: The column of zones, if it is not detected. Only in QONNECT's process signals.
+        type: string
+      where:
+        title: Rows
+        description: "Takes only the rows with these values, such as LMP_TYPE=LMP,MARKET=DAM. Only in QONNECT's process signals."
+        type: string
+        pattern: "[^=,]+=[^,]*(,[^=,]+=[^,]*)*"
+      medianOf:
+        title: Median of
+        description: Replaces a zone's rows in each period, such as 1h or 1d, by their median. Only in QONNECT's process signals.
+        type: string
+        pattern: "[1-9][0-9]{0,2}[smh]|[1-7]d"
       cluster:
         title: Cluster
         description: The cluster that the values are about.
@@ -147,7 +170,10 @@ spec:
                 // When clocks go back, an hour comes twice.
                 (previous != null && time.toEpochSecond() <= previous ? time.withLaterOffsetAtOverlap() : time).toEpochSecond()
               }
-              [metric: settings.metric, unit: settings.unit, poll: {
+              // Camel K has none of QONNECT's classes. There, this reads the plain columns.
+              def readPlain = {
+                def unknown = ['column', 'zoneColumn', 'where', 'medianOf'].find { settings[it] }
+                if (unknown) tools.fail("The setting $unknown works only in QONNECT's process signals.")
                 def lines = tools.read(settings.file).readLines()
                 // Spreadsheets that write a decimal comma separate by semicolons or tabs.
                 def separator = [';', '\t'].find { lines[0]?.contains(it) } ?: ','
@@ -174,10 +200,15 @@ spec:
                   }
                 }
                 if (!zones) tools.fail("${settings.file} has no rows${settings.zone ? ' of the zone ' + settings.zone : ''}.")
+                zones.collectEntries { zone, points -> [zone, tools.intervals(points)] }
+              }
+              def loader = camelContext.registry.lookupByName('qonnectCsvLoader')
+              [metric: settings.metric, unit: settings.unit, poll: {
+                def zones = loader ? loader.load(settings.source, settings.file, settings) : readPlain()
                 if (tools.subject() && zones.size() > 1) tools.fail("${settings.file} has ${zones.size()} zones. Choose one with zone, or set zoneLabel.")
-                zones.collect { zone, points ->
+                zones.collect { zone, intervals ->
                   if (!tools.subject() && !zone) tools.fail("${settings.file} has rows without a zone. Set cluster or selector.")
-                  (tools.subject() ?: settings.zoneLabel ? [selector: [(settings.zoneLabel): zone]] : [cluster: zone]) + [values: tools.intervals(points)]
+                  (tools.subject() ?: settings.zoneLabel ? [selector: [(settings.zoneLabel): zone]] : [cluster: zone]) + [values: intervals]
                 }
               }]
             }

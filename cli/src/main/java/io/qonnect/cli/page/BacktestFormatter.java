@@ -3,6 +3,7 @@ package io.qonnect.cli.page;
 import io.qonnect.cli.render.Sparkline;
 import io.qonnect.cli.render.Table;
 import io.qonnect.client.backtest.Backtest;
+import io.qonnect.client.backtest.YearlyResult;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.text.EstimateFormat;
 import java.time.Duration;
@@ -24,7 +25,11 @@ public final class BacktestFormatter {
                 + DisplayFormatter.count(result.zones().size(), "zone") + ", "
                 + result.from() + " to " + result.until() + "; a move takes "
                 + DisplayFormatter.span(Duration.ofSeconds(result.moveSeconds())) + ".\n\n"
-                + plans(result) + "\n" + verdict(result) + "\n\n" + chart(backtest);
+                + plans(result) + "\n" + verdict(result) + "\n\n"
+                + (result.perYear() == null
+                        ? ""
+                        : year(result.perYear(), DisplayFormatter.plain(result.bestFixedZone())) + "\n")
+                + chart(backtest);
     }
 
     private static String plans(Backtest.Result result) {
@@ -61,6 +66,50 @@ public final class BacktestFormatter {
                 ? "No move pays: one zone is the best plan."
                 : "The rules save " + amount + " against the best fixed zone: " + EstimateFormat.percent(share)
                         + " of what the optimum saves.";
+    }
+
+    private static String year(YearlyResult year, String home) {
+        Table table = new Table(List.of("PER YEAR", year.unit(), "MEANING"))
+                .row(List.of("worstZone", EstimateFormat.rounded(year.worstZone()), "always in the worst zone"))
+                .row(List.of(
+                        "averageZone",
+                        EstimateFormat.rounded(year.averageZone()),
+                        "always in one zone, chosen by chance"))
+                .row(List.of("bestFixed", EstimateFormat.rounded(year.bestFixed()), "always in " + home))
+                .row(List.of("rules", EstimateFormat.rounded(year.rules()), "the rules of QONNECT"));
+        Double watts = year.watts();
+        return table.text() + "\nFor " + EstimateFormat.rounded(year.cores()) + (year.cores() == 1 ? " core" : " cores")
+                + (watts == null ? "" : " and " + EstimateFormat.rounded(watts) + " W")
+                + ", choosing the best zone saves " + EstimateFormat.rounded(year.savedByChoosing()) + " " + year.unit()
+                + " a year against the average zone. Following "
+                + (year.savedByFollowing() < 0 ? "loses " : "saves another ")
+                + EstimateFormat.rounded(Math.abs(year.savedByFollowing())) + " " + year.unit() + ".\n"
+                + traffic(year, home);
+    }
+
+    private static String traffic(YearlyResult year, String home) {
+        YearlyResult.Traffic traffic = year.traffic();
+        if (traffic == null) {
+            return "";
+        }
+        String price = "At " + EstimateFormat.rounded(traffic.pricePerGigabyte()) + " " + traffic.currency() + "/GB, ";
+        Double breakEven = traffic.breakEvenBytesPerSecond();
+        return (traffic.bytesPerSecond() == 0
+                        ? ""
+                        : price + rate(traffic.bytesPerSecond()) + " to and from " + home + " cost "
+                                + EstimateFormat.rounded(traffic.cost()) + " " + traffic.currency() + " a year"
+                                + (traffic.currency().equals(year.unit())
+                                        ? ", which the rules weigh and pay.\n"
+                                        : ", which the rules do not weigh.\n"))
+                + (breakEven == null
+                        ? ""
+                        : price + "these moves stop paying at " + rate(breakEven) + " to and from " + home + ".\n");
+    }
+
+    private static String rate(double bytesPerSecond) {
+        return bytesPerSecond < 1e6
+                ? EstimateFormat.rounded(bytesPerSecond / 1e3) + " kB/s"
+                : EstimateFormat.rounded(bytesPerSecond / 1e6) + " MB/s";
     }
 
     private static String chart(Backtest backtest) {

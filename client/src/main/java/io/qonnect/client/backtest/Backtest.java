@@ -1,10 +1,11 @@
 package io.qonnect.client.backtest;
 
 import io.qonnect.client.RequestFailed;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -23,12 +24,14 @@ public final class Backtest {
     /**
      * The figures of a backtest. All means are in the unit of the series and include the cost of moves.
      *
-     * @param mean what the component paid on average under the placement rules
+     * @param stepSeconds the length that most steps have
+     * @param mean what the component paid on average under the placement rules, with the price of its traffic
      * @param moves how often the rules moved the component
      * @param bestFixed the mean for staying in the zone that was best over the whole time
      * @param optimum the mean of the best possible plan, which knows the whole series in advance
      * @param shareOfSaving the saving of the rules divided by the saving of the optimum, both measured against
      *     {@code bestFixed}; negative = a loss, null = no plan beats the best fixed zone
+     * @param perYear null = no workload was given
      */
     public record Result(
             String metric,
@@ -44,7 +47,8 @@ public final class Backtest {
             double optimum,
             int optimumMoves,
             @Nullable Double shareOfSaving,
-            List<Zone> zones) {}
+            List<Zone> zones,
+            @Nullable YearlyResult perYear) {}
 
     /**
      * A zone of the series.
@@ -59,66 +63,75 @@ public final class Backtest {
      *
      * @throws RequestFailed when the metric cannot have one of the values, such as a negative carbon intensity
      */
-    public static Backtest run(String metric, String unit, Duration moveTime, MetricSeries series) {
-        List<Instant> times =
-                IntStream.range(0, series.steps()).mapToObj(series::time).toList();
-        int[] plan;
-        try {
-            plan = BacktestPlacementSimulator.run(metric, unit, moveTime, series.zones(), times, series.values());
-        } catch (IllegalArgumentException refused) {
-            throw RequestFailed.refused(String.valueOf(refused.getMessage()));
-        }
-        return new Backtest(metric, unit, moveTime, series, plan);
+    public static Backtest run(BacktestSettings settings, MetricSeries series) {
+        return new Backtest(settings, series, charged -> BacktestPlacementSimulator.run(settings, charged));
     }
 
-    Backtest(String metric, String unit, Duration moveTime, MetricSeries series, int[] plan) {
+    /**
+     * Compares a plan with the best fixed zone and the optimum.
+     *
+     * @param rules makes the plan from the series, in which traffic has raised the values away from the best fixed zone
+     */
+    Backtest(BacktestSettings settings, MetricSeries series, Function<MetricSeries, int[]> rules) {
         this.series = series;
-        this.plan = plan;
-        this.costs = new ZoneScheduleCostCalculator(series, moveTime);
-        this.bestFixed = costs.fixed(costs.bestFixedZone());
+        ZoneScheduleCostCalculator plain = new ZoneScheduleCostCalculator(series, settings.moveTime());
+        int home = plain.bestFixedZone();
+        Optional<WorkloadCharger> charger = Optional.ofNullable(settings.workload())
+                .map(workload -> new WorkloadCharger(workload, settings.metric(), settings.unit()));
+        MetricSeries charged =
+                series.withSurcharge(charger.map(WorkloadCharger::surcharge).orElse(0.0), home);
+        this.costs = new ZoneScheduleCostCalculator(charged, settings.moveTime());
+        this.plan = rules.apply(charged);
+        this.bestFixed = costs.fixed(home);
         int[] optimum = costs.optimum();
-        double possible = costs.mean(bestFixed) - costs.mean(optimum);
+        double mean = costs.mean(plan);
+        double fixed = costs.mean(bestFixed);
+        double least = costs.mean(optimum);
+        List<Zone> zones = IntStream.range(0, series.zones().size())
+                .mapToObj(zone -> new Zone(
+                        series.zones().get(zone), plain.mean(plain.fixed(zone)), plain.shareOfTime(plan, zone)))
+                .toList();
         this.result = new Result(
-                metric,
-                unit,
-                series.time(0),
-                series.time(series.steps()),
-                series.step().toSeconds(),
-                moveTime.toSeconds(),
-                costs.mean(plan),
+                settings.metric(),
+                settings.unit(),
+                series.step(0).from(),
+                series.step(series.steps() - 1).until(),
+                series.usualStep().toSeconds(),
+                settings.moveTime().toSeconds(),
+                mean,
                 ZoneScheduleCostCalculator.moves(plan),
-                costs.mean(bestFixed),
-                series.zones().get(bestFixed[0]),
-                costs.mean(optimum),
+                fixed,
+                series.zones().get(home),
+                least,
                 ZoneScheduleCostCalculator.moves(optimum),
-                possible > ZoneScheduleCostCalculator.ROUNDING
-                        ? (costs.mean(bestFixed) - costs.mean(plan)) / possible
-                        : null,
-                IntStream.range(0, series.zones().size()).mapToObj(this::zone).toList());
-    }
-
-    private Zone zone(int zone) {
-        double share = Arrays.stream(presence(zone)).average().orElse(0);
-        return new Zone(series.zones().get(zone), costs.mean(costs.fixed(zone)), share);
+                fixed - least > ZoneScheduleCostCalculator.ROUNDING ? (fixed - mean) / (fixed - least) : null,
+                zones,
+                charger.map(yearly -> yearly.perYear(
+                                mean,
+                                fixed,
+                                least,
+                                zones.stream().map(Zone::mean).toList(),
+                                1 - zones.get(home).shareOfTime()))
+                        .orElse(null));
     }
 
     public Result result() {
         return result;
     }
 
-    /** Returns a value for each step: 1 if the component ran in the zone, else 0. */
+    /** Returns, for times at equal distances, 1 if the component ran in the zone, else 0. */
     public double[] presence(int zone) {
-        return Arrays.stream(plan).mapToDouble(place -> place == zone ? 1 : 0).toArray();
+        return series.evenlySpaced(
+                Arrays.stream(plan).mapToDouble(place -> place == zone ? 1 : 0).toArray());
     }
 
     /**
-     * Returns, for each time step, how much the simulated placements have saved up to that step, compared with staying
-     * in the best single zone. For example, savings of 2, -1 and 3 give {@code [2, 1, 4]}.
+     * Returns, for times at equal distances, how much the simulated placements have saved up to then, compared with staying in the best single zone. For example, savings of 2, -1 and 3 give {@code [2, 1, 4]}.
      */
     public double[] savedSoFar() {
         double[] saved = new double[plan.length];
         Arrays.setAll(saved, step -> costs.cost(bestFixed, step) - costs.cost(plan, step));
         Arrays.parallelPrefix(saved, Double::sum);
-        return saved;
+        return series.evenlySpaced(saved);
     }
 }

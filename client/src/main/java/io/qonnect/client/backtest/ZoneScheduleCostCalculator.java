@@ -6,7 +6,7 @@ import java.util.stream.IntStream;
 
 /**
  * Calculates what it costs to run one component according to a plan, which is an array with a zone index for each time
- * step. A step costs the metric value, such as the price, of its zone.
+ * step. A step costs the metric value, such as the price, of its zone, times its length in usual steps.
  *
  * <p>A move costs extra, because the component keeps running in the old zone until the move ends. A negative value in
  * the old zone counts as 0, so that moving cannot earn money. The first placement has no extra cost.
@@ -16,24 +16,40 @@ final class ZoneScheduleCostCalculator {
     static final double ROUNDING = 1e-9;
 
     private final MetricSeries series;
+    private final double[] weights;
+    private final double totalWeight;
     private final double stepsPerMove;
 
     ZoneScheduleCostCalculator(MetricSeries series, Duration moveTime) {
         this.series = series;
-        this.stepsPerMove = (double) moveTime.toMillis() / series.step().toMillis();
+        double usual = (double) series.usualStep().toMillis();
+        this.weights = IntStream.range(0, series.steps())
+                .mapToDouble(step -> series.step(step).length().toMillis() / usual)
+                .toArray();
+        this.totalWeight = Arrays.stream(weights).sum();
+        this.stepsPerMove = moveTime.toMillis() / usual;
     }
 
     /** Returns the cost of one step of a plan. If the zone changes at that step, the cost of the move is included. */
     double cost(int[] plan, int step) {
         boolean moves = step > 0 && plan[step] != plan[step - 1];
-        return series.value(step, plan[step]) + (moves ? moveCost(step, plan[step - 1]) : 0);
+        return series.value(step, plan[step]) * weights[step] + (moves ? moveCost(step, plan[step - 1]) : 0);
     }
 
     double mean(int[] plan) {
         return IntStream.range(0, plan.length)
                         .mapToDouble(step -> cost(plan, step))
                         .sum()
-                / plan.length;
+                / totalWeight;
+    }
+
+    /** Returns the part of the time for which a plan keeps the component in a zone. */
+    double shareOfTime(int[] plan, int zone) {
+        return IntStream.range(0, plan.length)
+                        .filter(step -> plan[step] == zone)
+                        .mapToDouble(step -> weights[step])
+                        .sum()
+                / totalWeight;
     }
 
     static int moves(int[] plan) {
@@ -70,7 +86,7 @@ final class ZoneScheduleCostCalculator {
             int other = indexOfMinimum(leaving);
             for (int zone = 0; zone < zones; zone++) {
                 predecessor[step][zone] = cost[zone] <= leaving[other] + ROUNDING ? zone : other;
-                cost[zone] = Math.min(cost[zone], leaving[other]) + series.value(step, zone);
+                cost[zone] = Math.min(cost[zone], leaving[other]) + series.value(step, zone) * weights[step];
             }
         }
         int[] plan = new int[series.steps()];

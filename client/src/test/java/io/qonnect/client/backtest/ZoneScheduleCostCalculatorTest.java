@@ -14,6 +14,8 @@ import org.junit.jupiter.api.Test;
 class ZoneScheduleCostCalculatorTest {
     private static final Duration HOUR = Duration.ofHours(1);
     private static final Duration HALF = Duration.ofMinutes(30);
+    private static final BacktestSettings PRICES = new BacktestSettings("energy.price", "EUR/MWh", HALF, true, null);
+    private static final Instant START = Instant.parse("2025-03-01T00:00:00Z");
 
     @Test
     void oldCopyRunsOnAtTheValueOfTheStepInWhichTheMoveBegins() {
@@ -68,8 +70,7 @@ class ZoneScheduleCostCalculatorTest {
     @Test
     void comparesAPlanWithTheBestFixedZoneAndTheOptimum() {
         MetricSeries series = series(HOUR, new double[][] {{10, 90}, {10, 90}, {80, 20}, {80, 20}, {60, 20}});
-        Backtest.Result late =
-                new Backtest("energy.price", "EUR/MWh", HALF, series, new int[] {0, 0, 0, 1, 1}).result();
+        Backtest.Result late = new Backtest(PRICES, series, charged -> new int[] {0, 0, 0, 1, 1}).result();
         assertThat(late.bestFixed()).isEqualTo(48);
         assertThat(late.bestFixedZone()).isEqualTo("a");
         assertThat(late.optimum()).isEqualTo(24);
@@ -81,15 +82,33 @@ class ZoneScheduleCostCalculatorTest {
     }
 
     @Test
+    void weighsAStepByItsLengthAndAGapNotAtAll() {
+        List<MetricSeries.Step> steps = List.of(
+                new MetricSeries.Step(START, START.plus(Duration.ofHours(3))),
+                new MetricSeries.Step(START.plus(Duration.ofHours(9)), START.plus(Duration.ofHours(10))));
+        Backtest backtest = new Backtest(
+                PRICES, new MetricSeries(List.of("a", "b"), steps, new double[][] {{10, 40}, {80, 20}}), charged ->
+                        new int[] {0, 1});
+        assertThat(backtest.result().bestFixed()).isEqualTo((3 * 10 + 80) / 4.0);
+        assertThat(backtest.result().mean()).isEqualTo((3 * 10 + 20 + 80 / 2.0) / 4);
+        assertThat(backtest.result().zones().get(0).shareOfTime()).isEqualTo(0.75);
+        assertThat(Arrays.stream(backtest.presence(0)).average()).hasValue(0.75);
+    }
+
+    @Test
     void hasNoShareWhenNothingCanBeSaved() {
         MetricSeries series = series(HOUR, new double[][] {{1, 2}, {1, 2}});
-        assertThat(new Backtest("energy.price", "EUR/MWh", HALF, series, new int[2])
-                        .result()
-                        .shareOfSaving())
+        assertThat(new Backtest(PRICES, series, charged -> new int[2]).result().shareOfSaving())
                 .isNull();
     }
 
     private static MetricSeries series(Duration step, double[][] values) {
-        return new MetricSeries(List.of("a", "b"), Instant.parse("2025-03-01T00:00:00Z"), step, values);
+        return new MetricSeries(
+                List.of("a", "b"),
+                IntStream.range(0, values.length)
+                        .mapToObj(i -> new MetricSeries.Step(
+                                START.plus(step.multipliedBy(i)), START.plus(step.multipliedBy(i + 1L))))
+                        .toList(),
+                values);
     }
 }

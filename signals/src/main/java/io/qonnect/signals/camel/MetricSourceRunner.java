@@ -33,6 +33,7 @@ public final class MetricSourceRunner implements AutoCloseable {
         // a short shutdown timeout is safe, because an interrupted poll is repeated after the next start
         routes.camel.getShutdownStrategy().setTimeout(2);
         routes.camel.getRegistry().bind("scripts", new GroovyScriptCache());
+        routes.camel.getRegistry().bind(CsvCalendarLoader.BEAN, new CsvCalendarLoader());
         KameletComponent kamelets = routes.camel.getComponent("kamelet", KameletComponent.class);
         Map<String, Properties> properties = new HashMap<>();
         kamelets.setRouteProperties(properties);

@@ -6,28 +6,24 @@ import io.qonnect.cli.console.ExitCode;
 import io.qonnect.cli.page.BacktestFormatter;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.backtest.Backtest;
+import io.qonnect.client.backtest.BacktestSettings;
+import io.qonnect.client.backtest.BacktestWorkload;
 import io.qonnect.client.backtest.MetricSeries;
-import io.qonnect.client.backtest.csv.CsvSeriesReader;
-import io.qonnect.client.backtest.csv.InvalidSeriesException;
+import io.qonnect.client.backtest.MetricSeriesAssembler;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.kb.cluster.Metric;
 import io.qonnect.kb.quantity.Amount;
 import io.qonnect.kb.quantity.ParsedQuantity;
 import io.qonnect.kb.reader.SafeText;
 import io.qonnect.kb.reading.LenientMetricValueParser;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
-import java.nio.file.Path;
-import java.time.DateTimeException;
+import io.qonnect.kb.series.ZoneCalendar;
 import java.time.Duration;
-import java.time.ZoneId;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Collection;
 import java.util.Optional;
+import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 @Command(
@@ -41,10 +37,10 @@ import picocli.CommandLine.Option;
             "",
             "Examples:",
             "  qonnect backtest -f prices.csv --metric energy.price --unit EUR/MWh",
-            "  qonnect backtest -f co2.csv --metric carbon --unit g/kWh --move-time 30m"
+            "  qonnect backtest -f de.csv -f fr.csv --metric carbon --unit g/kWh --cores 16",
+            "  qonnect backtest -f spot.csv --metric cost.node --unit USD/h --cores 16 --node-cores 4 --traffic 50kB/s"
         })
 public final class BacktestCommand extends BaseCommand {
-    private static final int MAX_MEBIBYTES = 32;
 
     enum Output {
         text,
@@ -52,13 +48,8 @@ public final class BacktestCommand extends BaseCommand {
         yaml
     }
 
-    @Option(
-            names = {"-f", "--filename"},
-            required = true,
-            paramLabel = "FILE",
-            description =
-                    "CSV with the columns time, zone and value, or with a time and a column for each zone; - is standard input.")
-    Path file = Path.of("-");
+    @Mixin
+    SeriesFileOptions files = new SeriesFileOptions();
 
     @Option(
             names = "--metric",
@@ -82,21 +73,16 @@ public final class BacktestCommand extends BaseCommand {
     String moveTime = "5m";
 
     @Option(
-            names = "--time-zone",
-            paramLabel = "ZONE",
-            description = "The zone of times without an offset, such as Europe/Berlin; default UTC.")
+            names = "--announced",
+            arity = "1",
+            paramLabel = "true|false",
+            description =
+                    "Whether the rules know values 12 hours ahead; default true for prices, except node prices at uneven times.")
     @Nullable
-    String timeZone;
+    Boolean announced;
 
-    @Option(names = "--zones", split = ",", paramLabel = "ZONE", description = "Only these zones of the file.")
-    List<String> zones = new ArrayList<>();
-
-    @Option(
-            names = "--column",
-            paramLabel = "NAME",
-            description = "The column of values, if a file with a column of zones has several.")
-    @Nullable
-    String column;
+    @Mixin
+    WorkloadOptions workload = new WorkloadOptions();
 
     @Option(
             names = {"-o", "--output"},
@@ -108,7 +94,16 @@ public final class BacktestCommand extends BaseCommand {
     public Integer call() {
         Duration move = ArgumentParser.parseDuration("--move-time", moveTime);
         String id = metricId();
-        Backtest backtest = Backtest.run(id, unit, move, series());
+        BacktestWorkload charged = workload.workload(id, unit);
+        SortedMap<String, ZoneCalendar> calendars = files.read(unit, console()::message);
+        MetricSeries series = MetricSeriesAssembler.assemble(calendars, console()::message);
+        boolean ahead = announced != null ? announced : isUsuallyAnnounced(id, calendars.values());
+        console()
+                .message(
+                        ahead
+                                ? "The rules know each value 12 hours ahead; if nobody announces these values, add --announced false."
+                                : "The rules know each value only from its start.");
+        Backtest backtest = Backtest.run(new BacktestSettings(id, unit, move, ahead, charged), series);
         console()
                 .raw(
                         switch (output) {
@@ -117,6 +112,15 @@ public final class BacktestCommand extends BaseCommand {
                             case yaml -> DisplayFormatter.yaml(backtest.result());
                         });
         return ExitCode.OK;
+    }
+
+    /** Whether values are prices that a market or a tariff announces. Node prices that change at uneven times are spot prices, which nobody announces. */
+    private static boolean isUsuallyAnnounced(String id, Collection<ZoneCalendar> calendars) {
+        return Metric.byId(id)
+                .filter(Metric::isMoney)
+                .filter(price ->
+                        price == Metric.ENERGY_PRICE || calendars.stream().noneMatch(ZoneCalendar::openEnded))
+                .isPresent();
     }
 
     /** Validates the metric and the unit, and returns the id of the metric. */
@@ -139,35 +143,5 @@ public final class BacktestCommand extends BaseCommand {
                     + "; " + one.allowed() + ".");
         }
         return id;
-    }
-
-    private MetricSeries series() {
-        CsvSeriesReader reader = new CsvSeriesReader(unit, zoneId(), zones, column);
-        boolean piped = file.toString().equals("-");
-        String name = piped ? "standard input" : SafeText.file(file.toString());
-        int maxBytes = MAX_MEBIBYTES * 1024 * 1024;
-        try (InputStream in = piped ? System.in : Files.newInputStream(file)) {
-            byte[] bytes = in.readNBytes(maxBytes + 1);
-            if (bytes.length > maxBytes) {
-                throw RequestFailed.refused(
-                        name + " is larger than " + MAX_MEBIBYTES + " MiB. Take a shorter time or fewer zones.");
-            }
-            return reader.read(bytes, console()::message);
-        } catch (IOException e) {
-            throw RequestFailed.refused(
-                    name + (e instanceof NoSuchFileException ? " is not there." : " cannot be read as a file.")
-                            + " Check its name and rights.");
-        } catch (InvalidSeriesException problem) {
-            throw RequestFailed.refused(problem.messageWithLocation(name));
-        }
-    }
-
-    private @Nullable ZoneId zoneId() {
-        try {
-            return timeZone == null ? null : ZoneId.of(timeZone);
-        } catch (DateTimeException e) {
-            throw RequestFailed.usage("--time-zone is " + SafeText.quoted(String.valueOf(timeZone))
-                    + "; it must be a zone such as Europe/Berlin or UTC, or an offset such as +01:00.");
-        }
     }
 }

@@ -55,6 +55,15 @@ class BacktestCommandTest {
         --metric bandwidth --unit Gbit/s                  | less is better
         --metric carbon --unit g/kWh --move-time 30       | --move-time is "30"
         --metric carbon --unit g/kWh --time-zone Atlantis | --time-zone is "Atlantis"
+        --metric carbon --unit g/kWh --where zone         | COLUMN=VALUE
+        --metric carbon --unit g/kWh --median-of 0s       | --median-of
+        --metric carbon --unit g/kWh --traffic 1kB/s      | --cores 16
+        --metric carbon --unit g/kWh --cores NaN          | --cores is NaN
+        --metric carbon --unit g/kWh --cores 1 --traffic 5 | --traffic is "5"
+        --metric water.usage --unit l --cores 1           | energy.price
+        --metric cost.node --unit USD/h --cores 1         | --node-cores 2
+        --metric energy.price --unit JPY/kWh --cores 1 --traffic 1kB/s | JPY/GB
+        --metric energy.price --unit EUR/kWh --cores 1 --egress-price 1USD/GB | EUR/GB
         """)
     void refusesWrongFlags(String flags, String message) {
         assertThat(backtest(EXAMPLE + flags)).isEqualTo(ExitCode.USAGE);

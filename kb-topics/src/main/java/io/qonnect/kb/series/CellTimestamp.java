@@ -1,7 +1,6 @@
-package io.qonnect.client.backtest.csv;
+package io.qonnect.kb.series;
 
 import java.time.DateTimeException;
-import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
@@ -23,15 +22,12 @@ record CellTimestamp(LocalDateTime clock, @Nullable ZoneOffset offset) {
     private static final String CLOCK =
             "(?<hour>\\d{1,2}):(?<minute>\\d\\d)(?::(?<second>\\d\\d)(?:[.,]\\d{1,9})?)? ?(?<half>[AP]M)?";
 
-    /**
-     * Matches a date with an optional time of day and offset. For an interval such as {@code start - end}, the start is
-     * used.
-     */
+    /** Matches a date with an optional time of day and offset. Of an interval such as {@code start - end}, the start is used. */
     private static final Pattern TEXT = Pattern.compile(
             "(?<first>\\d{1,4}|[A-Z]{3,9})(?<mark>[-./ ]) ?(?<middle>\\d{1,2}|[A-Z]{3,9})[-./, ] ?(?<last>\\d{1,4})"
                     + "(?:(?:T|,? +)" + CLOCK
-                    + " ?\\(?(?<zone>Z|UTC|GMT|CES?T|MES?Z)?(?<offset>[+-]\\d\\d(?::?\\d\\d)?)?\\)?)?"
-                    + "(?: - .*)?");
+                    + " ?\\(?(?<zone>Z|UTC|GMT|[CEW]ES?T|MES?Z|BST|[EMP][SD]T)?(?<offset>[+-]\\d\\d(?::?\\d\\d)?)?\\)?)?"
+                    + "(?: [-\u2013] .*)?");
 
     private static final Pattern CLOCK_ALONE = Pattern.compile(CLOCK, Pattern.CASE_INSENSITIVE);
     private static final Pattern UNIX = Pattern.compile("\\d{10}(\\d{3})?");
@@ -51,8 +47,7 @@ record CellTimestamp(LocalDateTime clock, @Nullable ZoneOffset offset) {
      */
     static Optional<CellTimestamp> parse(String cell, boolean monthFirst) {
         if (UNIX.matcher(cell).matches()) {
-            Instant time = Instant.ofEpochSecond(Long.parseLong(cell.substring(0, 10)));
-            return Optional.of(new CellTimestamp(LocalDateTime.ofInstant(time, ZoneOffset.UTC), ZoneOffset.UTC));
+            return Optional.of(ofUnixSeconds(cell.substring(0, 10)));
         }
         if (SERIAL.matcher(cell).matches()) {
             // rounded, because spreadsheets save only as many decimals as they show
@@ -67,6 +62,11 @@ record CellTimestamp(LocalDateTime clock, @Nullable ZoneOffset offset) {
         } catch (DateTimeException | NumberFormatException noSuchTime) {
             return Optional.empty();
         }
+    }
+
+    static CellTimestamp ofUnixSeconds(String digits) {
+        return new CellTimestamp(
+                LocalDateTime.ofEpochSecond(Long.parseLong(digits), 0, ZoneOffset.UTC), ZoneOffset.UTC);
     }
 
     static boolean isTime(String cell) {
@@ -125,8 +125,14 @@ record CellTimestamp(LocalDateTime clock, @Nullable ZoneOffset offset) {
                 ? null
                 : ZoneOffset.ofHours(
                         switch (zone) {
-                            case "CET", "MEZ" -> 1;
-                            case "CEST", "MESZ" -> 2;
+                            case "CET", "MEZ", "WEST", "BST" -> 1;
+                            case "CEST", "MESZ", "EET" -> 2;
+                            case "EEST" -> 3;
+                            case "EDT" -> -4;
+                            case "EST" -> -5;
+                            case "MDT" -> -6;
+                            case "MST", "PDT" -> -7;
+                            case "PST" -> -8;
                             default -> 0;
                         });
     }

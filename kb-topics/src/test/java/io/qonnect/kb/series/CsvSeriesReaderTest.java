@@ -1,12 +1,8 @@
-package io.qonnect.client.backtest.csv;
+package io.qonnect.kb.series;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import io.qonnect.client.backtest.MetricSeries;
 import java.nio.charset.Charset;
-import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -25,21 +21,29 @@ class CsvSeriesReaderTest {
         2025-03-02T00:00Z,north,7.25
         2025-03-02T00:00Z,south,8
         """;
-    private static final String EXPECTED = "2025-03-01T23:00:00Z PT1H [north, south] [1200.5, -3.0, 7.25, 8.0]";
+    private static final String EXPECTED = "north@2025-03-01T23:00 60:1200.5 60:7.25 south@2025-03-01T23:00 60:-3 60:8";
     private static final String PORTAL = """
         Datum von;Datum bis;Süd [€/MWh] Originalauflösungen;∅ Anrainer [€/MWh];Alt [€/MWh];Nord [€/MWh]
         02.03.2025 00:00;02.03.2025 01:00;-3,00;5,00;-;1.200,50
         02.03.2025 01:00;02.03.2025 02:00;8,00;5,00;-;7,25
         02.03.2025 02:00;02.03.2025 03:00;-;-;-;-
         """;
-    private static final CsvSeriesReader PLAIN = new CsvSeriesReader("EUR/MWh", null, List.of(), null);
-    private static final CsvSeriesReader BERLIN =
-            new CsvSeriesReader("EUR/MWh", ZoneId.of("Europe/Berlin"), List.of(), null);
 
-    private final List<String> notes = new ArrayList<>();
+    private final SeriesFixture csv = new SeriesFixture();
+    private final SeriesFixture berlin = new SeriesFixture().inBerlin();
 
     static Stream<String> sameSeries() {
         return Stream.of(
+                LONG.replace("zone", "site"),
+                LONG.replace("zone", "what"),
+                "# the time, the place and a price\n" + LONG.replace("time", "when"),
+                "date;hour;north;south\n2025-03-01;23;1200.5;-3\n2025-03-02;0;7.25;8\n",
+                "Delivery Date,Hour Ending,north,south\n2025-03-01,24:00,1200.5,-3\n2025-03-02,01:00,7.25,8\n",
+                "Data;Ora;north;south\n01.03.2025;24;1200,5;-3\n02.03.2025;1;7,25;8\n",
+                ";Hours;SYS;north;south\n01-03-2025;23\u00a0-\u00a000;1;1200,5;-3\n02-03-2025;00\u00a0-\u00a001;1;7,25;8\n",
+                "day,slot,north,south\n2025-03-01,23:00-24:00,1200.5,-3\n2025-03-02,00:00-01:00,7.25,8\n",
+                "from,to,north,south\n2025-03-01 23:00,2025-03-01 23:59,1200.5,-3\n2025-03-02 00:00,2025-03-02 00:59,7.25,8\n",
+                "Time Stamp,Time Zone,Year,north,south\n2025-03-01 18:00,EST,2025,1200.5,-3\n2025-03-01 20:00,EDT,2025,7.25,8\n",
                 LONG,
                 LONG.replace("\n", "\r\n"),
                 LONG.replace("\n", "\r").strip(),
@@ -69,7 +73,7 @@ class CsvSeriesReaderTest {
     @ParameterizedTest
     @MethodSource("sameSeries")
     void readsTheSameSeriesHoweverItIsSaved(String text) {
-        assertThat(read(PLAIN, text)).isEqualTo(EXPECTED);
+        assertThat(csv.read(text)).isEqualTo(EXPECTED);
     }
 
     @ParameterizedTest
@@ -87,115 +91,101 @@ class CsvSeriesReaderTest {
         """)
     void readsTimes(String first, String second) {
         String text = LONG.replace(',', ';').replace("2025-03-01T23:00Z", first).replace("2025-03-02T00:00Z", second);
-        assertThat(read(PLAIN, text)).isEqualTo(EXPECTED);
+        assertThat(csv.read(text)).isEqualTo(EXPECTED);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16", "x-UTF-16LE-BOM", "UTF-16LE", "windows-1252"})
     void readsAPortalsFileAndSaysWhatItLeftOut(String charset) {
         byte[] bytes = ((charset.equals("UTF-8") ? "\ufeff" : "") + PORTAL).getBytes(Charset.forName(charset));
-        assertThat(text(BERLIN.read(bytes, notes::add))).isEqualTo(EXPECTED.replace("north, south", "Nord, Süd"));
-        assertThat(notes).hasSize(3);
-        assertThat(String.join(" ", notes))
-                .contains("without any number: \"Alt\"", "Anrainer", "without any value: 1 time");
-    }
-
-    @Test
-    void choosesZonesAndTheColumnOfValues() {
-        String text = "time,zone,direct,life cycle\n"
-                + LONG.substring(LONG.indexOf('\n') + 1).replace("th,", "th,0,") + "2025-03-02T00:00Z,west,1,1\n";
-        assertThat(read(new CsvSeriesReader("g/kWh", null, List.of("South", "north"), "Life cycle"), text))
-                .isEqualTo(EXPECTED);
-        assertThat(problem(PLAIN, text))
-                .isEqualTo("f:1: Name the column of values with --column: \"direct\", \"life cycle\".");
-        assertThat(problem(new CsvSeriesReader("g/kWh", null, List.of("east"), null), LONG))
-                .endsWith("\"east\". Its zones are \"north\", \"south\".");
+        assertThat(berlin.read(SeriesFixture.files("f", bytes).get(0)))
+                .isEqualTo(EXPECTED.replace("north", "Nord").replace("south", "Süd"));
+        assertThat(berlin.notes)
+                .hasSize(4)
+                .first()
+                .isEqualTo(
+                        "f: 3 rows; times from \"Datum von\", \"Datum bis\" in Europe/Berlin; decimal commas; each column is taken as a zone: \"Nord\", \"Süd\".");
+        assertThat(berlin.notes()).contains("without any number: \"Alt\"", "Anrainer", "steps of 1 h");
     }
 
     @Test
     void followsSummerTimeOnceTheZoneIsNamed() {
         String spring = "time;a;b\n30.03.2025 00:00;1;2\n30.03.2025 01:00;3;4\n30.03.2025 03:00;5;6\n";
-        assertThat(read(BERLIN, spring)).isEqualTo("2025-03-29T23:00:00Z PT1H [a, b] [1.0, 2.0, 3.0, 4.0, 5.0, 6.0]");
-        assertThat(problem(PLAIN, spring)).startsWith("f:4: ").contains("--time-zone");
-        assertThat(problem(BERLIN, spring.replace("03:00", "02:00")))
+        assertThat(berlin.read(spring))
+                .isEqualTo("a@2025-03-29T23:00 60:1 60:3 60:5 b@2025-03-29T23:00 60:2 60:4 60:6");
+        assertThat(berlin.read(spring.replace("30.03.2025 03:00", "30.03.2025 02:00;-;-\n30.03.2025 03:00")))
+                .isEqualTo(berlin.read(spring));
+        assertThat(csv.read(spring.replace("time", "MTU (CET/CEST)"))).isEqualTo(berlin.read(spring));
+        assertThat(berlin.problem(spring.replace("03:00", "02:00")))
                 .startsWith("f:4: ")
                 .contains("does not exist in Europe/Berlin");
 
         List<String> rows =
                 new ArrayList<>(List.of("26.10.2025 02:00;1;2", "26.10.2025 02:00;3;4", "26.10.2025 03:00;5;6"));
-        String autumn = "2025-10-26T00:00:00Z PT1H [a, b] [1.0, 2.0, 3.0, 4.0, 5.0, 6.0]";
-        assertThat(read(BERLIN, "time;a;b\n" + String.join("\n", rows))).isEqualTo(autumn);
-        assertThat(problem(PLAIN, "time;a;b\n" + String.join("\n", rows)))
+        String autumn = "a@2025-10-26T00:00 60:1 60:3 60:5 b@2025-10-26T00:00 60:2 60:4 60:6";
+        assertThat(berlin.read("time;a;b\n" + String.join("\n", rows))).isEqualTo(autumn);
+        assertThat(csv.problem("time;a;b\n" + String.join("\n", rows)))
                 .startsWith("f:3: ")
-                .contains("line 2 already", "--time-zone");
+                .contains("in line 2", "--time-zone");
         Collections.reverse(rows);
-        assertThat(read(BERLIN, "time;a;b\n" + String.join("\n", rows))).isEqualTo(autumn);
-    }
-
-    @Test
-    void saysWhatItAssumes() {
-        read(
-                new CsvSeriesReader("ct/kWh", null, List.of(), null),
-                "time,a [€/MWh],b [EUR/MWh]\n1/3/2025 0:00,1,2\n1/3/2025 1:00,1,2\n");
-        assertThat(String.join(" ", notes)).contains("taken as ct/kWh", "with the day first", "read as UTC");
+        assertThat(berlin.read("time;a;b\n" + String.join("\n", rows))).isEqualTo(autumn);
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-        7.25                    | -         | f:4: "north" has no value for "2025-03-02T00:00Z" (1 gap in all)
         7.25                    | 7. Mai    | f:4: The value of "north" is "7. Mai", which is not a number
         7.25                    | 1e300     | f:4: The value of "north" is "1e300", which is too large
         7.25                    | 7,25      | f:4: The row has 4 cells, but the header names 3
         7.25                    | "7,25"    | f:4: The value of "north" is "7,25", but the other values have a decimal point
         7.25                    | "7.25     | f:4: A quotation mark is not closed
         00:00Z,south            | 00:00Z,   | f:5: The row has no zone
-        00:00Z,south            | 00:00Z,north | f:5: "north" has a value for "2025-03-02T00:00Z" in line 4 already
+        00:00Z,south            | 00:00Z,north | f:5: "north" has two values for "2025-03-02T00:00Z", here and in line 4
         2025-03-02T00:00Z,south | Total,south | f:5: "Total" is not a time
         03-02T00:00Z,south      | 02-30T00:00Z,south | f:5: "2025-02-30T00:00Z" is not a time
         time,zone,value         | ``        | f:2: No row above these values names the columns
-        time,zone,value         | time,site,value | f:1: No column is named "zone"
         """)
     void namesTheLineAndTheCause(String right, String wrong, String message) {
-        assertThat(problem(PLAIN, LONG.replace(right, wrong))).startsWith(message);
+        assertThat(csv.problem(LONG.replace(right, wrong))).startsWith(message);
+    }
+
+    @Test
+    void saysWhatItAssumes() {
+        csv.unit = "ct/kWh";
+        csv.read("time,a [€/MWh],b [EUR/MWh]\n1/3/2025 0:00,1,2\n1/3/2025 1:00,1,2\n");
+        assertThat(csv.notes()).contains("taken as ct/kWh", "with the day first", "read as UTC");
+    }
+
+    @Test
+    void sourceGuessesNoTime() {
+        csv.purpose = CsvOptions.Purpose.SOURCE;
+        assertThat(csv.problem("time,value\n2025-03-01 00:00,1\n"))
+                .endsWith("has no offset. Add one, or set timeZone.");
+        assertThat(csv.inBerlin().problem("time,value\n1/3/2025 0:00,1\n"))
+                .contains("may begin with the day or the month");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+ time;value/2025-03-01T00:00Z;1,234/2025-03-01T01:00Z;2  | @2025-03-01T00:00 60:1.234 60:2
+ time;value/2025-03-01T00:00Z;1.250/2025-03-01T01:00Z;2,5 | @2025-03-01T00:00 60:1.25 60:2.5
+ value,time/5,0/6,3600/,1740870000                        | @1970-01-01T00:00 60:5 29014440:6
+ time,zone,value/2025-03-01T00:00Z,,1                     | @2025-03-01T00:00 60:1
+ time,value/2025-03-30 02:30,1                            | @2025-03-30T01:30 60:1
+ """)
+    void sourceReadsThePlainColumnsAsTheKameletAloneDoes(String lines, String calendar) {
+        berlin.purpose = CsvOptions.Purpose.SOURCE;
+        berlin.hold = true;
+        assertThat(berlin.read(lines.replace('/', '\n'))).startsWith(calendar);
     }
 
     @Test
     void refusesWhatIsNoSeries() {
-        assertThat(problem(PLAIN, "\n")).isEqualTo("f: The file is empty.");
-        assertThat(problem(PLAIN, "PK\3\4")).contains("Save or unpack it as CSV");
-        assertThat(problem(PLAIN, "time,zone,value\n")).startsWith("f: No row has a time and a number");
-        assertThat(problem(PLAIN, "time,a\n2025-03-01,1\n2025-03-02,1\n")).contains("at least two zones");
-        assertThat(problem(PLAIN, "time,a,b\n2025-03-01,1,2\n")).contains("one time only");
-        assertThat(problem(PLAIN, "time;a;b\n2025-03-01;1,234;2\n2025-03-02;1;2\n"))
+        assertThat(csv.problem("\n")).isEqualTo("f: The file is empty.");
+        assertThat(csv.problem("PK\3\4")).contains("Save or unpack it as CSV");
+        assertThat(csv.problem("time,zone,value\n")).startsWith("f: No row has a time and a number");
+        assertThat(csv.problem("time;a;b\n2025-03-01;1,234;2\n2025-03-02;1;2\n"))
                 .startsWith("f:2: \"1,234\" may have three decimals");
-        assertThat(problem(PLAIN, "time,a [EUR/MWh],b [GBP/MWh]\n2025-03-01,1,2\n"))
+        assertThat(csv.problem("time,a [EUR/MWh],b [GBP/MWh]\n2025-03-01,1,2\n"))
                 .contains("different units");
-        assertThat(problem(PLAIN, "time,a,b\n2025-03-01,1,2\n2025-03-02,1,2\n2025-03-03,1,2\n2025-03-09,1,2\n"))
-                .startsWith("f:5: \"2025-03-09\" comes 6 d after");
-    }
-
-    @Test
-    void pointsAtAMisspeltZone() {
-        String text = LONG + "2025-03-02T01:00Z,north,1\n2025-03-02T01:00Z,South,1\n";
-        assertThat(problem(PLAIN, text)).startsWith("f:7: \"South\" has values for only 1 of 3 times");
-    }
-
-    private String read(CsvSeriesReader reader, String text) {
-        return text(reader.read(text.getBytes(UTF_8), notes::add));
-    }
-
-    private String problem(CsvSeriesReader reader, String text) {
-        return catchThrowableOfType(InvalidSeriesException.class, () -> read(reader, text))
-                .messageWithLocation("f");
-    }
-
-    private static String text(MetricSeries series) {
-        List<Double> values = new ArrayList<>();
-        for (int step = 0; step < series.steps(); step++) {
-            for (int zone = 0; zone < series.zones().size(); zone++) {
-                values.add(series.value(step, zone));
-            }
-        }
-        return series.time(0) + " " + series.step() + " " + series.zones() + " " + values;
     }
 }

@@ -1,7 +1,10 @@
-package io.qonnect.client.backtest.csv;
+package io.qonnect.kb.series;
 
 import io.qonnect.kb.reader.SafeText;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Reads the numbers of one file, which all have the same decimal mark. */
@@ -20,10 +23,32 @@ final class NumberCellParser {
     /** The largest accepted value. Larger values cannot be prices or intensities, and their sums could overflow. */
     private static final double MAX_MAGNITUDE = 1e15;
 
+    private static final Pattern UNGROUPED = Pattern.compile("[+-]?(\\d+[.,]?\\d*|[.,]\\d+)([eE][+-]?\\d{1,3})?");
+
     private final boolean decimalComma;
 
-    private NumberCellParser(boolean decimalComma) {
+    /** Whether both point and comma are decimal marks, so that no number has a mark for thousands. */
+    private final boolean eitherMark;
+
+    private final Map<String, Double> parsed = new HashMap<>();
+
+    private NumberCellParser(boolean decimalComma, boolean eitherMark) {
         this.decimalComma = decimalComma;
+        this.eitherMark = eitherMark;
+    }
+
+    /** Returns the parser for a source's plain calendar, in which a single point or comma is always the decimal mark; empty = a value has another form. */
+    static Optional<NumberCellParser> ofPlainCalendar(List<RawSample> samples, char separator) {
+        return samples.stream()
+                        .map(RawSample::value)
+                        .allMatch(cell ->
+                                cell.isEmpty() || (UNGROUPED.matcher(cell).matches() && cell.indexOf(separator) < 0))
+                ? Optional.of(new NumberCellParser(false, true))
+                : Optional.empty();
+    }
+
+    boolean hasDecimalComma() {
+        return decimalComma;
     }
 
     private static Pattern numberPattern(String decimal, String group) {
@@ -59,7 +84,7 @@ final class NumberCellParser {
                     SafeText.quoted(ambiguous.value()) + " may have three decimals or a mark for thousands, and no"
                             + " other value tells which. Save the values with two or four decimals.");
         }
-        return new NumberCellParser(commas > points);
+        return new NumberCellParser(commas > points, false);
     }
 
     /** Whether a cell marks a missing value. */
@@ -73,8 +98,16 @@ final class NumberCellParser {
         return WITH_POINT.matcher(text).matches() || WITH_COMMA.matcher(text).matches();
     }
 
+    /** Returns the value of a sample; NaN = the cell marks a missing value. */
     double read(RawSample sample) {
-        String text = stripFormatting(sample.value());
+        return parsed.computeIfAbsent(sample.value(), cell -> parse(sample));
+    }
+
+    private double parse(RawSample sample) {
+        if (isNoValue(sample.value())) {
+            return Double.NaN;
+        }
+        String text = stripFormatting(eitherMark ? sample.value().replace(',', '.') : sample.value());
         if (!(decimalComma ? WITH_COMMA : WITH_POINT).matcher(text).matches()) {
             throw problem(
                     sample,
@@ -94,8 +127,8 @@ final class NumberCellParser {
     private static InvalidSeriesException problem(RawSample sample, String clause) {
         return new InvalidSeriesException(
                 sample.line(),
-                "The value of " + SafeText.quoted(sample.zone()) + " is " + SafeText.quoted(sample.value()) + ", "
-                        + clause);
+                "The value" + (sample.zone().isEmpty() ? "" : " of " + SafeText.quoted(sample.zone())) + " is "
+                        + SafeText.quoted(sample.value()) + ", " + clause);
     }
 
     private static String stripFormatting(String cell) {

@@ -1,4 +1,4 @@
-package io.qonnect.client.backtest.csv;
+package io.qonnect.kb.series;
 
 import java.util.List;
 

@@ -1,4 +1,4 @@
-package io.qonnect.client.backtest.csv;
+package io.qonnect.kb.series;
 
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.dataformat.csv.CsvFactory;
@@ -11,7 +11,9 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.text.Normalizer;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** Turns the bytes of a CSV file into rows. */
 final class CsvRowParser {
@@ -50,7 +52,10 @@ final class CsvRowParser {
     /** Returns the rows that are not empty. Full-width letters and no-break spaces become plain ones. */
     static List<Row> split(String text, char separator) {
         List<Row> rows = new ArrayList<>();
+        // most cells occur many times, and share one string
+        Map<String, String> known = new HashMap<>();
         int line = 1;
+
         try (CsvParser parser = FACTORY.createParser(text)) {
             parser.setSchema(CsvSchema.emptySchema().withColumnSeparator(separator));
             while (parser.nextToken() == JsonToken.START_ARRAY) {
@@ -59,13 +64,16 @@ final class CsvRowParser {
                 while (parser.nextToken() == JsonToken.VALUE_STRING) {
                     lines += (int)
                             parser.getText().chars().filter(c -> c == '\n').count();
-                    cells.add(plain(parser.getText()));
+                    cells.add(known.computeIfAbsent(parser.getText(), cell -> {
+                        String plain = plain(cell);
+                        return plain.equals(cell) ? cell : plain;
+                    }));
                 }
                 while (!cells.isEmpty() && cells.get(cells.size() - 1).isEmpty()) {
                     cells.remove(cells.size() - 1);
                 }
                 if (!cells.isEmpty()) {
-                    rows.add(new Row(line, cells));
+                    rows.add(new Row(line, List.copyOf(cells)));
                 }
                 line += lines;
             }
