@@ -234,9 +234,9 @@ metadata:
 spec:
   definition:
     title: "QONNECT: carbon intensity from Electricity Maps"
-    description: Emits the latest carbon intensity of a zone, or its forecast.
+    description: Emits the latest carbon intensity of a zone or of cloud regions, or its forecast.
     type: object
-    required: [source, zone, keyFile]
+    required: [source, keyFile]
     properties:
       source:
         title: Name
@@ -252,6 +252,16 @@ spec:
         title: Zone
         description: The zone, such as DE or US-CAL-CISO.
         type: string
+      dataCenters:
+        title: Data centers
+        description: "Instead of zone: cloud regions, such as aws/eu-central-1,gcp/europe-north1; a provider for all its regions; or all."
+        type: string
+        pattern: '^(all|(aws|gcp|azure)(/[-a-z0-9]+)?( *, *(aws|gcp|azure)(/[-a-z0-9]+)?){0,199})$'
+      emissionFactorType:
+        title: Emission factor type
+        description: Whether the values count the whole life cycle of power plants, as they do by default, or only what they burn.
+        type: string
+        enum: [lifecycle, direct]
       keyFile:
         title: Key file
         description: A file with the API key.
@@ -296,17 +306,39 @@ spec:
 
             return { settings, tools ->
               def second = { point -> OffsetDateTime.parse(point.datetime).toEpochSecond() }
-              [metric: 'carbon.intensity', unit: 'gCO2eq/kWh', poll: {
+              def get = { String path, Map query, Class shape -> tools.get(path, query.findAll { it.value }, ['auth-token': tools.key()], shape) }
+              def intensity = { Map area ->
                 def forecast = settings.forecast == 'true'
-                def reply = tools.get('/carbon-intensity/' + (forecast ? 'forecast' : 'latest'), [zone: settings.zone], ['auth-token': tools.key()])
+                def reply = get('/carbon-intensity/' + (forecast ? 'forecast' : 'latest'), area + [emissionFactorType: settings.emissionFactorType], Map)
                 // For an area that it does not know, the service answers with the zone of the caller.
-                if (!settings.zone.equalsIgnoreCase(reply.zone)) tools.fail("The reply is for the zone ${reply.zone}, not ${settings.zone}. Check the zone.")
-                if (forecast) return [tools.subject() + [values: tools.intervals(reply.forecast.collect { [second(it), it.carbonIntensity] })]]
-                if (reply.carbonIntensity == null) tools.fail("The service has no value for the zone ${settings.zone}.")
+                if (area.zone && !area.zone.equalsIgnoreCase(reply.zone)) tools.fail("The reply is for the zone ${reply.zone}, not ${area.zone}. Check the zone.")
+                def type = reply.emissionFactorType ?: settings.emissionFactorType ?: 'lifecycle'
+                def kind = [lifecycle: 'life-cycle', direct: 'direct'][type]
+                if (!kind || type != (settings.emissionFactorType ?: type)) tools.fail("The reply has values of the type $type, which were not asked for. Check emissionFactorType.")
+                if (forecast) return [kind: kind, values: tools.steps(reply.forecast.collect { [second(it), it.carbonIntensity] })]
+                if (reply.carbonIntensity == null) tools.fail("The service has no value for the zone ${reply.zone}.")
                 // Values are hourly, and may come two hours late.
                 def remaining = second(reply) + 3 * 3600 - tools.now
                 if (remaining <= 0) tools.fail("The latest value is that of ${reply.datetime}, which is too old.")
-                [tools.subject() + [value: reply.carbonIntensity, validFor: remaining + 's']]
+                [kind: kind, value: reply.carbonIntensity, validFor: remaining + 's']
+              }
+              // No two of the providers give a region the same name, so the region alone selects the clusters.
+              def inRegion = { String region -> [selector: (tools.subject().selector ?: [:]) + [region: region]] }
+              def dataCenters = {
+                def (regions, providers) = (settings.dataCenters == 'all' ? 'aws,gcp,azure' : settings.dataCenters).tokenize(', ').unique().split { it.contains('/') }
+                def named = regions*.tokenize('/').collect { provider, region ->
+                  inRegion(region) + tools.attempt { intensity([dataCenterProvider: provider, dataCenterRegion: region, disableCallerLookup: 'true']) }
+                }
+                def listed = providers ? get('/data-centers', [:], List).findAll { it.provider in providers && it.region && it.zoneKey } : []
+                if (providers && !listed) tools.fail("The service lists no data center of ${providers.join(', ')}. Name the regions, as in aws/eu-central-1.")
+                named + listed.findAll { !(it.provider + '/' + it.region in regions) }.groupBy { it.zoneKey }.collectMany { zone, centers ->
+                  def result = tools.attempt { intensity([zone: zone]) }
+                  centers.collect { inRegion(it.region) + result + [optional: true] }
+                }
+              }
+              [metric: 'carbon.intensity', unit: 'gCO2eq/kWh', poll: {
+                if (!settings.zone == !settings.dataCenters) tools.fail('Set either zone or dataCenters.')
+                settings.zone ? [tools.subject() + intensity([zone: settings.zone])] : dataCenters()
               }]
             }
       - to: kamelet:qonnect-poll-action
@@ -389,7 +421,7 @@ spec:
                 def today = LocalDate.now(ZoneId.of('Europe/Berlin'))
                 def reply = tools.get('/price', [bzn: settings.zone, start: today.minusDays(7), end: today.plusDays(1)], [:])
                 if (reply.unix_seconds.size() != reply.price.size()) tools.fail('The reply has different numbers of times and prices.')
-                [tools.subject() + [unit: reply.unit?.replace(' ', '') ?: 'EUR/MWh', values: tools.intervals([reply.unix_seconds, reply.price].transpose())]]
+                [tools.subject() + [unit: reply.unit?.replace(' ', '') ?: 'EUR/MWh', values: tools.steps([reply.unix_seconds, reply.price].transpose())]]
               }]
             }
       - to: kamelet:qonnect-poll-action
@@ -543,8 +575,10 @@ spec:
 # The exchange property QonnectRoute names the route of the calling source. The body is a Groovy closure that takes the
 # settings of that source and the tools below, and returns a map:
 #   metric, unit   of the readings
+#   kind           optional: of a carbon intensity; default: the setting kind
 #   pause          optional: seconds between two polls of one service, by all sources of this process
-#   poll           a closure that returns readings, each a subject with value, values or problem
+#   poll           a closure that returns readings, each a subject with value, values, problem or withdrawn. A reading may
+#                  have its own metric and unit. One with optional: true is withdrawn when a later poll does not return it
 # The result is a list of readings as JSON, empty if no poll is due. After it has delivered them, the source calls the
 # exchange property QonnectDelivered; otherwise the poll is repeated soon.
 apiVersion: camel.apache.org/v1
@@ -593,7 +627,7 @@ spec:
               }
             }
             String route = exchange.getProperty('QonnectRoute')
-            def state = variable("qonnect-source-$route", [due: 0L, failures: 0, subjects: [], problems: []])
+            def state = variable("qonnect-source-$route", [due: 0L, failures: 0, subjects: [], pending: [] as Set, withdrawn: [] as Set, problems: []])
             long began = System.currentTimeMillis()
             if (began < state.due) return []
 
@@ -602,6 +636,7 @@ spec:
             def service = variable("qonnect-service-${[settings.url, settings.keyFile].hashCode()}", [free: 0L])
             def secrets = []
             def mayPass = false // whether the failure may be gone at the next try
+            def unreachable = false // whether further requests of this poll are in vain
             def tools = [now: began.intdiv(1000)]
             tools.fail = { text -> throw new IOException(text.toString()) }
             tools.seconds = { String span ->
@@ -656,7 +691,7 @@ spec:
               if (after ==~ /\d{1,9}/) return System.currentTimeMillis() + 1000L * (after as long)
               try { ZonedDateTime.parse(after, DateTimeFormatter.RFC_1123_DATE_TIME).toEpochSecond() * 1000 } catch (DateTimeException noDate) { 0L }
             }
-            tools.get = { path, Map query, Map headers ->
+            tools.get = { path, Map query, Map headers, Class shape = Map ->
               def pairs = query.collect { "${it.key}=${tools.encode(it.value)}" }.join('&')
               def url = URI.create(settings.url.replaceFirst('/+$', '') + path + (pairs ? "?$pairs" : '')).toURL()
               def request = url.openConnection() as HttpURLConnection
@@ -671,12 +706,13 @@ spec:
                 status = request.responseCode
                 reply = json(text(status < 400 ? request.inputStream : request.errorStream, 'The reply'))
               } catch (IOException failed) {
-                mayPass = true
+                mayPass = unreachable = true
                 request.disconnect()
                 tools.fail("The request to ${url.host}${url.port < 0 ? '' : ':' + url.port} failed: ${failed.message} (${failed.class.simpleName})")
               }
-              if (status == 200) return reply instanceof Map ? reply : tools.fail('The reply is empty or no JSON object. Check url.')
-              mayPass = status >= 500 || status == 429 || status == 408
+              if (status == 200) return shape.isInstance(reply) ? reply : tools.fail("The reply is empty or no JSON ${shape == Map ? 'object' : 'list'}. Check url.")
+              mayPass |= status >= 500 || status == 429 || status == 408
+              unreachable = status == 429 || request.getHeaderField('Retry-After')
               request.getHeaderField('Retry-After')?.with { after ->
                 synchronized (service) { service.free = Math.max(service.free, Math.min(retryAt(after.strip()), began + 86_400_000L)) }
               }
@@ -684,6 +720,10 @@ spec:
               def meaning = [204: 'the service has no data', 401: 'the key is refused', 403: 'access is denied', 404: 'the service has no such data',
                              429: 'too many requests'][status] ?: (status.intdiv(100) == 3 ? 'redirects are not followed; change url' : null)
               tools.fail(["HTTP $status", meaning, said].findAll().join(': '))
+            }
+            // Runs one of several requests of a poll. Its failure becomes a problem, unless the others would fail too.
+            tools.attempt = { Closure request ->
+              try { request() } catch (IOException failed) { if (unreachable) throw failed else [problem: failed.message] }
             }
             // Turns pairs of Unix time and value into intervals. The last one is as long as the one before it, or an hour.
             tools.intervals = { List points ->
@@ -694,6 +734,17 @@ spec:
                 [from: point[0], until: until, value: point[1]]
               }
             }
+            // Turns the points of a market or forecast into intervals of at most an hour, and leaves a hole where times are missing.
+            // A gap that is longer than the step before it is a new step only if it comes three times in a row.
+            tools.steps = { List points ->
+              def intervals = tools.intervals(points)
+              def gaps = intervals.collect { it.until - it.from }
+              long step = [3600L, *gaps.take(2)].min()
+              intervals.withIndex().collect { interval, i ->
+                if (gaps[i] < step || gaps[i] <= 3600 && gaps.drop(i).take(3) == [gaps[i]] * 3) step = gaps[i]
+                interval + [until: interval.from + step]
+              }
+            }
             // Splits a calendar into readings that QONNECT accepts: near the present, and not too long.
             def parts = { Map reading ->
               if (reading.values == null) return [reading]
@@ -702,7 +753,7 @@ spec:
               def problem = known.any { it.from <= tools.now && tools.now < it.until } ? null
                   : known ? "There is no value for now; values run from ${Instant.ofEpochSecond(known*.from.min())} to ${Instant.ofEpochSecond(known*.until.max())}."
                   : 'The source has no values.'
-              (near ? near.collate(MAX_INTERVALS) : []).collect { reading + [values: it] } + (problem ? [reading.findAll { it.key != 'values' } + [problem: problem]] : [])
+              (near ? near.collate(MAX_INTERVALS) : []).collect { reading + [values: it] } + (problem ? [reading.findAll { !(it.key in ['values', 'kind']) } + [problem: problem]] : [])
             }
 
             // A source without a valid period or selector fails here, once a minute and without a request.
@@ -716,18 +767,30 @@ spec:
               if (began < service.free) return []
               service.free = began + 1000L * (source.pause ?: 0)
             }
-            def about = { Map reading -> reading.subMap('cluster', 'selector', 'component') }
-            def readings
+            def about = { Map reading -> reading.subMap('cluster', 'selector', 'component', 'nodes', 'metric', 'optional') }
+            def readings, withdrawals
             try {
               readings = source.poll().collectMany(parts)
-              def subjects = readings.collect(about).unique()
-              readings += (state.subjects - subjects).collect { it + [problem: 'The source no longer returns this value.'] }
+              def returned = readings.collect(about).toSet()
+              def (optional, required) = state.subjects.findAll { !returned.contains(it) }.split { it.optional }
+              def lost = required.collect { it + [problem: 'The source no longer returns this value.'] }
+              // Beside a problem, the other values of the same nodes lapse too, since withdrawing them would change the charge.
+              def place = { it.subMap('cluster', 'selector', 'component', 'nodes') }
+              def causes = (readings + lost).findAll { it.problem }.collectEntries { [(place(it)): it.problem] }
+              readings += optional.collect { it + (causes[place(it)] ? [problem: causes[place(it)]] : [withdrawn: true]) }
+              def subjects = readings.findAll { !it.withdrawn }.collect(about) as LinkedHashSet
+              readings += lost
+              // A withdrawal is sent until Kafka has taken it once.
+              withdrawals = (state.pending + readings.findAll { it.withdrawn }.collect(about)).findAll { !subjects.contains(it) }.toSet()
+              state.pending = withdrawals - state.withdrawn
+              readings = readings.findAll { !it.withdrawn } + state.pending.collect { it + [withdrawn: true] }
               state.subjects = subjects
             } catch (Exception failed) {
               def problem = failed instanceof IOException ? failed.message : "The reply or a setting is not as expected: $failed"
               // Before the first value, a source that takes its clusters from the data concerns all of them.
               def unknown = settings.componentLabel ? [:] : subject ?: [selector: [:]]
               readings = (state.subjects ?: [unknown]).collect { it + [problem: problem] }
+              if (!state.subjects) state.pending << unknown
             }
             readings.findAll { it.problem }.each { reading ->
               reading.problem = secrets.findAll().inject(reading.problem.toString()) { said, secret -> said.replace(secret, '***') }
@@ -743,9 +806,14 @@ spec:
             // Half a tick early, so that the next poll is not one tick late.
             def after = { long seconds -> state.due = began + 1000 * Math.min(seconds, period) - 500 }
             after(2L << Math.min(state.failures++, 16))
-            if (!mayPass) exchange.setProperty('QonnectDelivered', { state.failures = 0; after(problems ? 300L : period) })
-            readings.findAll(about).collect {
-              Jsoner.serialize(([source: settings.source, metric: source.metric, unit: source.unit] + it).findAll { it.value != null })
+            if (!mayPass) exchange.setProperty('QonnectDelivered', {
+              state.failures = 0
+              if (withdrawals != null) state.putAll(withdrawn: withdrawals, pending: [] as Set)
+              after(readings.any { it.problem && !it.optional } ? 300L : period)
+            })
+            readings.findAll { it.cluster || it.component || it.selector != null }.collect {
+              def common = [source: settings.source, metric: source.metric, unit: source.unit, kind: it.problem || it.withdrawn ? null : source.kind ?: settings.kind]
+              Jsoner.serialize((common + it).findAll { it.value != null && it.key != 'optional' })
             }
 ---
 apiVersion: camel.apache.org/v1
@@ -782,7 +850,7 @@ spec:
         title: Preset
         description: A ready-made query with its metric and unit, instead of query.
         type: string
-        enum: [kepler, kepler-platform, kepler-joules, scaphandre, opencost, istio-p95, istio-errors]
+        enum: [kepler, kepler-platform, kepler-joules, scaphandre, opencost, istio-p95, istio-errors, istio-traffic]
       filter:
         title: Filter
         description: "Label matchers that a preset adds to its series, such as job=\"kepler\"."
@@ -795,6 +863,11 @@ spec:
         title: Unit
         description: The unit of the values, such as W. With the preset opencost, its currency per hour.
         type: string
+      kind:
+        title: Kind
+        description: What the values of carbon.intensity count.
+        type: string
+        enum: [life-cycle, direct, marginal]
       clusterLabel:
         title: Cluster label
         description: The label of a series that names its cluster, instead of cluster and selector.
@@ -868,64 +941,209 @@ spec:
       - setBody:
           groovy: |
             return { settings, tools ->
-              def component = settings.component?.split('/')
+              long period = tools.seconds(settings.period)
               def series = { String name, String... matchers -> name + '{' + [*matchers, settings.filter].findAll().join(',') + '}' }
-              def by = { String... labels -> ' by (' + [*labels, settings.clusterLabel].findAll().unique().join(',') + ') ' }
-              def nodeMean = { String watts -> "avg${by()}(sum${by('instance')}($watts))" }
-              // Both proxies report a call, so only that of the destination is counted.
-              def istio = { String name, String... matchers ->
-                def workload = ['reporter="destination"', "destination_workload_namespace=\"${component?.getAt(0)}\"",
-                                "destination_workload=\"${settings.workload ?: component?.getAt(2)}\""]
-                "rate(${series(name, *workload, *matchers)}[2m])"
-              }
-              def calls = { String... matchers -> "sum${by()}(${istio('istio_requests_total', *matchers)})" }
-              def presets = [
-                // Kepler's zones overlap, so they must not be summed.
-                'kepler': { ['power.node', 'W', nodeMean(series('kepler_node_cpu_watts', 'zone="package"'))] },
-                'kepler-platform': { ['power.node', 'W', nodeMean(series('kepler_platform_watts'))] },
-                'kepler-joules': { ['power.node', 'W', nodeMean("rate(${series('kepler_node_platform_joules_total')}[2m])")] },
-                'scaphandre': { ['power.node', 'W', nodeMean(series('scaph_host_power_microwatts') + ' / 1e6')] },
-                'opencost': { ['cost.node', settings.unit ?: 'USD/h', "avg${by()}(${series('node_total_hourly_cost')})"] },
-                'istio-p95': { ['service.latency.p95', 'ms',
-                                "histogram_quantile(0.95, sum${by('le')}(${istio('istio_request_duration_milliseconds_bucket')}))"] },
-                // Without any failed call there is no series of them, which must count as 0.
-                'istio-errors': { ['service.errors', 'ratio', "(${calls('response_code=~"5..|0"')} or 0 * ${calls()}) / ${calls()}"] }]
-              def (metric, unit, query) = presets[settings.preset]?.call() ?: [settings.metric, settings.unit, settings.query]
-
+              def labels = { String... names -> '(' + [*names, settings.clusterLabel].findAll().unique().join(',') + ') ' }
+              def by = { String... names -> ' by ' + labels(*names) }
+              def number = { row -> row.value[1].isBigDecimal() ? row.value[1] as double : null }
+              def mean = { List values -> values.sum() / values.size() }
               def authorization = { key -> settings.user ? 'Basic ' + "${settings.user}:$key".getBytes('UTF-8').encodeBase64() : "Bearer $key" }
               def ask = { promql ->
                 def reply = tools.get('/api/v1/query', [query: promql, lookback_delta: tools.seconds(settings.maxAge) + 's'],
                     ['Authorization': tools.key()?.with(authorization), 'X-Scope-OrgID': settings.tenant])
                 if (reply.status != 'success') tools.fail("Prometheus answered with an error: ${reply.error}")
+                // Thanos and remote reads name a store that failed in warnings. Some versions of Prometheus put mere hints there too.
+                def warning = reply.warnings?.find { !it.startsWith('PromQL info') }
+                if (warning || reply.isPartial) tools.fail("The answer is partial, so it is not used: ${warning ?: 'some storage nodes did not answer.'}")
                 reply.data
               }
+              // Joins queries into one. A label of a series says which of them gave it.
+              def tagged = { Map queries, String label = 'qonnect_part' -> queries.collect { name, promql -> "label_replace($promql, \"$label\", \"$name\", \"\", \"\")" }.join(' or ') }
+              def single = { List rows ->
+                rows.size() > 1 ? [problem: "The query returned ${rows.size()} series instead of one. Aggregate them, as with avg()."]
+                    : number(rows[0]) == null ? [problem: "The query returned ${rows[0].value[1]}, as a quotient or quantile does without traffic."]
+                    : [value: new BigDecimal(rows[0].value[1])]
+              }
+
+              // A preset has a metric, a unit and a query. It may have more queries (parts), and a closure (read) that turns the
+              // series of one cluster into readings.
+
+              // Returns the idle watts of a node and the watts of a core at work, from samples of a cluster's mean node.
+              def split = { List samples ->
+                def loaded = samples.findAll { it.cores != null && it.watts > 0 }
+                // Kepler 0.10 calls watts times usage "active". Per core, that rises with the load, so it is not what a core adds.
+                def busy = loaded.findAll { it.cores >= 0.25 && it.idle > 0 && it.active > 0 }
+                if (2 * busy.count { it.proportional == null || Math.abs(it.active - it.proportional) > 0.01 * it.watts } > busy.size()) {
+                  return [idle: busy.last().idle, core: busy*.active.sum() / busy*.cores.sum()]
+                }
+                if (loaded.size() < 4 || loaded*.cores.max() - loaded*.cores.min() < 0.25) return [:]
+                def middle = [cores: mean(loaded*.cores), watts: mean(loaded*.watts)]
+                def spread = { a, b -> loaded.sum { (it[a] - middle[a]) * (it[b] - middle[b]) } }
+                def core = spread('cores', 'watts') / spread('cores', 'cores'), idle = middle.watts - core * middle.cores
+                // The line must explain four fifths of how the watts vary.
+                core > 0 && idle > 0 && core * spread('cores', 'watts') >= 0.8 * spread('watts', 'watts') ? [idle: idle, core: core] : [:]
+              }
+              def power = { String meter, String watts, Map load ->
+                def nodes = { promql -> "sum${by('instance')}($promql)" }
+                def target = 'on ' + labels('job', 'instance')
+                def past = null
+                [metric: 'power.node', unit: 'W', query: "avg${by()}(${nodes(watts)})",
+                 parts: [zero: "count${by()}(${nodes(watts)} <= 0)",
+                         // A node that has left the cluster is no target any more, so it is not missing.
+                         missing: "count${by()}(up and $target last_over_time($meter[6h]) unless $target $meter)"]
+                     + (load ? [load: "count${by()}(${load.cores})"] : [:]),
+                 read: { rows, parts ->
+                   def whole = parts.missing ? [problem: "${parts.missing[0].value[1]} of the nodes no longer report their watts. Check their targets in Prometheus."]
+                       : parts.zero || number(rows[0]) == 0 ? [problem: 'A node reports 0 W, or its counter stands still. A running node draws power, so check its meter.']
+                       : single(rows)
+                   if (!parts.load) return [whole]
+                   def queries = (load + [watts: watts]).collectEntries { name, promql -> [name, "avg${by()}(${nodes(promql)})"] }
+                   if (past == null) past = ask("(${tagged(queries)})[${240 * period}s:${period}s]").result
+                   def samples = new TreeMap()
+                   past.findAll { it.metric[settings.clusterLabel] == rows[0].metric[settings.clusterLabel] }.each { row ->
+                     row.values.each { point -> samples.get(point[0] as long, [:])[row.metric.qonnect_part] = number([value: point]) }
+                   }
+                   def found = split(samples.values().toList())
+                   [whole] + ['idle', 'core'].collect {
+                     [metric: 'power.' + it, optional: true] + (found[it] == null ? [withdrawn: true] : whole.problem ? whole : [value: found[it].round(3)])
+                   }
+                 }]
+              }
+              def usage = series('kepler_node_cpu_usage_ratio'), perNode = 'on ' + labels('instance')
+              def coresAtWork = "max${by('instance')}($usage) * $perNode count${by('instance')}(${series('kepler_node_cpu_info')})"
+              // Kepler's zones overlap, so they must not be summed.
+              def cpu = { String part -> series("kepler_node_cpu_$part", 'zone="package"') }
+              def joules = { String... matchers -> "rate(${series('kepler_node_platform_joules_total', *matchers)}[2m])" }
+
+              // Returns the nodes whose prices stand for all of these: those without GPU and on demand, as far as there are any.
+              def ordinary = { List nodes ->
+                def alike = nodes.groupBy { (it.gpus > 0 || it.gpus == null && it.type ==~ /(?i)([gp]\d\w*\.|inf\d|trn\d|[ag]\d\w*-|standard_n).*/ ? 2 : 0) + (it.spot ? 1 : 0) }
+                    .min { it.key }.value
+                // Without node_gpu_count, only its price gives a GPU node away.
+                def median = alike*.node.sort()[(alike.size() - 1).intdiv(2)]
+                alike.findAll { it.gpus != null || it.node <= 4 * median && 4 * it.node >= median }
+              }
+              def prices = { List nodes ->
+                def unpriced = nodes.findAll { !(it.node > 0) }
+                if (unpriced) return [[problem: "OpenCost has no price for ${unpriced.size()} of the nodes, such as ${unpriced[0].name}."]]
+                def usual = ordinary(nodes), withGpu = nodes.findAll { it.gpus > 0 && it.gpu > 0 }
+                def price = { String part, List priced -> [metric: 'cost.' + part, optional: true, value: mean(priced*.get(part)).round(9)] }
+                [[value: mean(usual*.node).round(9)]] + (usual.every { it.core > 0 && it.memory != null } ? [price('core', usual), price('memory', usual)] : []) +
+                    (withGpu ? [price('gpu', ordinary(withGpu))] : [])
+              }
+              def opencost = {
+                def ofNodes = { name -> "max${by('node', 'exported_node', 'instance', 'instance_type')}(${series(name)})" }
+                [metric: 'cost.node', unit: settings.unit ?: 'USD/h', query: ofNodes('node_total_hourly_cost'),
+                 parts: [core: 'node_cpu_hourly_cost', memory: 'node_ram_hourly_cost', gpu: 'node_gpu_hourly_cost', gpus: 'node_gpu_count',
+                         spot: 'kubecost_node_is_spot', exists: 'kube_node_status_capacity_cpu_cores'].collectEntries { [it.key, ofNodes(it.value)] },
+                 read: { rows, parts ->
+                   def byName = [:]
+                   (parts + [node: rows]).each { part, found ->
+                     found.each { row ->
+                       def name = row.metric.exported_node ?: row.metric.node ?: row.metric.instance
+                       byName.get(name, [name: name]).putAll([(part): number(row), type: row.metric.instance_type].findAll { it.value != null })
+                     }
+                   }
+                   def nodes = byName.values().toList()
+                   // Without kubecost_node_is_spot, the dearest node of a type has its price on demand.
+                   nodes.findAll { it.type && it.spot == null && it.node > 0 }.groupBy { [it.type, it.gpus] }.each { type, same ->
+                     def dearest = same.max { it.node }.subMap('node', 'core', 'memory', 'gpu')
+                     same*.putAll(dearest)
+                   }
+                   def kinds = nodes.findAll { it.type }.groupBy { node ->
+                     ['node.kubernetes.io/instance-type': node.type] + (node.spot == null ? [:] : ['qonnect.io/capacity-type': node.spot ? 'spot' : 'on-demand'])
+                   }
+                   prices(nodes) + kinds.collectMany { kind, same -> prices(same).collect { it + [nodes: kind, optional: true] } }
+                 }]
+              }
+
+              def component = settings.component?.split('/')
+              def workload = settings.workload ?: component?.getAt(2)
+              def called = ["destination_workload_namespace=\"${component?.getAt(0)}\"", "destination_workload=\"$workload\""]
+              def known = settings.clusterLabel ? "${settings.clusterLabel}!=\"unknown\"" : null
+              def rate = { String name, List matchers -> "rate(${series(name, *matchers)}[2m])" }
+              // In ambient mode a waypoint reports instead of the sidecar. Several proxies report one call, so only one of them counts.
+              def reporters = ['destination', 'waypoint']
+              def p95 = { reporter ->
+                "histogram_quantile(0.95, sum${by('le')}(${rate('istio_request_duration_milliseconds_bucket', [*called, "reporter=\"$reporter\""])}))"
+              }
+              def errors = {
+                // Without a healthy endpoint, the caller knows only the Service.
+                def service = ['destination_workload="unknown"', "destination_service_namespace=\"${component[0]}\"", "destination_service_name=~\"$workload|${component[2]}\""]
+                def calls = [called, service].collect { rate('istio_requests_total', [*it, known]) }.join(' or ')
+                [metric: 'service.errors', unit: 'ratio', query: "sum${by('reporter', 'response_code', 'grpc_response_status', 'response_flags')}($calls)",
+                 read: { rows, parts ->
+                   // Envoy sets these flags on a call that the pod's proxy did not answer, which therefore only the caller reports.
+                   def (lost, answered) = rows.findAll(number).split {
+                     it.metric.reporter != 'destination' && it.metric.response_flags ==~ /(.*,)?(UF|UH|UO|UC|NR|NC|DF)(,.*)?/
+                   }
+                   def served = reporters.findResult { reporter -> answered.findAll { it.metric.reporter == reporter } ?: null } ?: []
+                   // The statuses of gRPC that blame the server: unknown, deadline exceeded, unimplemented, internal, unavailable, data loss.
+                   def failed = served.findAll { it.metric.response_code ==~ /5..|0/ || it.metric.grpc_response_status ==~ /2|4|12|13|14|15/ }
+                   served || !answered ? [lost || served ? [value: (lost + failed).sum(0d, number) / (lost + served).sum(0d, number)] : [problem: 'The component gets no calls, so it has no error rate.']]
+                       : [[problem: 'Only callers report these calls. Check that the component has a sidecar or a waypoint.']]
+                 }]
+              }
+              def traffic = {
+                def caller = ["source_workload_namespace=\"${component[0]}\"", "source_workload=\"$workload\"", 'destination_service_name=~"[-a-z0-9]{1,63}"',
+                              'destination_service_name!="unknown"', known]
+                def counters = [istio_request_bytes_sum: 'requests', istio_tcp_received_bytes_total: 'requests',
+                                istio_response_bytes_sum: 'responses', istio_tcp_sent_bytes_total: 'responses']
+                def bytes = tagged(counters.collectEntries { [it.key, rate(it.key, caller)] }, 'qonnect_counter')
+                // The metric names no real target. It carries only the problems that come before the first value.
+                [metric: 'traffic.requests.unknown', unit: 'B/s', query: "sum${by('reporter', 'destination_service_name', 'qonnect_counter')}($bytes)",
+                 read: { rows, parts ->
+                   rows.groupBy { it.metric.destination_service_name }.collectMany { target, all ->
+                     def once = ['source', 'waypoint', 'destination'].findResult { reporter -> all.findAll { it.metric.reporter == reporter } ?: null }
+                     (once ?: []).groupBy { counters[it.metric.qonnect_counter] }.collect { direction, same ->
+                       [metric: 'traffic.' + direction + '.' + target, optional: true, value: same.sum(number).round(3)]
+                     }
+                   }
+                 }]
+              }
+
+              def presets = [
+                'kepler': {
+                  power(cpu('watts'), cpu('watts'), [cores: coresAtWork, idle: cpu('idle_watts'), active: cpu('active_watts'),
+                                                     proportional: "sum${by('instance')}(${cpu('watts')}) * $perNode max${by('instance')}($usage)"])
+                },
+                'kepler-platform': { power(series('kepler_platform_watts'), series('kepler_platform_watts'), [cores: coresAtWork]) },
+                'kepler-joules': {
+                  power(series('kepler_node_platform_joules_total'), joules(), [idle: joules('mode="idle"'), active: joules('mode="dynamic"'),
+                      cores: "rate(${series('kepler_container_bpf_cpu_time_ms_total')}[2m]) / 1000"])
+                },
+                'scaphandre': { power(series('scaph_host_power_microwatts'), series('scaph_host_power_microwatts') + ' / 1e6', [:]) },
+                'opencost': opencost,
+                'istio-p95': { [metric: 'service.latency.p95', unit: 'ms', query: reporters.collect(p95).join(' or ')] },
+                'istio-errors': errors,
+                'istio-traffic': traffic]
+              def source = presets[settings.preset]?.call() ?: settings.subMap('metric', 'unit', 'query')
               def identity = { row -> row.metric.findAll { it.key != '__name__' } }
 
-              [metric: metric, unit: unit, poll: {
-                if (!query || !metric) tools.fail('Set either preset, or query and metric.')
-                def data = ask(query)
+              [metric: source.metric, unit: source.unit, poll: {
+                if (!source.query || !source.metric) tools.fail('Set either preset, or query and metric.')
+                def data = ask(source.parts ? "${source.query} or ${tagged(source.parts)}" : source.query)
                 if (data.resultType != 'vector' && data.resultType != 'scalar') {
                   tools.fail("The query returns a ${data.resultType}; it must return an instant vector or a scalar.")
                 }
-                def rows = data.resultType == 'scalar' ? [[metric: [:], value: data.result]] : data.result
+                def all = data.resultType == 'scalar' ? [[metric: [:], value: data.result]] : data.result
+                def (extra, rows) = all.split { it.metric.qonnect_part }
                 if (!rows) tools.fail('The query returned no series. Check that its targets are up.')
                 // A result has the time of the query, however old its sample is.
-                def ages = data.resultType == 'scalar' ? [:] : ask("timestamp($query\n)").result.collectEntries {
+                def ages = data.resultType == 'scalar' ? [:] : ask("timestamp(${source.query}\n)").result.collectEntries {
                   [(identity(it)): it.value[0] - new BigDecimal(it.value[1])]
                 }
+                def extraByCluster = extra.groupBy({ it.metric[settings.clusterLabel] }, { it.metric.qonnect_part })
                 rows.groupBy { row ->
                   def subject = tools.subject()
                   [cluster: settings.clusterLabel, component: settings.componentLabel].findAll { it.value }.each { field, label ->
                     subject[field] = row.metric[label] ?: tools.fail("A series lacks the label $label. Keep it with by ($label), or filter the series.")
                   }
                   subject
-                }.collect { subject, same ->
-                  def text = same[0].value[1]
-                  def age = ages[identity(same[0])] ?: 0
-                  subject + (same.size() > 1 ? [problem: "The query returned ${same.size()} series instead of one. Aggregate them, as with avg()."]
-                      : !text.isBigDecimal() ? [problem: "The query returned $text, as a quotient or quantile does without traffic."]
-                      : age > tools.seconds(settings.maxAge) ? [problem: "The last sample is older than maxAge, ${settings.maxAge}."]
-                      : [value: new BigDecimal(text), validFor: 3 * tools.seconds(settings.period) + 's'])
+                }.collectMany { subject, same ->
+                  def readings = same.any { ages[identity(it)] > tools.seconds(settings.maxAge) } ? [[problem: "The last sample is older than maxAge, ${settings.maxAge}."]]
+                      : source.read ? source.read(same, extraByCluster[same[0].metric[settings.clusterLabel]] ?: [:]) : [single(same)]
+                  readings.collect { subject + it + (it.value == null ? [:] : [validFor: 3 * period + 's']) }
                 }
               }]
             }
@@ -1069,7 +1287,8 @@ spec:
 
             return { settings, tools ->
               def second = { String time -> OffsetDateTime.parse(time).toEpochSecond() }
-              [metric: 'carbon.intensity', unit: 'gCO2eq/kWh', poll: {
+              [metric: 'carbon.intensity', unit: 'gCO2eq/kWh', kind: 'direct', poll: {
+                if ('' in [settings.region, settings.postcode]) tools.fail('region or postcode is empty. Give it a value, or remove it for national values.')
                 def minute = Instant.ofEpochSecond(tools.now - tools.now % 60).atOffset(ZoneOffset.UTC)
                 def area = settings.region ? "/regionid/${tools.encode(settings.region)}" : settings.postcode ? "/postcode/${tools.encode(settings.postcode)}" : ''
                 def reply = tools.get("${area ? '/regional' : ''}/intensity/$minute/fw48h$area", [:], [:])

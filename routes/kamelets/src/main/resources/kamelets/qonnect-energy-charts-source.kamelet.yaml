@@ -69,7 +69,7 @@ spec:
                 def today = LocalDate.now(ZoneId.of('Europe/Berlin'))
                 def reply = tools.get('/price', [bzn: settings.zone, start: today.minusDays(7), end: today.plusDays(1)], [:])
                 if (reply.unix_seconds.size() != reply.price.size()) tools.fail('The reply has different numbers of times and prices.')
-                [tools.subject() + [unit: reply.unit?.replace(' ', '') ?: 'EUR/MWh', values: tools.intervals([reply.unix_seconds, reply.price].transpose())]]
+                [tools.subject() + [unit: reply.unit?.replace(' ', '') ?: 'EUR/MWh', values: tools.steps([reply.unix_seconds, reply.price].transpose())]]
               }]
             }
       - to: kamelet:qonnect-poll-action

@@ -1,8 +1,10 @@
 # The exchange property QonnectRoute names the route of the calling source. The body is a Groovy closure that takes the
 # settings of that source and the tools below, and returns a map:
 #   metric, unit   of the readings
+#   kind           optional: of a carbon intensity; default: the setting kind
 #   pause          optional: seconds between two polls of one service, by all sources of this process
-#   poll           a closure that returns readings, each a subject with value, values or problem
+#   poll           a closure that returns readings, each a subject with value, values, problem or withdrawn. A reading may
+#                  have its own metric and unit. One with optional: true is withdrawn when a later poll does not return it
 # The result is a list of readings as JSON, empty if no poll is due. After it has delivered them, the source calls the
 # exchange property QonnectDelivered; otherwise the poll is repeated soon.
 apiVersion: camel.apache.org/v1
@@ -51,7 +53,7 @@ spec:
               }
             }
             String route = exchange.getProperty('QonnectRoute')
-            def state = variable("qonnect-source-$route", [due: 0L, failures: 0, subjects: [], problems: []])
+            def state = variable("qonnect-source-$route", [due: 0L, failures: 0, subjects: [], pending: [] as Set, withdrawn: [] as Set, problems: []])
             long began = System.currentTimeMillis()
             if (began < state.due) return []
 
@@ -60,6 +62,7 @@ spec:
             def service = variable("qonnect-service-${[settings.url, settings.keyFile].hashCode()}", [free: 0L])
             def secrets = []
             def mayPass = false // whether the failure may be gone at the next try
+            def unreachable = false // whether further requests of this poll are in vain
             def tools = [now: began.intdiv(1000)]
             tools.fail = { text -> throw new IOException(text.toString()) }
             tools.seconds = { String span ->
@@ -114,7 +117,7 @@ spec:
               if (after ==~ /\d{1,9}/) return System.currentTimeMillis() + 1000L * (after as long)
               try { ZonedDateTime.parse(after, DateTimeFormatter.RFC_1123_DATE_TIME).toEpochSecond() * 1000 } catch (DateTimeException noDate) { 0L }
             }
-            tools.get = { path, Map query, Map headers ->
+            tools.get = { path, Map query, Map headers, Class shape = Map ->
               def pairs = query.collect { "${it.key}=${tools.encode(it.value)}" }.join('&')
               def url = URI.create(settings.url.replaceFirst('/+$', '') + path + (pairs ? "?$pairs" : '')).toURL()
               def request = url.openConnection() as HttpURLConnection
@@ -129,12 +132,13 @@ spec:
                 status = request.responseCode
                 reply = json(text(status < 400 ? request.inputStream : request.errorStream, 'The reply'))
               } catch (IOException failed) {
-                mayPass = true
+                mayPass = unreachable = true
                 request.disconnect()
                 tools.fail("The request to ${url.host}${url.port < 0 ? '' : ':' + url.port} failed: ${failed.message} (${failed.class.simpleName})")
               }
-              if (status == 200) return reply instanceof Map ? reply : tools.fail('The reply is empty or no JSON object. Check url.')
-              mayPass = status >= 500 || status == 429 || status == 408
+              if (status == 200) return shape.isInstance(reply) ? reply : tools.fail("The reply is empty or no JSON ${shape == Map ? 'object' : 'list'}. Check url.")
+              mayPass |= status >= 500 || status == 429 || status == 408
+              unreachable = status == 429 || request.getHeaderField('Retry-After')
               request.getHeaderField('Retry-After')?.with { after ->
                 synchronized (service) { service.free = Math.max(service.free, Math.min(retryAt(after.strip()), began + 86_400_000L)) }
               }
@@ -142,6 +146,10 @@ spec:
               def meaning = [204: 'the service has no data', 401: 'the key is refused', 403: 'access is denied', 404: 'the service has no such data',
                              429: 'too many requests'][status] ?: (status.intdiv(100) == 3 ? 'redirects are not followed; change url' : null)
               tools.fail(["HTTP $status", meaning, said].findAll().join(': '))
+            }
+            // Runs one of several requests of a poll. Its failure becomes a problem, unless the others would fail too.
+            tools.attempt = { Closure request ->
+              try { request() } catch (IOException failed) { if (unreachable) throw failed else [problem: failed.message] }
             }
             // Turns pairs of Unix time and value into intervals. The last one is as long as the one before it, or an hour.
             tools.intervals = { List points ->
@@ -152,6 +160,17 @@ spec:
                 [from: point[0], until: until, value: point[1]]
               }
             }
+            // Turns the points of a market or forecast into intervals of at most an hour, and leaves a hole where times are missing.
+            // A gap that is longer than the step before it is a new step only if it comes three times in a row.
+            tools.steps = { List points ->
+              def intervals = tools.intervals(points)
+              def gaps = intervals.collect { it.until - it.from }
+              long step = [3600L, *gaps.take(2)].min()
+              intervals.withIndex().collect { interval, i ->
+                if (gaps[i] < step || gaps[i] <= 3600 && gaps.drop(i).take(3) == [gaps[i]] * 3) step = gaps[i]
+                interval + [until: interval.from + step]
+              }
+            }
             // Splits a calendar into readings that QONNECT accepts: near the present, and not too long.
             def parts = { Map reading ->
               if (reading.values == null) return [reading]
@@ -160,7 +179,7 @@ spec:
               def problem = known.any { it.from <= tools.now && tools.now < it.until } ? null
                   : known ? "There is no value for now; values run from ${Instant.ofEpochSecond(known*.from.min())} to ${Instant.ofEpochSecond(known*.until.max())}."
                   : 'The source has no values.'
-              (near ? near.collate(MAX_INTERVALS) : []).collect { reading + [values: it] } + (problem ? [reading.findAll { it.key != 'values' } + [problem: problem]] : [])
+              (near ? near.collate(MAX_INTERVALS) : []).collect { reading + [values: it] } + (problem ? [reading.findAll { !(it.key in ['values', 'kind']) } + [problem: problem]] : [])
             }
 
             // A source without a valid period or selector fails here, once a minute and without a request.
@@ -174,18 +193,30 @@ spec:
               if (began < service.free) return []
               service.free = began + 1000L * (source.pause ?: 0)
             }
-            def about = { Map reading -> reading.subMap('cluster', 'selector', 'component') }
-            def readings
+            def about = { Map reading -> reading.subMap('cluster', 'selector', 'component', 'nodes', 'metric', 'optional') }
+            def readings, withdrawals
             try {
               readings = source.poll().collectMany(parts)
-              def subjects = readings.collect(about).unique()
-              readings += (state.subjects - subjects).collect { it + [problem: 'The source no longer returns this value.'] }
+              def returned = readings.collect(about).toSet()
+              def (optional, required) = state.subjects.findAll { !returned.contains(it) }.split { it.optional }
+              def lost = required.collect { it + [problem: 'The source no longer returns this value.'] }
+              // Beside a problem, the other values of the same nodes lapse too, since withdrawing them would change the charge.
+              def place = { it.subMap('cluster', 'selector', 'component', 'nodes') }
+              def causes = (readings + lost).findAll { it.problem }.collectEntries { [(place(it)): it.problem] }
+              readings += optional.collect { it + (causes[place(it)] ? [problem: causes[place(it)]] : [withdrawn: true]) }
+              def subjects = readings.findAll { !it.withdrawn }.collect(about) as LinkedHashSet
+              readings += lost
+              // A withdrawal is sent until Kafka has taken it once.
+              withdrawals = (state.pending + readings.findAll { it.withdrawn }.collect(about)).findAll { !subjects.contains(it) }.toSet()
+              state.pending = withdrawals - state.withdrawn
+              readings = readings.findAll { !it.withdrawn } + state.pending.collect { it + [withdrawn: true] }
               state.subjects = subjects
             } catch (Exception failed) {
               def problem = failed instanceof IOException ? failed.message : "The reply or a setting is not as expected: $failed"
               // Before the first value, a source that takes its clusters from the data concerns all of them.
               def unknown = settings.componentLabel ? [:] : subject ?: [selector: [:]]
               readings = (state.subjects ?: [unknown]).collect { it + [problem: problem] }
+              if (!state.subjects) state.pending << unknown
             }
             readings.findAll { it.problem }.each { reading ->
               reading.problem = secrets.findAll().inject(reading.problem.toString()) { said, secret -> said.replace(secret, '***') }
@@ -201,7 +232,12 @@ spec:
             // Half a tick early, so that the next poll is not one tick late.
             def after = { long seconds -> state.due = began + 1000 * Math.min(seconds, period) - 500 }
             after(2L << Math.min(state.failures++, 16))
-            if (!mayPass) exchange.setProperty('QonnectDelivered', { state.failures = 0; after(problems ? 300L : period) })
-            readings.findAll(about).collect {
-              Jsoner.serialize(([source: settings.source, metric: source.metric, unit: source.unit] + it).findAll { it.value != null })
+            if (!mayPass) exchange.setProperty('QonnectDelivered', {
+              state.failures = 0
+              if (withdrawals != null) state.putAll(withdrawn: withdrawals, pending: [] as Set)
+              after(readings.any { it.problem && !it.optional } ? 300L : period)
+            })
+            readings.findAll { it.cluster || it.component || it.selector != null }.collect {
+              def common = [source: settings.source, metric: source.metric, unit: source.unit, kind: it.problem || it.withdrawn ? null : source.kind ?: settings.kind]
+              Jsoner.serialize((common + it).findAll { it.value != null && it.key != 'optional' })
             }

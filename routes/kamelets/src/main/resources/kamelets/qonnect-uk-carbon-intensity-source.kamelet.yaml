@@ -73,7 +73,8 @@ spec:
 
             return { settings, tools ->
               def second = { String time -> OffsetDateTime.parse(time).toEpochSecond() }
-              [metric: 'carbon.intensity', unit: 'gCO2eq/kWh', poll: {
+              [metric: 'carbon.intensity', unit: 'gCO2eq/kWh', kind: 'direct', poll: {
+                if ('' in [settings.region, settings.postcode]) tools.fail('region or postcode is empty. Give it a value, or remove it for national values.')
                 def minute = Instant.ofEpochSecond(tools.now - tools.now % 60).atOffset(ZoneOffset.UTC)
                 def area = settings.region ? "/regionid/${tools.encode(settings.region)}" : settings.postcode ? "/postcode/${tools.encode(settings.postcode)}" : ''
                 def reply = tools.get("${area ? '/regional' : ''}/intensity/$minute/fw48h$area", [:], [:])

@@ -32,10 +32,13 @@ final class MetricSourceSettingsCheck {
 
     void check(MetricSourceType type) {
         int problems = checks.problems().size();
+        // a template that leaves one of these empty would silently give the values of another area
+        List.of("region", "postcode", "zone").forEach(this::notEmpty);
         switch (type) {
             case PROMETHEUS -> prometheus();
             case CSV -> csv();
-            case ELECTRICITY_MAPS, ENERGY_CHARTS, UK_CARBON_INTENSITY -> {
+            case ELECTRICITY_MAPS -> electricityMaps();
+            case ENERGY_CHARTS, UK_CARBON_INTENSITY -> {
                 oneOf("cluster", "selector");
                 atMostOneOf("region", "postcode");
             }
@@ -51,6 +54,7 @@ final class MetricSourceSettingsCheck {
         needs("filter", "preset");
         needs("user", "keyFile");
         atMostOneOf("preset", "metric");
+        atMostOneOf("preset", "kind");
         if (text("preset").startsWith("istio-")) {
             needs("preset", "component");
         } else {
@@ -67,6 +71,25 @@ final class MetricSourceSettingsCheck {
             atMostOneOf("cluster", "clusterLabel");
         } else {
             oneOf("cluster", "selector", "clusterLabel");
+        }
+    }
+
+    private void electricityMaps() {
+        oneOf("zone", "dataCenters");
+        if (has("zone")) {
+            oneOf("cluster", "selector");
+        } else {
+            atMostOneOf("dataCenters", "cluster");
+        }
+    }
+
+    private void notEmpty(String name) {
+        if (source.value().path(name).isNull()) {
+            checks.add(source.problem(
+                    ErrorCodes.VALUE,
+                    "has an empty " + name,
+                    "a setting that selects an area needs a value",
+                    "Give it one, or remove " + name));
         }
     }
 
@@ -101,7 +124,7 @@ final class MetricSourceSettingsCheck {
         if (has("metric")) {
             sample.remove("unit");
         }
-        for (String name : List.of("cluster", "selector", "component", "metric", "unit")) {
+        for (String name : List.of("cluster", "selector", "component", "metric", "unit", "kind")) {
             source.field(name).ifPresent(field -> sample.set(name, field.value()));
         }
         for (Problem problem :

@@ -3,25 +3,14 @@ package io.qonnect.signals.camel;
 import static io.qonnect.signals.camel.RunningSources.values;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
-import static org.awaitility.Awaitility.await;
 
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.reading.Reading;
-import java.io.IOException;
-import java.net.ConnectException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -93,7 +82,7 @@ class PrometheusSourceTest {
     @TempDir
     static Path folder;
 
-    private static Process prometheus;
+    private static PreloadedPrometheus prometheus;
     private static RunningSources sources;
 
     private static String workload(String name) {
@@ -103,59 +92,9 @@ class PrometheusSourceTest {
 
     @BeforeAll
     static void start() throws Exception {
-        Files.writeString(folder.resolve("samples"), samples());
-        assertThat(run("promtool", "tsdb", "create-blocks-from", "openmetrics", "samples", "data")
-                        .waitFor())
-                .isZero();
-        Files.writeString(folder.resolve("prometheus.yml"), "{}");
-        String address;
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            address = "127.0.0.1:" + free.getLocalPort();
-        }
-        prometheus = run(
-                "prometheus",
-                "--config.file=prometheus.yml",
-                "--storage.tsdb.path=data",
-                "--web.listen-address=" + address);
-        HttpClient client = HttpClient.newHttpClient();
-        HttpRequest ready = HttpRequest.newBuilder(URI.create("http://" + address + "/-/ready"))
-                .build();
-        await().atMost(Duration.ofMinutes(1))
-                .ignoreException(ConnectException.class)
-                .until(() -> client.send(ready, HttpResponse.BodyHandlers.discarding())
-                                .statusCode()
-                        == 200);
-        sources = new RunningSources(folder, SOURCES.replace("URL", "http://" + address));
-    }
-
-    /**
-     * Returns the samples to load into Prometheus. The samples extend into the future, so that rates are exact however
-     * long the start takes.
-     */
-    private static String samples() {
-        long now = Instant.now().getEpochSecond();
-        StringBuilder text = new StringBuilder("old_watts 5 " + (now - 90) + "\n");
-        Pattern line = Pattern.compile("(.*) (\\S+) (\\S+)");
-        line.matcher(SERIES).results().forEach(series -> {
-            for (int i = 0; i < 40; i++) {
-                double value = Double.parseDouble(series.group(2)) + i * Double.parseDouble(series.group(3));
-                text.append(series.group(1))
-                        .append(' ')
-                        .append(value)
-                        .append(' ')
-                        .append(now - 300 + i * 15L)
-                        .append('\n');
-            }
-        });
-        return text + "# EOF\n";
-    }
-
-    private static Process run(String... command) throws IOException {
-        return new ProcessBuilder(command)
-                .directory(folder.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(folder.resolve(command[0] + ".log").toFile())
-                .start();
+        prometheus = new PreloadedPrometheus(
+                folder, SERIES, "old_watts 5 " + (Instant.now().getEpochSecond() - 90) + "\n");
+        sources = new RunningSources(folder, SOURCES.replace("URL", prometheus.url()));
     }
 
     @AfterAll
@@ -163,7 +102,7 @@ class PrometheusSourceTest {
         try {
             sources.close();
         } finally {
-            prometheus.destroyForcibly().waitFor();
+            prometheus.stop();
         }
     }
 

@@ -3,6 +3,7 @@ package io.qonnect.signals.camel;
 import static io.qonnect.signals.camel.RunningSources.values;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.qonnect.kb.cluster.CarbonKind;
 import io.qonnect.kb.fixture.SelfSignedKey;
 import io.qonnect.kb.reading.Reading;
 import io.qonnect.signals.camel.Service.Reply;
@@ -19,9 +20,11 @@ import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.assertj.core.data.Offset;
 import org.junit.jupiter.api.AfterAll;
@@ -56,6 +59,7 @@ class WebSourcesTest {
         Files.writeString(folder.resolve("changing-key"), "first");
         Files.writeString(folder.resolve("two-lines"), KEY + "\nmore");
         electricityMaps();
+        dataCenters();
         energyCharts();
         carbonIntensity();
         prometheus();
@@ -125,7 +129,46 @@ class WebSourcesTest {
         add("limited-briefly", de, new Reply(429, "", Map.of("Retry-After", "1")), good);
     }
 
+    private static void dataCenters() {
+        String maps = "type: electricity-maps, keyFile: key, ";
+        Reply direct = ok("{'zone':'DE','carbonIntensity':1,'datetime':'" + HOUR + "','emissionFactorType':'direct'}");
+        add("direct", maps + "cluster: a, zone: DE, emissionFactorType: direct", direct);
+        add("other-type", maps + "cluster: a, zone: DE, emissionFactorType: lifecycle", direct);
+        add(
+                "named",
+                maps + "dataCenters: 'aws/nowhere-1, gcp/europe-north1'",
+                new Reply(404, "unknown"),
+                latest("FI", "70", HOUR));
+        add(
+                "listed",
+                maps + "dataCenters: all",
+                new Reply(503, "busy"),
+                ok(
+                        "[{'provider':'aws','region':'eu-central-1','zoneKey':'DE'},{'provider':'ovh','region':'gra','zoneKey':'FR'},"
+                                + "{'provider':'gcp','region':'europe-west3','zoneKey':'DE'},{'provider':'azure','region':'norwayeast','zoneKey':'NO'}]"),
+                latest("DE", "302", HOUR),
+                new Reply(401, "not in your plan"));
+        add("throttled", maps + "dataCenters: 'aws/a,aws/b'", new Reply(429, "", Map.of("Retry-After", "3600")));
+    }
+
+    /** Adds a source of prices that begin at these minutes. */
+    private static void pricesAt(String name, int... minutes) {
+        add(
+                name,
+                "type: energy-charts, zone: FR, cluster: a",
+                ok("{'unix_seconds':"
+                        + Arrays.stream(minutes)
+                                .mapToObj(at -> minute(at).getEpochSecond())
+                                .toList() + ",'price':" + Arrays.toString(minutes) + "}"));
+    }
+
     private static void energyCharts() {
+        pricesAt("day-absent", -1470, -1455, -1440, 120, 135);
+        pricesAt("two-holes", 0, 15, 45, 75, 90);
+        pricesAt("hole-first", 0, 120, 135, 150);
+        pricesAt("finer", 0, 60, 120, 135, 150);
+        pricesAt("coarser", 0, 15, 30, 90, 150, 210);
+
         String de = "type: energy-charts, zone: DE-LU, selector: {region: de}";
         // nine days of quarter hours, of which the last price is missing
         List<Long> times = LongStream.range(-6 * 96, 3 * 96)
@@ -180,6 +223,24 @@ class WebSourcesTest {
                 vector("5", "a"),
                 times,
                 new Reply(503, "{\"status\":\"error\",\"errorType\":\"unavailable\",\"error\":\"starting\"}"));
+        String five = vector("5", "a").body().substring(1);
+        add("thanos", query, ok("{'warnings':['store b is away']," + five));
+        add("victoria", query, ok("{'isPartial':true," + five));
+        add("hint", query, ok("{'warnings':['PromQL info: metric might not be a counter']," + five), times);
+        add(
+                "marginal",
+                "type: prometheus, query: moer, metric: carbon.intensity, unit: g/kWh, kind: marginal, cluster: a",
+                vector("1000", "a"));
+        add(
+                "parts",
+                "type: prometheus, preset: opencost, cluster: a, period: 1s",
+                costs("0.2", "core", "memory"),
+                times,
+                costs("0"),
+                times,
+                costs("0.2"),
+                times,
+                costs("0.2"));
         add("bearer", query + ", keyFile: key, tenant: team", times);
         add("basic", query + ", keyFile: key, user: me", new Reply(401, "Basic bWU6azN5LW9mLXRoZS10ZXN0 is wrong"));
         Service stopped = new Service();
@@ -267,6 +328,9 @@ class WebSourcesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             other-zone   | is for the zone FR
+            other-type   | values of the type direct
+            thanos       | partial, so it is not used: store b is away
+            victoria     | partial
             no-value     | has no value for the zone DE
             outdated     | too old
             refused      | HTTP 401: the key is refused: Token *** is invalid
@@ -340,5 +404,98 @@ class WebSourcesTest {
     void sendsTokenAndTenantToPrometheus() {
         assertThat(request("bearer").headers()).containsEntry("Authorization", List.of("Bearer " + KEY));
         assertThat(request("bearer").headers().getFirst("X-Scope-OrgID")).isEqualTo("team");
+    }
+
+    @Test
+    void takesAnAnswerWithAMereHint() {
+        assertThat(values(sources.first("hint"))).containsExactly(5.0);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"maps, LifeCycle", "maps-forecast, LifeCycle", "direct, Direct", "uk, Direct", "marginal, Marginal"})
+    void saysWhatItsCarbonCounts(String name, CarbonKind kind) {
+        assertThat(sources.first(name).kind()).isEqualTo(kind);
+    }
+
+    @Test
+    void asksForTheEmissionFactorType() {
+        assertThat(request("direct").uri()).hasParameter("emissionFactorType", "direct");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "day-absent, 15 15 15 15 15",
+        "two-holes, 15 15 15 15 15",
+        "hole-first, 15 15 15 15",
+        "finer, 60 60 15 15 15",
+        "coarser, 15 15 60 60 60 60"
+    })
+    void letsAPriceHoldForOneStepOnly(String name, String minutes) {
+        assertThat(sources.first(name).intervals().stream()
+                        .map(one -> String.valueOf(
+                                Duration.between(one.from(), one.until()).toMinutes())))
+                .containsExactly(minutes.split(" "));
+    }
+
+    @Test
+    void saysThatNowLiesInAHole() {
+        assertThat(sources.first("day-absent", 2).get(1).problem()).startsWith("There is no value for now");
+    }
+
+    private static Stream<String> byRegion(String name, int count) {
+        return sources.first(name, count).stream()
+                .map(reading -> reading.subject().selector() + " "
+                        + (reading.isWithdrawal()
+                                ? "withdrawn"
+                                : Objects.requireNonNullElse(reading.problem(), values(reading))));
+    }
+
+    @Test
+    void servesNamedRegionsAlthoughOneIsUnknown() {
+        assertThat(byRegion("named", 2))
+                .containsExactly(
+                        "{region=nowhere-1} HTTP 404: the service has no such data: unknown",
+                        "{region=europe-north1} [70.0]");
+        assertThat(SERVICE.requests("named").get(1).uri())
+                .hasParameter("dataCenterProvider", "gcp")
+                .hasParameter("dataCenterRegion", "europe-north1")
+                .hasParameter("disableCallerLookup", "true");
+    }
+
+    @Test
+    void servesAllRegionsWithOneRequestForEachZoneAndTakesItsFirstProblemBack() {
+        assertThat(byRegion("listed", 5))
+                .containsExactly(
+                        "{} HTTP 503: busy",
+                        "{region=eu-central-1} [302.0]",
+                        "{region=europe-west3} [302.0]",
+                        "{region=norwayeast} HTTP 401: the key is refused: not in your plan",
+                        "{} withdrawn");
+        assertThat(SERVICE.requests("listed")).hasSize(4);
+    }
+
+    @Test
+    void asksForNoFurtherRegionWhenTheServiceSaysToWait() {
+        assertThat(sources.first("throttled").problem()).contains("HTTP 429");
+        assertThat(SERVICE.requests("throttled")).hasSize(1);
+    }
+
+    /** Returns OpenCost's series of one node. */
+    private static Reply costs(String total, String... parts) {
+        return ok("{'status':'success','data':{'resultType':'vector','result':[{'metric':{'node':'1'},'value':[1000,'"
+                + total + "']}"
+                + Arrays.stream(parts)
+                        .map(part -> ",{'metric':{'node':'1','qonnect_part':'" + part + "'},'value':[1000,'0.01']}")
+                        .collect(Collectors.joining())
+                + "]}}");
+    }
+
+    @Test
+    void withdrawsPartsThatAreGoneButNotWhileTheWholeHasAProblem() {
+        assertThat(sources.first("parts", 9).stream()
+                        .filter(reading -> reading.metric().equals("cost.core"))
+                        .map(reading ->
+                                reading.isWithdrawal() ? "withdrawn" : reading.problem() == null ? "value" : "problem"))
+                .containsExactly("value", "problem", "withdrawn");
     }
 }

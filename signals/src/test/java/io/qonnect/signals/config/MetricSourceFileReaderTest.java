@@ -66,6 +66,13 @@ class MetricSourceFileReaderTest {
             type: electricity-maps, zone: DE, cluster: a, keyFile: secret           | names no file
             type: electricity-maps, zone: DE, cluster: a, keyFile: key, key: secret | key is not known
             type: uk-carbon-intensity, cluster: a, region: 19      | from 1 to 18
+            type: uk-carbon-intensity, cluster: a, region:         | has an empty region
+            type: uk-carbon-intensity, cluster: a, postcode: null  | has an empty postcode
+            type: uk-carbon-intensity, cluster: a, region: ''      | sources[0].region
+            type: electricity-maps, keyFile: key, cluster: a       | it needs zone or dataCenters
+            type: electricity-maps, keyFile: key, dataCenters: eu-west-1    | dataCenters is not valid
+            type: electricity-maps, keyFile: key, dataCenters: all, cluster: a | cluster is given with dataCenters
+            PROM, cluster: a, query: up, metric: power.node, unit: W, kind: direct | sources[0].kind
             PROM, cluster: a                                       | it needs query or preset
             PROM, cluster: a, query: up                            | metric is missing
             PROM, cluster: a, query: up, metric: power.node        | has no valid unit
