@@ -819,6 +819,7 @@ components:
         facts: {type: object, additionalProperties: {$ref: "#/components/schemas/Fact"}, description: values by metric}
         labels: {type: object, additionalProperties: {type: string}, description: "labels for `clusterAffinity`"}
         lastReport: {type: string, format: date-time, description: "time of the agent's last report; absent = never"}
+        pools: {type: array, items: {$ref: "#/components/schemas/NodePool"}, description: "the kinds of nodes; absent = all nodes are alike"}
     ComponentCall:
       description: The calls of a component to a Service.
       type: object
@@ -1091,6 +1092,28 @@ components:
       properties:
         all: {type: boolean, description: "whether every namespace belongs to the set, also those that do not exist yet"}
         names: {type: array, items: {type: string}, description: the members if not all}
+    NodePool:
+      description: Nodes of a cluster that are alike in price and power.
+      type: object
+      required: [name, nodes, labels, size, gpus, facts]
+      properties:
+        name: {type: string, description: unique in the cluster}
+        nodes: {type: integer, description: "number of ready nodes; 0 = an autoscaler has removed them all"}
+        labels: {type: object, additionalProperties: {type: string}, description: the labels that all the nodes have}
+        mixedLabels: {type: array, items: {type: string}, description: keys of the labels in which the nodes differ}
+        taints: {type: array, items: {$ref: "#/components/schemas/NodeTaint"}}
+        size: {$ref: "#/components/schemas/Resources", description: allocatable resources of one node}
+        gpus: {type: integer, description: GPUs of one node}
+        facts: {type: object, additionalProperties: {$ref: "#/components/schemas/Fact"}, description: prices and power by metric}
+        emptySince: {type: string, format: date-time, description: "absent = the pool has a node"}
+    NodeTaint:
+      description: A taint that keeps pods off a node unless they tolerate it.
+      type: object
+      required: [key, value, effect]
+      properties:
+        key: {type: string}
+        value: {type: string}
+        effect: {type: string}
     ObjectNote:
       description: A lasting state of one object of a copy.
       type: object

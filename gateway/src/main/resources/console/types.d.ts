@@ -141,7 +141,16 @@ interface ClusterDetail {
     facts: Record<string, Fact>;
     labels: Record<string, string>;
     lastReport?: string;
+    pools?: NodePool[];
   };
+}
+interface NodePool {
+  name: string;
+  nodes: number;
+  taints?: { key: string; value: string; effect: string }[];
+  size: { cpuMillis: number; memoryBytes: number };
+  gpus: number;
+  facts: Record<string, Fact>;
 }
 interface Curve {
   metric: string;

@@ -9,6 +9,7 @@ import { Age, ComponentLink, NONE } from '../parts/links.js';
 import { Meter, Status, Tier } from '../parts/status.js';
 import { PagedTable, Table } from '../parts/table.js';
 import { Curves } from './curves.js';
+import { NodePools } from './pools.js';
 
 /** @type {import('../parts/table.js').Columns<[string, Fact]>} */
 const VALUES = [
@@ -77,5 +78,6 @@ function Content({ card: { cluster, tier, region, reason, reserved }, status }) 
       </div>
       <${Card} title="Values"><${Table} columns=${VALUES} rows=${known} /><//>
     </div>
+    ${status.pools && html`<${NodePools} pools=${status.pools} />`}
     <${Card} title="History"><${EventTable} query=${{ cluster }} cursor="events" size=${10} /><//>`;
 }

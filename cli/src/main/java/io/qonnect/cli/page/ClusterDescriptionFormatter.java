@@ -39,6 +39,7 @@ public final class ClusterDescriptionFormatter {
                         + (reason == null ? "." : ". " + DisplayFormatter.plain(reason)))
                 .section("Cluster", overview(cluster))
                 .section("Facts", ClusterMetricsFormatter.lines(cluster, now))
+                .section("Node pools", NodePoolsFormatter.lines(cluster))
                 .section("Connections", connections(view, cluster.cluster()))
                 .section("Copies", leaving ? copies.drainProgress().sentences() : copies.lines())
                 .section(

@@ -34,7 +34,18 @@ class ClusterMetricsFormatterTest {
                         new Fact(90.0, "W", FactState.Fresh, "declared", null, null)
                                 .withOverriddenReading(reading(80, "W", null)));
         ClusterStatus cluster = new ClusterStatus(
-                "a", Tier.edge, ClusterStatus.State.Ready, null, null, null, 0, Capacity.NONE, facts, Map.of(), null);
+                "a",
+                Tier.edge,
+                ClusterStatus.State.Ready,
+                null,
+                null,
+                null,
+                0,
+                Capacity.NONE,
+                facts,
+                Map.of(),
+                null,
+                List.of());
 
         assertThat(ClusterMetricsFormatter.lines(cluster, NOW))
                 .containsExactly(

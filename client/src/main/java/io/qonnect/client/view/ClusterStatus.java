@@ -1,12 +1,14 @@
 package io.qonnect.client.view;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.qonnect.kb.cluster.Capacity;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.Fact;
 import io.qonnect.kb.cluster.FactState;
 import io.qonnect.kb.cluster.Metric;
+import io.qonnect.kb.cluster.NodePool;
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.qos.objective.AmountFormatter;
@@ -34,6 +36,7 @@ import org.jspecify.annotations.Nullable;
  * @param facts values by metric
  * @param labels labels for {@code clusterAffinity}
  * @param lastReport time of the agent's last report; null = never
+ * @param pools the kinds of nodes; empty = all nodes are alike
  */
 public record ClusterStatus(
         String cluster,
@@ -46,7 +49,8 @@ public record ClusterStatus(
         Capacity capacity,
         Map<String, Fact> facts,
         Map<String, String> labels,
-        @Nullable Instant lastReport) {
+        @Nullable Instant lastReport,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<NodePool> pools) {
     /** The state of a cluster. */
     public enum State {
         Ready,
@@ -101,7 +105,8 @@ public record ClusterStatus(
                     Capacity.NONE,
                     Map.of(),
                     registration == null ? Map.of() : registration.labels(),
-                    lastReportAt);
+                    lastReportAt,
+                    List.of());
         }
         return new ClusterStatus(
                 name,
@@ -114,7 +119,8 @@ public record ClusterStatus(
                 profile.capacity(),
                 profile.facts(),
                 profile.labels(),
-                lastReportAt);
+                lastReportAt,
+                profile.pools());
     }
 
     private static State state(ClusterProfile profile, @Nullable ClusterRegistration registration) {
@@ -132,13 +138,17 @@ public record ClusterStatus(
 
     public ClusterStatus withoutLastReport() {
         return new ClusterStatus(
-                cluster, tier, state, reason, region, gatewayAddress, copies, capacity, facts, labels, null);
+                cluster, tier, state, reason, region, gatewayAddress, copies, capacity, facts, labels, null, pools);
     }
 
     /** Formats the value of a metric for tables, such as {@code 2.40 W}, {@code 2.40 W (stale)}, {@code 2.40 W (estimate)} or {@code unknown}. */
     @JsonIgnore
     public String fact(String metric) {
-        Fact fact = facts.get(metric);
+        return text(facts.get(metric));
+    }
+
+    /** Formats a value as {@link #fact} does; null = there is none. */
+    public static String text(@Nullable Fact fact) {
         Double value = fact == null ? null : fact.value();
         if (fact == null || value == null || fact.state() == FactState.Unknown) {
             return "unknown";

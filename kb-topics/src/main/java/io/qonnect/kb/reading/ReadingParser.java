@@ -46,6 +46,11 @@ public final class ReadingParser {
             "problem",
             "withdrawn");
 
+    /** The metrics of readings that name nodes. A meter's {@code power.node} includes the load, which Assess can take out only for a whole cluster. */
+    private static final List<String> OF_SOME_NODES = NodePool.METRICS.stream()
+            .filter(metric -> !metric.equals(Metric.POWER.id()))
+            .toList();
+
     private final ValueChecks checks = new ValueChecks(new ProblemCollector());
 
     private ReadingParser() {}
@@ -97,12 +102,12 @@ public final class ReadingParser {
         if (metric.isEmpty() || source.isEmpty()) {
             return Optional.empty();
         }
-        if (!NodePool.METRICS.contains(metric.get())) {
+        if (!OF_SOME_NODES.contains(metric.get())) {
             at.field("nodes")
                     .ifPresent(nodes -> checks.add(nodes.problem(
                             ErrorCodes.VALUE,
                             "is given for " + metric.get(),
-                            "only " + String.join(", ", NodePool.METRICS) + " can differ between nodes",
+                            "only " + String.join(", ", OF_SOME_NODES) + " can be published for some nodes",
                             "Leave it out")));
         }
         ReadingIntervalParser values = new ReadingIntervalParser(

@@ -15,7 +15,10 @@ final class NodePriceModel {
     /** Whether a cluster states any price of its nodes, even an incomplete one. */
     static boolean isStated(ClusterProfile cluster) {
         return Stream.of(Metric.COST, Metric.CORE_COST, Metric.MEMORY_COST)
-                .anyMatch(metric -> cluster.fact(metric).value() != null);
+                .anyMatch(metric -> cluster.fact(metric).value() != null
+                        || cluster.pools().stream()
+                                .map(pool -> pool.facts().get(metric.id()))
+                                .anyMatch(fact -> fact != null && fact.value() != null));
     }
 
     /**

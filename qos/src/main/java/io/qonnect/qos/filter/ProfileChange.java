@@ -9,6 +9,7 @@ import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.Fact;
 import io.qonnect.kb.cluster.Metric;
 import io.qonnect.kb.cluster.ValueTrend;
+import io.qonnect.qos.charge.Demand;
 import io.qonnect.qos.objective.ObjectiveCalculators;
 import java.util.List;
 import java.util.Map;
@@ -35,10 +36,12 @@ public final class ProfileChange {
     private final Set<String> metrics = new TreeSet<>();
 
     private final boolean staticAttributesDiffer;
+    private final NodePoolChange pools;
 
     public ProfileChange(ClusterProfile before, ClusterProfile after) {
         this.before = before;
         this.after = after;
+        this.pools = new NodePoolChange(before, after);
         this.staticAttributesDiffer = !before.withoutVolatileFields().equals(after.withoutVolatileFields());
         Stream.concat(before.facts().keySet().stream(), after.facts().keySet().stream())
                 .filter(m -> !same(before.facts().get(m), after.facts().get(m)))
@@ -75,16 +78,16 @@ public final class ProfileChange {
         Map<String, Fact> facts = new TreeMap<>(after.facts());
         facts.replaceAll((metric, fact) ->
                 fact.course() != null && before.fact(metric).course() != null ? before.fact(metric) : fact);
-        return new ProfileChange(before, after.withFacts(facts));
+        return new ProfileChange(before, after.withFacts(facts).withPools(pools.withoutReadings()));
     }
 
-    /** Returns the ids of the metrics that have a new value. */
+    /** Returns the ids of the metrics that have a new value, in the cluster or in one of its pools. */
     public List<String> newValues() {
-        return metrics.stream()
+        Stream<String> ofCluster = metrics.stream()
                 .filter(metric -> after.fact(metric).value() != null
                         && !Objects.equals(
-                                before.fact(metric).value(), after.fact(metric).value()))
-                .toList();
+                                before.fact(metric).value(), after.fact(metric).value()));
+        return Stream.concat(ofCluster, pools.newValues()).distinct().toList();
     }
 
     /**
@@ -92,7 +95,10 @@ public final class ProfileChange {
      * sequence numbers of the agent's reports are ignored.
      */
     public boolean isUnchanged() {
-        return !staticAttributesDiffer && metrics.isEmpty() && before.capacity().equals(after.capacity());
+        return !staticAttributesDiffer
+                && metrics.isEmpty()
+                && pools.isEmpty()
+                && before.capacity().equals(after.capacity());
     }
 
     /**
@@ -102,6 +108,7 @@ public final class ProfileChange {
     public boolean onlyChangesSpareCapacity(MaxResourceRequest request) {
         return !staticAttributesDiffer
                 && metrics.isEmpty()
+                && pools.isEmpty()
                 && request.fitsIn(before.capacity())
                 && request.fitsIn(after.capacity());
     }
@@ -135,6 +142,21 @@ public final class ProfileChange {
         ClusterFilterChain.Verdict now = verdict(spec, component, after, hasCopy);
         return (weighed && now.feasibility().equals(Feasibility.FEASIBLE))
                 || !now.equals(verdict(spec, component, before, hasCopy));
+    }
+
+    /**
+     * Whether an application must be scored again because the pools that one of its components is charged by have changed.
+     *
+     * @param demands what each component asks of nodes, by component name
+     */
+    public boolean affectsThroughPools(
+            ApplicationSpec spec, Map<String, Demand> demands, Map<String, Set<String>> present) {
+        return !pools.isEmpty()
+                && spec.components().stream()
+                        .anyMatch(component -> pools.seenBy(Objects.requireNonNull(demands.get(component.name()))
+                                                .needs())
+                                        .affectsRanking(spec.qos())
+                                && affects(spec, component, present, true));
     }
 
     private static ClusterFilterChain.Verdict verdict(

@@ -1,4 +1,4 @@
-/** Which nodes of a cluster the pods of a component can run on, and the prices and power of these nodes. */
+/** The prices and power of the node pools by which a component is charged. */
 @NullMarked
 package io.qonnect.qos.pool;
 

@@ -116,12 +116,12 @@ final class AffectedApplicationFinder {
 
     private boolean affects(ProfileChange change, ScoredApplication scored) {
         ApplicationSpec spec = scored.wish().spec();
-        return spec != null
-                && !change.isUnchanged()
-                && change.affects(
-                        spec,
-                        scored.largestRequest(),
-                        copyLocations.of(scored.wish().application()));
+        if (spec == null || change.isUnchanged()) {
+            return false;
+        }
+        Map<String, Set<String>> present = copyLocations.of(scored.wish().application());
+        return change.affects(spec, scored.largestRequest(), present)
+                || change.affectsThroughPools(spec, scored.demands(), present);
     }
 
     private boolean becameInfeasible(Wish wish, ClusterProfile before, ClusterProfile after) {

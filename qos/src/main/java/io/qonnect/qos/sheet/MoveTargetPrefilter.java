@@ -76,14 +76,13 @@ public final class MoveTargetPrefilter {
      * Returns the clusters to which a component might move with enough gain, provided that these clusters pass the
      * filters. The component's current cluster must be among the profiles of this prefilter.
      */
-    public List<String> possibleOffers(ApplicationSpec spec, ComponentSpec component, String present) {
+    public List<String> possibleOffers(ApplicationSpec spec, ComponentSpec component, Demand demand, String present) {
         int current = Objects.requireNonNull(positions.get(present));
         QosSpec qos = spec.qos();
         double[] gains = new double[profiles.size()];
         for (Objective objective : ObjectiveCalculators.weighted(qos)) {
             double[] leads = columns.computeIfAbsent(
-                            new Column(objective, Demand.of(component).comparedBy(qos.algorithm())),
-                            key -> values(key, qos))
+                            new Column(objective, demand.comparedBy(qos.algorithm())), key -> values(key, qos))
                     .advantagesOver(current);
             double weight = qos.weight(objective);
             Arrays.setAll(gains, i -> gains[i] + 100 * weight * leads[i]);

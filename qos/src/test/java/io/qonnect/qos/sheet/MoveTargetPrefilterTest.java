@@ -16,6 +16,7 @@ import io.qonnect.kb.fixture.Bookinfo;
 import io.qonnect.kb.fixture.PaperTestbed;
 import io.qonnect.kb.fixture.SpecBuilder;
 import io.qonnect.kb.score.CandidateCluster;
+import io.qonnect.qos.charge.Demand;
 import io.qonnect.qos.gain.RelativeGainCalculator;
 import java.util.List;
 import java.util.Map;
@@ -60,7 +61,8 @@ class MoveTargetPrefilterTest {
                     .findFirst()
                     .orElseThrow();
 
-            List<String> left = new MoveTargetPrefilter(all).possibleOffers(spec, component, present);
+            List<String> left =
+                    new MoveTargetPrefilter(all).possibleOffers(spec, component, Demand.of(component), present);
 
             List<String> better = ranked.stream()
                     .filter(one -> CandidateCluster.RANK.compare(one, here) < 0

@@ -274,6 +274,7 @@ public final class AssessCore {
         List<StreamEffect> effects = new ArrayList<>();
         records.forEach(record ->
                 effects.addAll(readings.add(record, this::isMember, reading -> serviceReadings.add(reading, time))));
+        readings.dropAbandoned(this::hasNodes, time);
         for (ReadingSubject subject : readings.takeChanged(time)) {
             clusters.values().stream()
                     .filter(state -> Optional.ofNullable(state.lastPublished())
@@ -285,6 +286,17 @@ public final class AssessCore {
         effects.addAll(readings.store(time));
         effects.addAll(meters.store());
         return effects;
+    }
+
+    /** Whether a subject is about whole clusters, or about nodes that a cluster has now. */
+    private boolean hasNodes(ReadingSubject subject) {
+        return subject.nodes() == null
+                || clusters.values().stream()
+                        .map(ClusterState::lastPublished)
+                        .anyMatch(profile -> profile != null
+                                && subject.matches(profile)
+                                && profile.pools().stream()
+                                        .anyMatch(pool -> pool.nodes() > 0 && pool.hasLabels(subject.nodes())));
     }
 
     private boolean isMember(String cluster) {
@@ -300,14 +312,13 @@ public final class AssessCore {
 
     /**
      * Returns which publishers of the topic {@code readings} have stopped delivering values. Each key is the list
-     * {@code [source, metric]}. Its value is true if at least one time series of that source and metric has no
-     * currently valid value.
+     * {@code [source, metric]}. Its value is true if at least one time series of that source and metric has no currently valid value. A series of nodes that are gone does not count.
      */
     public Map<List<String>, Boolean> silentSources() {
         return readings.all().stream()
                 .collect(Collectors.toMap(
                         series -> List.of(series.source(), series.metric()),
-                        series -> series.fact(wallTime).state() != FactState.Fresh,
+                        series -> series.fact(wallTime).state() != FactState.Fresh && hasNodes(series.subject()),
                         Boolean::logicalOr));
     }
 

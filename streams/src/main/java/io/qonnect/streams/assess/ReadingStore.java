@@ -1,6 +1,7 @@
 package io.qonnect.streams.assess;
 
 import io.qonnect.kb.cluster.Metric;
+import io.qonnect.kb.cluster.ValueTrend;
 import io.qonnect.kb.cluster.reading.FactConverter;
 import io.qonnect.kb.event.Event.Severity;
 import io.qonnect.kb.event.EventReasons;
@@ -64,6 +65,7 @@ final class ReadingStore {
     private long nextOffset;
     private long storedOffset;
     private Instant storedAt = Instant.EPOCH;
+    private Instant droppedAt = Instant.EPOCH;
 
     /** Whether a key of the state store belongs to this class. */
     static boolean owns(String key) {
@@ -261,5 +263,27 @@ final class ReadingStore {
     /** Returns the series that hold for some nodes only. */
     Collection<ReadingSeries> ofNodes() {
         return series.headMap(PREFIX).values();
+    }
+
+    /** Removes the series of nodes that are long gone, since an autoscaler may go through hundreds of instance types. Looks at most once an hour.
+     *
+     * @param hasNodes whether some cluster has nodes for which a subject holds
+     */
+    void dropAbandoned(Predicate<ReadingSubject> hasNodes, Instant now) {
+        if (Duration.between(droppedAt, now).abs().toHours() == 0) {
+            return;
+        }
+        droppedAt = now;
+        Instant limit = now.minus(NodePoolAssembler.REMEMBERED_FOR);
+        series.headMap(PREFIX).entrySet().stream()
+                .filter(one -> {
+                    ValueTrend trend = one.getValue().fact(now).course();
+                    return trend != null
+                            && trend.until().isBefore(limit)
+                            && !hasNodes.test(one.getValue().subject());
+                })
+                .map(Map.Entry::getKey)
+                .toList()
+                .forEach(this::remove);
     }
 }

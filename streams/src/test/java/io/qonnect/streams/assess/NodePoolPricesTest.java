@@ -275,6 +275,25 @@ class NodePoolPricesTest {
     }
 
     @Test
+    void priceOfNodesThatAreGoneIsNoOutageAndIsDroppedAfterAWeek() {
+        spotAndOnDemand().without("b").pass(Duration.ofHours(2));
+        cluster.price("m5", "on-demand", "cost.node", "0.4 EUR/h");
+        assertThat(cluster.core.silentSources().values()).containsExactly(false);
+        cluster.pass(Duration.ofDays(8));
+        assertThat(cluster.core.silentSources().values()).containsExactly(true);
+        assertThat(cluster.store.keySet())
+                .filteredOn(key -> key.startsWith("node-readings:"))
+                .hasSize(1);
+        assertThat(cluster.cost(PLAIN)).as("the last price of existing nodes").isEqualTo(0.1);
+    }
+
+    @Test
+    void partlyPricedClusterIsNotChargedItsElectricityAlone() {
+        spotAndOnDemand().with(eks("c", "c6", "ON_DEMAND")).register("facts: {energy.price: 0.1 EUR/kWh}");
+        assertThat(cluster.cost(PLAIN)).isNaN();
+    }
+
+    @Test
     void lastResortFillsEachPoolAndKeepsWhatIsStated() {
         cluster.with(priced("a", "0.2"), node("g").withGpus(1));
         ClusterProfile filled = LastResortFacts.fill(

@@ -189,7 +189,10 @@ final class DryRunScoringState {
         }
         MaxResourceRequest need = Objects.requireNonNull(needs.get(component.name()));
         return offers
-                .computeIfAbsent(component.name(), name -> prefilter.possibleOffers(spec, component, here.cluster()))
+                .computeIfAbsent(
+                        component.name(),
+                        name -> prefilter.possibleOffers(
+                                spec, component, core.demand(key.component(name)), here.cluster()))
                 .stream()
                 .flatMap(cluster -> core.profileOf(cluster).stream())
                 .anyMatch(cluster -> need.fitsIn(cluster.capacity()) && isFeasible(component, cluster));

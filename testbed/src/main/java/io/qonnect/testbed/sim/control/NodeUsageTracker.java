@@ -1,6 +1,7 @@
 package io.qonnect.testbed.sim.control;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.kb.cluster.GpuResources;
 import io.qonnect.kb.quantity.KubernetesQuantityParser;
 import io.qonnect.testbed.sim.store.KindRegistry;
 import io.qonnect.testbed.sim.store.ObjectChange;
@@ -16,6 +17,8 @@ import org.jspecify.annotations.Nullable;
 final class NodeUsageTracker {
     private static final String[] RESOURCES = {"cpu", "memory", "ephemeral-storage"};
     private static final int PODS = RESOURCES.length;
+    /** The GPUs of all vendors are counted together. */
+    private static final int GPUS = PODS + 1;
 
     private final Store store;
     private final Map<String, long[]> usedByNode = new HashMap<>();
@@ -42,18 +45,19 @@ final class NodeUsageTracker {
         if (pod == null || node.isEmpty() || ObjectClient.isFinished(pod)) {
             return;
         }
-        long[] used = usedByNode.computeIfAbsent(node, n -> new long[PODS + 1]);
+        long[] used = usedByNode.computeIfAbsent(node, n -> new long[GPUS + 1]);
         for (int i = 0; i < RESOURCES.length; i++) {
             used[i] += sign * requested(pod.object().path("spec"), RESOURCES[i]);
         }
         used[PODS] += sign;
+        used[GPUS] += sign * gpus(pod.object().path("spec"));
     }
 
     /** Returns the resources that a node lacks for a pod; empty = the pod fits. */
     List<String> lacks(StoredObject node, JsonNode podSpec) {
         JsonNode allocatable = node.object().at("/status/allocatable");
         long[] used = store.transaction(
-                () -> usedByNode.getOrDefault(node.name(), new long[PODS + 1]).clone());
+                () -> usedByNode.getOrDefault(node.name(), new long[GPUS + 1]).clone());
         List<String> lacking = new ArrayList<>();
         for (int i = 0; i < RESOURCES.length; i++) {
             String resource = RESOURCES[i];
@@ -65,7 +69,19 @@ final class NodeUsageTracker {
         if (used[PODS] >= amount(allocatable.path("pods"), "pods")) {
             lacking.add("Too many pods");
         }
+        long gpus = gpus(podSpec);
+        if (gpus > 0 && used[GPUS] + gpus > GpuResources.count(allocatable)) {
+            lacking.add("Insufficient gpu");
+        }
         return lacking;
+    }
+
+    private static long gpus(JsonNode podSpec) {
+        long sum = 0;
+        for (JsonNode container : podSpec.path("containers")) {
+            sum += GpuResources.count(container.at("/resources/limits"));
+        }
+        return sum;
     }
 
     private static long requested(JsonNode podSpec, String resource) {

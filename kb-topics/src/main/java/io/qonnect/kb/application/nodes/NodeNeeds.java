@@ -1,4 +1,4 @@
-package io.qonnect.qos.pool;
+package io.qonnect.kb.application.nodes;
 
 import io.qonnect.kb.cluster.NodePool;
 import io.qonnect.kb.cluster.Resources;

@@ -1,4 +1,4 @@
-package io.qonnect.qos.pool;
+package io.qonnect.kb.application.nodes;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.kb.application.ComponentSpec;
