@@ -12,6 +12,7 @@ import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.kb.score.ScoreSheet;
 import io.qonnect.qos.explain.PlacementExplainer;
+import io.qonnect.qos.traffic.TrafficExplainer;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -76,9 +77,13 @@ public record AppExplanation(
     private static AppExplanation of(
             FederationView view, AppKey application, Optional<String> only, Optional<ScoreSheet> sheet) {
         Optional<Decision> decision = view.decisionState().decision(application);
+        Optional<TrafficExplainer> traffic = Optional.ofNullable(view.wishes().get(application))
+                .flatMap(Wish::wanted)
+                .flatMap(spec ->
+                        sheet.flatMap(scores -> decision.flatMap(last -> TrafficExplainer.of(spec, scores, last))));
         List<ComponentExplanation> all = ComponentStatus.of(view, application).stream()
                 .filter(c -> only.isEmpty() || only.get().equals(c.component()))
-                .map(c -> of(c.component(), decision, sheet, currentIssues(view, application, c, sheet)))
+                .map(c -> of(c.component(), decision, sheet, traffic, currentIssues(view, application, c, sheet)))
                 .toList();
         FormatConversion converted = Optional.ofNullable(view.wishes().get(application))
                 .flatMap(Wish::wanted)
@@ -90,7 +95,8 @@ public record AppExplanation(
     /** Explains a decision that may be hypothetical, with the cluster scores that it is based on. */
     static AppExplanation of(Decision decision, ScoreSheet sheet) {
         List<ComponentExplanation> all = sheet.components().stream()
-                .map(scores -> of(scores.component(), Optional.of(decision), Optional.of(sheet), List.of()))
+                .map(scores ->
+                        of(scores.component(), Optional.of(decision), Optional.of(sheet), Optional.empty(), List.of()))
                 .toList();
         return new AppExplanation(sheet.application(), sheet.generation(), all, null);
     }
@@ -127,7 +133,11 @@ public record AppExplanation(
     }
 
     private static ComponentExplanation of(
-            String name, Optional<Decision> decision, Optional<ScoreSheet> sheet, List<String> now) {
+            String name,
+            Optional<Decision> decision,
+            Optional<ScoreSheet> sheet,
+            Optional<TrafficExplainer> traffic,
+            List<String> now) {
         Optional<ComponentScores> scores = sheet.flatMap(s -> s.component(name));
         Optional<ClusterChoice> choice = decision.stream()
                 .flatMap(d -> d.choices().stream())
@@ -146,6 +156,7 @@ public record AppExplanation(
         if (choice.isPresent() && scores.isPresent()) {
             why.addAll(CurrentScoreCalculator.remarks(
                     choice.get(), scores.get(), sheet.orElseThrow().algorithm()));
+            traffic.ifPresent(explainer -> why.addAll(explainer.remarks(scores.get(), choice.get())));
         }
         // show the leader's message instead of the score sheet's counts of rejected clusters: the leader knows more,
         // such as which clusters are full now

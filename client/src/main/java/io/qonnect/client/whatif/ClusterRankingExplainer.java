@@ -14,6 +14,7 @@ import io.qonnect.kb.score.MoveProposals;
 import io.qonnect.qos.explain.PlacementExplainer;
 import io.qonnect.qos.gain.MinimumGain;
 import io.qonnect.qos.gain.RelativeGainCalculator;
+import io.qonnect.qos.traffic.TrafficExplainer;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Objects;
@@ -28,18 +29,21 @@ final class ClusterRankingExplainer {
     private final @Nullable Decision decision;
     private final @Nullable String place;
     private final Instant now;
+    private final @Nullable TrafficExplainer traffic;
 
     ClusterRankingExplainer(
             ApplicationSpec spec,
             ComponentSpec component,
             ComponentScores scores,
             @Nullable Decision decision,
+            @Nullable TrafficExplainer traffic,
             Instant now) {
         this.spec = spec;
         this.component = component;
         this.scores = scores;
         this.decision = decision;
         this.place = PlacementComparison.place(decision, component.name());
+        this.traffic = traffic;
         this.now = now;
     }
 
@@ -110,6 +114,11 @@ final class ClusterRankingExplainer {
             return name + " has done its work.";
         }
         boolean sameRank = CandidateCluster.RANK.compare(offer, present) == 0;
+        Optional<String> objection =
+                traffic == null ? Optional.empty() : traffic.objection(name, present.cluster(), offer.cluster());
+        if (sameRank && objection.isPresent()) {
+            return objection.get() + ".";
+        }
         double gain = RelativeGainCalculator.percent(offer, present);
         if (sameRank && !MinimumGain.of(spec).isReachedBy(gain)) {
             return "a move would bring " + RelativeGainCalculator.text(gain) + ", and needs "

@@ -15,7 +15,10 @@ import io.qonnect.kb.score.ScoreTerm;
 import io.qonnect.qos.explain.ValueOriginExplainer;
 import io.qonnect.qos.filter.RejectionCode;
 import io.qonnect.qos.objective.AmountFormatter;
+import io.qonnect.qos.sheet.ScoreRequest;
 import io.qonnect.qos.sheet.Scorer;
+import io.qonnect.qos.traffic.TrafficExplainer;
+import io.qonnect.qos.traffic.TrafficFlow;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -64,9 +67,13 @@ public record CurrentClusterRanking(
         ComponentSpec component = spec.component(key.component())
                 .orElseThrow(
                         () -> RequestFailed.refused(key.application() + " has no component " + key.component() + "."));
-        ComponentScores scores = Scorer.scoreAllClusters(dryRunInput.scoreRequest(key.application(), now), component);
+        ScoreRequest request = dryRunInput.scoreRequest(key.application(), now);
+        ComponentScores scores = Scorer.scoreAllClusters(request, component);
         Decision decision = dryRunInput.decisions().get(key.application());
-        ClusterRankingExplainer reasons = new ClusterRankingExplainer(spec, component, scores, decision, now);
+        TrafficExplainer traffic = decision == null || !TrafficFlow.mayCount(spec)
+                ? null
+                : TrafficExplainer.of(spec, Scorer.score(request), decision).orElse(null);
+        ClusterRankingExplainer reasons = new ClusterRankingExplainer(spec, component, scores, decision, traffic, now);
         Map<String, Rejected> rejected = new TreeMap<>();
         scores.rejections().forEach(no -> rejected.put(no.cluster(), new Rejected(no.cluster(), no.code(), no.text())));
         state.members().values().stream()

@@ -5,26 +5,27 @@ import io.qonnect.client.dryrun.simulation.DryRunInput;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.Wish;
-import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.decision.ClusterChoice;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.PendingComponent;
-import io.qonnect.kb.history.EstimatedConsumption;
 import io.qonnect.kb.name.AppKey;
-import io.qonnect.qos.charge.ChargeCalculator;
-import io.qonnect.qos.charge.Demand;
+import io.qonnect.qos.score.ScoreCore;
+import io.qonnect.qos.traffic.TrafficFlow;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Compares the final placements of two dry runs, one with a hypothetical change and one without it. */
@@ -35,6 +36,8 @@ final class PlacementComparison {
     private final DryRunFinalState with;
     private final Collection<String> drained;
     private final MoveExplainer reasons;
+    private final PlacementCharger chargesWithout;
+    private final PlacementCharger chargesWith;
     private final Set<String> contested = new HashSet<>();
 
     PlacementComparison(
@@ -55,21 +58,59 @@ final class PlacementComparison {
                                 place(with.decisions().get(component.application()), component.component())))
                         .forEach(contested::add));
         this.reasons = new MoveExplainer(input, changed, now);
+        ScoreCore running = PlacementCharger.runningPods(input);
+        this.chargesWithout = new PlacementCharger(running, without);
+        this.chargesWith = new PlacementCharger(running, with);
     }
 
     List<ComponentOutcome> outcomes() {
         List<ComponentOutcome> outcomes = new ArrayList<>();
         with.decisions().forEach((key, decision) -> {
             Wish wish = changed.wishes().get(key);
-            Optional.ofNullable(wish)
-                    .flatMap(Wish::wanted)
-                    .ifPresent(spec -> spec.components()
-                            .forEach(component -> outcomes.add(outcome(key, spec, component, decision))));
+            Optional.ofNullable(wish).flatMap(Wish::wanted).ifPresent(spec -> {
+                Map<String, List<TrafficOutcome>> traffic = traffic(key, spec, decision);
+                spec.components()
+                        .forEach(component -> outcomes.add(outcome(
+                                key, spec, component, decision, traffic.getOrDefault(component.name(), List.of()))));
+            });
         });
         return outcomes;
     }
 
-    private ComponentOutcome outcome(AppKey key, ApplicationSpec spec, ComponentSpec component, Decision decision) {
+    /** Returns what the traffic of an application costs, by calling component. */
+    private Map<String, List<TrafficOutcome>> traffic(AppKey key, ApplicationSpec spec, Decision decision) {
+        List<TrafficFlow> flows = TrafficFlow.of(spec, decision.traffic());
+        if (flows.isEmpty()) {
+            return Map.of();
+        }
+        Map<String, String> before = places(spec, without.decisions().get(key));
+        // what finds no place is counted in its old cluster
+        Map<String, String> after = new HashMap<>(before);
+        after.putAll(places(spec, decision));
+        return flows.stream()
+                .collect(Collectors.groupingBy(
+                        TrafficFlow::caller,
+                        Collectors.mapping(
+                                flow -> new TrafficOutcome(
+                                        chargesWithout.traffic(key, flow, before),
+                                        chargesWith.traffic(key, flow, after)),
+                                Collectors.toList())));
+    }
+
+    private static Map<String, String> places(ApplicationSpec spec, @Nullable Decision decision) {
+        Map<String, String> places = new HashMap<>();
+        spec.components()
+                .forEach(component -> Optional.ofNullable(place(decision, component.name()))
+                        .ifPresent(cluster -> places.put(component.name(), cluster)));
+        return places;
+    }
+
+    private ComponentOutcome outcome(
+            AppKey key,
+            ApplicationSpec spec,
+            ComponentSpec component,
+            Decision decision,
+            List<TrafficOutcome> traffic) {
         String name = component.name();
         Decision baselineDecision = without.decisions().get(key);
         String today = place(input.decisions().get(key), name);
@@ -99,8 +140,9 @@ final class PlacementComparison {
                 unplaced,
                 blocked,
                 races,
-                use(component, from, without),
-                use(component, to == null ? from : to, with),
+                chargesWithout.pods(key, component, from),
+                chargesWith.pods(key, component, to == null ? from : to),
+                traffic,
                 move == null && runs && today != null && !today.equals(from));
     }
 
@@ -143,15 +185,5 @@ final class PlacementComparison {
     private static String whyLeft(Decision decision, String component, String otherwise) {
         PendingComponent pending = decision.pending(component);
         return pending == null ? otherwise : pending.message();
-    }
-
-    private static EstimatedConsumption use(
-            ComponentSpec component, @Nullable String cluster, DryRunFinalState settled) {
-        ClusterProfile profile = cluster == null ? null : settled.profiles().get(cluster);
-        return profile == null || component.totalRequest().pods() == 0
-                ? EstimatedConsumption.NONE
-                : ChargeCalculator.forCandidates(component, settled.profiles().values())
-                        .perHour(Demand.of(component), profile)
-                        .total();
     }
 }

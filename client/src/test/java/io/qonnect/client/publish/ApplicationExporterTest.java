@@ -28,7 +28,7 @@ class ApplicationExporterTest {
             startDeadline: 12m
             adopt: true
             serviceLevel: {latencyP95: 0.12345s, errorRate: 0.07%, window: 90s}
-            connectivity: [{target: store, port: 6379, maxLatency: 20 ms, enforcement: Preferred}]
+            connectivity: [{target: store, port: 6379, maxLatency: 20 ms, enforcement: Preferred, traffic: 20 GB/day}]
             manifests:
             - apiVersion: apps/v1
               kind: Deployment
@@ -92,5 +92,12 @@ class ApplicationExporterTest {
 
     private static Application read(byte[] bytes) {
         return ApplicationReader.read(bytes).orElseThrow();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{requests: 1 kB/s, responses: 0.5 GiB/h}", "{responses: 10 Mbit/s}"})
+    void keepsTheTrafficOfEachDirection(String traffic) {
+        Application before = read(FULL.replace("20 GB/day", traffic).getBytes(StandardCharsets.UTF_8));
+        assertThat(again(before).spec().components()).isEqualTo(before.spec().components());
     }
 }

@@ -21,6 +21,7 @@ import io.qonnect.kb.cluster.reading.FactConverter;
 import io.qonnect.kb.cluster.reading.NodeAutoscalingLimitsReader;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.DecisionBuilder;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.record.JsonHash;
@@ -40,6 +41,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /** Builds the records of a federation whose applications are placed and serve. Each cluster has one node. */
@@ -194,5 +196,15 @@ final class SettledFederation {
                         .map(report -> new ClusterRecords.TimestampedReport(report, NOW))
                         .toList(),
                 Set.of());
+    }
+
+    /** Changes the lead's decision on an application, as a measurement would. */
+    SettledFederation decided(String application, UnaryOperator<DecisionBuilder> change) {
+        decisions = new TreeMap<>(decisions);
+        decisions.computeIfPresent(
+                AppKey.parse(application),
+                (key, decision) ->
+                        change.apply(new DecisionBuilder().from(decision)).build());
+        return this;
     }
 }

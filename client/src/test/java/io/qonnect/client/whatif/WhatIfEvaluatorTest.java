@@ -321,7 +321,7 @@ class WhatIfEvaluatorTest {
         WhatIfAnswer answer = ask(WhatIfQuestion.draining("cheap"));
 
         assertThat(answer.change().wattHours()).isNull();
-        assertThat(answer.remarks()).singleElement().asString().contains("known only before or only after");
+        assertThat(answer.remarks()).first().asString().contains("known only before or only after");
     }
 
     @Test

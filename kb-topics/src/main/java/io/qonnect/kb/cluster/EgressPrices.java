@@ -55,4 +55,9 @@ public record EgressPrices(String cluster, @Nullable String region, Map<String, 
                 .filter(Objects::nonNull)
                 .findFirst();
     }
+
+    /** Whether a cluster has any price of traffic. */
+    public static boolean areStated(ClusterProfile cluster) {
+        return cluster.facts().keySet().stream().anyMatch(EgressPrices::isPrice);
+    }
 }

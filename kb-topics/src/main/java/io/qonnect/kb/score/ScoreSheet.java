@@ -4,6 +4,7 @@ import io.qonnect.kb.application.RankingAlgorithm;
 import io.qonnect.kb.name.AppKey;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The ranking of clusters for each component of one application version, as a record of the topic {@code score-sheets}.
@@ -15,6 +16,7 @@ import java.util.Optional;
  * @param algorithm the scoring method
  * @param deleted true for a deleted application, whose sheet has no components
  * @param components in the order of the application's specification
+ * @param costs null = the application has no connection or no weight for cost, or no cluster prices traffic
  */
 public record ScoreSheet(
         AppKey application,
@@ -22,7 +24,19 @@ public record ScoreSheet(
         long profileOffset,
         RankingAlgorithm algorithm,
         boolean deleted,
-        List<ComponentScores> components) {
+        List<ComponentScores> components,
+        @Nullable CostSheet costs) {
+    /** Creates a sheet of an application for which traffic has no price. */
+    public ScoreSheet(
+            AppKey application,
+            long generation,
+            long profileOffset,
+            RankingAlgorithm algorithm,
+            boolean deleted,
+            List<ComponentScores> components) {
+        this(application, generation, profileOffset, algorithm, deleted, components, null);
+    }
+
     public ScoreSheet {
         components = List.copyOf(components);
     }

@@ -84,6 +84,9 @@ public final class Planner {
         if (draft.all().stream().anyMatch(CopyDraft::changesPods)) {
             return new DecisionTrigger(DecisionCause.CopyReported.name(), "the number of its pods has changed");
         }
+        if (current != null && !current.traffic().equals(draft.traffic())) {
+            return new DecisionTrigger(DecisionCause.CopyReported.name(), "the measured traffic is recorded");
+        }
         if (current == null || current.failuresWithCauses().equals(draft.failures.all())) {
             return new DecisionTrigger(DecisionCause.CapacityFreed.name(), "the reasons of what is pending changed");
         }

@@ -5,6 +5,7 @@ import io.qonnect.planner.copies.input.PlanningInput;
 import io.qonnect.planner.copies.rules.PlanningRule;
 import io.qonnect.planner.copies.rules.choice.ClusterChoiceRule;
 import io.qonnect.planner.copies.rules.choice.EndedHoldRule;
+import io.qonnect.planner.copies.rules.choice.MeasuredTrafficRule;
 import io.qonnect.planner.copies.rules.choice.MoveWithdrawalRule;
 import io.qonnect.planner.copies.rules.choice.RunningCopyAdoptionRule;
 import io.qonnect.planner.copies.rules.data.ApplicationTakeOverRule;
@@ -107,7 +108,12 @@ final class PlanningRules {
                     ServiceLevelRule::apply),
 
             // Choose the cluster of each component. Entries come last, because they follow their pods.
-            phase(When.WANTED, ClusterChoiceRule::apply, TrialOutcomeRule::apply, EntryPlacementRule::apply),
+            phase(
+                    When.WANTED,
+                    MeasuredTrafficRule::apply,
+                    ClusterChoiceRule::apply,
+                    TrialOutcomeRule::apply,
+                    EntryPlacementRule::apply),
 
             // Decide which copies start, and which serve again.
             phase(When.EXCLUSIVE, ExclusiveStartRule::apply),

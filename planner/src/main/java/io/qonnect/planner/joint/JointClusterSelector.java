@@ -30,7 +30,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>Place as many components as possible without violating a Required limit, such as {@code maxLatency}.
  *   <li>Use the tiers (cloud, fog or edge) that the components prefer.
  *   <li>Violate as few Preferred limits as possible.
- *   <li>Maximize the sum of the clusters' scores, minus a penalty for the round-trip times between components.
+ *   <li>Maximize the sum of the clusters' scores, minus a penalty for the round-trip times between components and for
+ * their traffic ({@link TrafficCostModel}).
  * </ol>
  *
  * <p>A component that can stay in its cluster moves only if its {@link MovePolicy} allows the move.
@@ -42,6 +43,8 @@ public final class JointClusterSelector {
     private final JointCapacityCheck jointCapacity;
     private final RemainingCapacity untouched;
     private final MinimumGain minimum;
+    private final PricedTraffic traffic;
+    private final TrafficCostModel money;
 
     /**
      * The clusters chosen for the components of one application.
@@ -62,6 +65,7 @@ public final class JointClusterSelector {
             List<JointPlacementComponent> members,
             RoundTripTimeTable table,
             UnreachableClusterPairs unreachable,
+            PricedTraffic traffic,
             ClusterAvailability availability,
             double minImprovementPercent) {
         this.members = members;
@@ -70,6 +74,8 @@ public final class JointClusterSelector {
         jointCapacity = new JointCapacityCheck(members, table.clusters(), availability);
         untouched = new RemainingCapacity(jointCapacity);
         minimum = new MinimumGain(minImprovementPercent);
+        this.traffic = traffic;
+        money = new TrafficCostModel(members, table, traffic, minimum);
     }
 
     /**
@@ -79,14 +85,10 @@ public final class JointClusterSelector {
      *     was found
      */
     public Result choose(Predicate<String> hasMovePermit) {
-        List<PlacementOption> due = search(i -> options(members.get(i)), connections);
+        List<PlacementOption> due = search(i -> options(members.get(i)), false);
         boolean nothingMoves = due.stream().noneMatch(PlacementOption::isMove);
         if (nothingMoves && members.stream().anyMatch(m -> m.freedom() == MovePolicy.ForOffers)) {
-            List<PlacementOption> offer = search(
-                    i -> offers(members.get(i), due.get(i)),
-                    connections.stream()
-                            .map(ComponentConnection::withConservativeEstimates)
-                            .toList());
+            List<PlacementOption> offer = search(i -> offers(members.get(i), due.get(i)), true);
             List<String> destinations = offer.stream()
                     .filter(PlacementOption::isMove)
                     .map(this::name)
@@ -98,10 +100,13 @@ public final class JointClusterSelector {
         return result(due, null);
     }
 
-    private List<PlacementOption> search(IntFunction<List<PlacementOption>> options, List<ComponentConnection> links) {
+    private List<PlacementOption> search(IntFunction<List<PlacementOption>> options, boolean forGain) {
+        List<PlacementSearch.Link> links = new ArrayList<>();
+        connections.forEach(connection -> links.add(forGain ? connection.withConservativeEstimates() : connection));
+        links.addAll(money.links(forGain));
         return PlacementSearch.best(
                 IntStream.range(0, members.size()).mapToObj(options).toList(),
-                List.copyOf(links),
+                links,
                 jointCapacity,
                 table.clusters().size());
     }
@@ -112,21 +117,20 @@ public final class JointClusterSelector {
         List<PlacementOption> options = new ArrayList<>();
         if (present == null || present.leave() != null) {
             if (member.freedom() != MovePolicy.None) {
-                options.addAll(moves(member, c -> cost(c) + (isSkipped(member, c) ? PlacementCost.ALL_TIERS : 0)));
+                options.addAll(
+                        moves(member, c -> cost(member, c) + (isSkipped(member, c) ? PlacementCost.ALL_TIERS : 0)));
             }
         } else {
             CandidateCluster now = member.candidate(present.cluster());
             boolean free = member.freedom() == MovePolicy.ForScore;
             long unlisted = free && present.newWish() ? PlacementCost.ALL_TIERS : 0;
-            options.add(new PlacementOption(currentIndex, now == null ? unlisted : cost(now), true, true));
+            options.add(new PlacementOption(currentIndex, now == null ? unlisted : cost(member, now), true, true));
             // Add a penalty to every move. If the component may move for a better score, the penalty is the minimum
             // improvement. Otherwise the penalty is so high that a move pays off only if it ends a violation, such as
             // that of a Required latency limit.
-            long price = free
-                    ? PlacementCost.of(now == null ? 0 : minimum.share() * now.total())
-                    : PlacementCost.ALL_TIERS * 2;
+            long price = free ? threshold(member, now) : PlacementCost.ALL_TIERS * 2;
             if (member.freedom().includes(MovePolicy.ForLimits)) {
-                options.addAll(moves(member, c -> cost(c) + price + PlacementCost.TIE));
+                options.addAll(moves(member, c -> cost(member, c) + price + PlacementCost.TIE));
             }
         }
         long stuck = options.isEmpty() || !options.get(0).present()
@@ -140,8 +144,21 @@ public final class JointClusterSelector {
         return member.favourite() != null && !candidate.cluster().equals(member.favourite());
     }
 
-    private static long cost(CandidateCluster candidate) {
-        return PlacementCost.ofRank(candidate) + PlacementCost.of(1 - candidate.total());
+    private long cost(JointPlacementComponent member, CandidateCluster candidate) {
+        return PlacementCost.ofRank(candidate)
+                + (money.covers(member)
+                        ? money.cost(member, candidate.cluster())
+                        : PlacementCost.of(1 - candidate.total()));
+    }
+
+    /** Returns by how much another cluster must be better than the present one; {@code now} is null if that is not listed. */
+    private long threshold(JointPlacementComponent member, @Nullable CandidateCluster now) {
+        if (now == null) {
+            return 0;
+        }
+        return money.covers(member)
+                ? money.threshold(member, now.cluster())
+                : PlacementCost.of(minimum.share() * now.total());
     }
 
     /**
@@ -150,7 +167,9 @@ public final class JointClusterSelector {
      */
     private List<PlacementOption> offers(JointPlacementComponent member, PlacementOption due) {
         CandidateCluster now = due.proper() ? member.candidate(name(due)) : null;
-        if (now == null || member.freedom() != MovePolicy.ForOffers) {
+        if (now == null
+                || member.freedom() != MovePolicy.ForOffers
+                || (money.covers(member) && !money.knowsSavings(member, now.cluster()))) {
             return List.of(due);
         }
         List<PlacementOption> options =
@@ -167,6 +186,9 @@ public final class JointClusterSelector {
      * and any other move is negative.
      */
     private long moveBenefit(JointPlacementComponent member, CandidateCluster offer, CandidateCluster now) {
+        if (money.covers(member)) {
+            return money.moveBenefit(member, now.cluster(), offer.cluster());
+        }
         long worth = PlacementCost.of(minimum.surplus(offer, now));
         MoveProposals evaluatedOffers = member.scores().offers();
         if (evaluatedOffers == null) {
@@ -198,6 +220,7 @@ public final class JointClusterSelector {
         List<String> moves = new ArrayList<>();
         double gain = 0;
         long saved = 0;
+        boolean withTraffic = false;
         for (int i = 0; i < members.size(); i++) {
             JointPlacementComponent member = members.get(i);
             CandidateCluster now = after.get(i).isMove() ? member.candidate(name(before.get(i))) : null;
@@ -205,6 +228,7 @@ public final class JointClusterSelector {
             if (now != null && next != null) {
                 moves.add(member.name() + " in " + next.cluster());
                 gain += MinimumGain.gain(next, now);
+                withTraffic |= money.covers(member);
                 saved += PlacementCost.ofRank(now) - PlacementCost.ofRank(next);
             }
         }
@@ -212,11 +236,11 @@ public final class JointClusterSelector {
             saved += c.cost(before.get(c.from()), before.get(c.to())) - c.cost(after.get(c.from()), after.get(c.to()));
             gain += loss(c, before) - loss(c, after);
         }
+        String reason =
+                withTraffic ? money.describeChange(before, after) : "for " + RelativeGainCalculator.text(100 * gain);
         return "the application is better off with " + moves.stream().limit(3).collect(Collectors.joining(", "))
                 + (moves.size() > 3 ? " and more" : "")
-                + (saved > PlacementCost.PREFERRED / 2
-                        ? ", by its preferred tiers and limits"
-                        : ", for " + RelativeGainCalculator.text(100 * gain));
+                + (saved > PlacementCost.PREFERRED / 2 ? ", by its preferred tiers and limits" : ", " + reason);
     }
 
     private double loss(ComponentConnection connection, List<PlacementOption> chosen) {
@@ -232,12 +256,13 @@ public final class JointClusterSelector {
                 members,
                 connections,
                 table,
+                traffic,
                 chosen.stream().mapToInt(PlacementOption::cluster).toArray());
         int[] present = members.stream()
                 .map(JointPlacementComponent::present)
                 .mapToInt(p -> p == null ? PlacementOption.NOWHERE : table.index(p.cluster()))
                 .toArray();
-        JointPlacement before = new JointPlacement(members, connections, table, present);
+        JointPlacement before = new JointPlacement(members, connections, table, traffic, present);
         Map<String, SelectionResult> picks = new TreeMap<>();
         for (int i = 0; i < members.size(); i++) {
             if (chosen.get(i).proper()) {

@@ -4,12 +4,15 @@ import io.qonnect.kb.decision.PendingComponent;
 import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.planner.selection.ExclusionReason;
 import io.qonnect.planner.selection.LeaveReason;
+import io.qonnect.qos.traffic.TrafficExplainer;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,17 +31,27 @@ public final class JointPlacement {
     private final RoundTripTimeTable table;
     private final Map<String, Integer> indexes = new HashMap<>();
     private final int[] places;
+    private final TrafficExplainer traffic;
 
     JointPlacement(
             List<JointPlacementComponent> members,
             List<ComponentConnection> connections,
             RoundTripTimeTable table,
+            PricedTraffic priced,
             int[] places) {
         this.members = members;
         this.connections = connections;
         this.table = table;
         this.places = places;
         members.forEach(member -> indexes.put(member.name(), indexes.size()));
+        traffic = new TrafficExplainer(priced.costs(), priced.flows(), this::clusterOf);
+    }
+
+    private Optional<String> clusterOf(String component) {
+        return Optional.ofNullable(indexes.get(component))
+                .map(member -> places[member])
+                .filter(place -> place != PlacementOption.NOWHERE)
+                .map(table.clusters()::get);
     }
 
     /** One connection of a component, evaluated as if the component were in the given cluster. */
@@ -104,24 +117,28 @@ public final class JointPlacement {
                 .limit(MAX_NAMED)
                 .toList();
         List<EvaluatedConnection> reaches = connectionsOf(component, cluster);
-        if (reaches.isEmpty() && (better.isEmpty() || member.isIn(cluster))) {
+        List<String> chatty = traffic.partners(component);
+        if (reaches.isEmpty() && chatty.isEmpty() && (better.isEmpty() || member.isIn(cluster))) {
             return List.of();
         }
         List<String> why = new ArrayList<>();
         boolean onlyAddresses = !reaches.isEmpty()
+                && chatty.isEmpty()
                 && reaches.stream().allMatch(r -> members.get(r.other()).isAddress());
         why.add(component + " -> " + cluster
-                + (onlyAddresses ? ": placed by its distance to " : ": placed together with ") + partners(reaches)
+                + (onlyAddresses ? ": placed by its distance to " : ": placed together with ")
+                + partners(reaches, chatty)
                 + ", in one choice for the whole application.");
         reaches.stream().limit(MAX_NAMED).forEach(reach -> why.add(text(reach) + "."));
-        better.forEach(other -> why.add("Not " + other + ", which is better for " + component + " alone: "
-                + reasonAgainst(member, other, cluster) + "."));
+        why.addAll(traffic.describe(component, cluster));
+        better.forEach(
+                other -> why.add(TrafficExplainer.sentence(component, other, reasonAgainst(member, other, cluster))));
         return why;
     }
 
-    private String partners(List<EvaluatedConnection> reaches) {
-        List<String> names = reaches.stream()
-                .map(r -> members.get(r.other()).name())
+    private String partners(List<EvaluatedConnection> reaches, List<String> chatty) {
+        List<String> names = Stream.concat(
+                        reaches.stream().map(r -> members.get(r.other()).name()), chatty.stream())
                 .distinct()
                 .toList();
         String named = names.stream().limit(MAX_NAMED).collect(Collectors.joining(", "));
@@ -133,7 +150,7 @@ public final class JointPlacement {
 
     /**
      * Returns why the cluster {@code other} was not chosen. The reason is the worst connection that would be longer
-     * from that cluster, or a general reason if there is no such connection.
+     * from that cluster, else the price of traffic, else a general reason.
      */
     private String reasonAgainst(JointPlacementComponent member, String other, String chosen) {
         return connectionsOf(member.name(), other).stream()
@@ -142,6 +159,7 @@ public final class JointPlacement {
                         || r.millis() > table.millis(table.index(chosen), places[r.other()], false))
                 .findFirst()
                 .map(this::text)
+                .or(() -> traffic.objection(member.name(), chosen, other))
                 .orElse(member.isIn(chosen) ? "the application gains too little" : "other components need the room");
     }
 

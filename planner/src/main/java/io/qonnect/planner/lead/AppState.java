@@ -10,6 +10,7 @@ import io.qonnect.planner.copies.input.AwaitedChange;
 import io.qonnect.planner.copies.input.StateTimestamps;
 import io.qonnect.planner.copies.input.StrayCopy;
 import io.qonnect.planner.servicelevel.ServiceReadings;
+import io.qonnect.planner.traffic.TrafficReadings;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -20,6 +21,7 @@ final class AppState {
     final AppKey key;
     final StateTimestamps timestamps;
     final ServiceReadings readings = new ServiceReadings();
+    final TrafficReadings traffic = new TrafficReadings();
     final PauseOrders pauseOrders = new PauseOrders();
     int partition = -1;
 

@@ -109,7 +109,10 @@ final class ApplicationStore {
     }
 
     void forgetReadings() {
-        all.values().forEach(state -> state.readings.clear());
+        all.values().forEach(state -> {
+            state.readings.clear();
+            state.traffic.clear();
+        });
     }
 
     void markDirtyOn(String cluster) {

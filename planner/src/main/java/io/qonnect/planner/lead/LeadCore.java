@@ -10,6 +10,7 @@ import io.qonnect.kb.event.EventReasons;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.reading.ServiceReading;
+import io.qonnect.kb.reading.TrafficMetric;
 import io.qonnect.planner.lead.events.DecisionEventFactory;
 import io.qonnect.planner.lead.events.LivenessEventFactory;
 import io.qonnect.planner.leadership.LeadershipStateMachine;
@@ -165,11 +166,13 @@ public final class LeadCore {
 
     private void onReading(InputArrival arrival, ServiceReading reading) {
         AppState state = applications.find(reading.component().application());
-        if (leadership.phase() == Phase.Leading
-                && state != null
-                && state.wish != null
-                && state.decision != null
-                && state.readings.add(reading, state.wish, state.decision, arrival.nanos())) {
+        if (leadership.phase() != Phase.Leading || state == null || state.wish == null || state.decision == null) {
+            return;
+        }
+        boolean changed = TrafficMetric.of(reading.metric()).isPresent()
+                ? state.traffic.add(reading, state.wish, state.decision, arrival.nanos())
+                : state.readings.add(reading, state.wish, state.decision, arrival.nanos());
+        if (changed) {
             touch(state, arrival);
         }
     }

@@ -285,6 +285,7 @@ final class PlanningLoop {
                         others(state.wish),
                         state.timestamps,
                         state.readings,
+                        state.traffic.advance(state.wish, state.decision, clusters.nanos()),
                         at,
                         clusters,
                         limits),

@@ -36,7 +36,8 @@ final class ScoreSheetCompactor {
                 sheet.deleted(),
                 sheet.components().stream()
                         .map(scores -> compact(scores, copies))
-                        .toList());
+                        .toList(),
+                sheet.costs());
     }
 
     private static boolean isReduced(ComponentScores scores, List<Copy> copies) {

@@ -6,11 +6,13 @@ import io.qonnect.kb.application.QosSpec;
 import io.qonnect.kb.cluster.Billing;
 import io.qonnect.kb.cluster.CarbonKind;
 import io.qonnect.kb.cluster.ClusterProfile;
+import io.qonnect.kb.cluster.EgressPrices;
 import io.qonnect.kb.cluster.Fact;
 import io.qonnect.kb.cluster.Metric;
 import io.qonnect.kb.cluster.ValueTrend;
 import io.qonnect.qos.charge.Demand;
 import io.qonnect.qos.objective.ObjectiveCalculators;
+import io.qonnect.qos.traffic.TrafficFlow;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -121,10 +123,17 @@ public final class ProfileChange {
      * @param present the clusters that host each component, by component name
      */
     public boolean affects(ApplicationSpec spec, MaxResourceRequest maxRequest, Map<String, Set<String>> present) {
-        boolean weighed =
-                before.tier() != after.tier() || Billing.of(before) != Billing.of(after) || affectsRanking(spec.qos());
+        boolean weighed = before.tier() != after.tier()
+                || Billing.of(before) != Billing.of(after)
+                || affectsRanking(spec.qos())
+                || affectsTraffic(spec);
         return (weighed || ClusterFilterChain.mayChange(this, spec, maxRequest))
                 && spec.components().stream().anyMatch(c -> affects(spec, c, present, weighed));
+    }
+
+    private boolean affectsTraffic(ApplicationSpec spec) {
+        return (staticAttributesDiffer || metrics.stream().anyMatch(EgressPrices::isPrice))
+                && TrafficFlow.mayCount(spec);
     }
 
     private boolean affectsRanking(QosSpec qos) {

@@ -12,6 +12,7 @@ import io.qonnect.qos.charge.Demand;
 import io.qonnect.qos.filter.MaxResourceRequest;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -67,7 +68,7 @@ final class ScoredApplication {
                         c.largestPod(),
                         c.requestOnce(),
                         c.affinity(),
-                        List.of(),
+                        c.connectivity(),
                         List.of()))
                 .toList();
         ApplicationSpec bare = new ApplicationSpec(
@@ -117,7 +118,9 @@ final class ScoredApplication {
 
     /** Whether this score sheet could lead to a different placement than the last published sheet. */
     boolean mayChangeChoice(ScoreSheet sheet) {
-        return lastSheet == null || !choices(sheet).equals(choices(lastSheet));
+        return lastSheet == null
+                || !choices(sheet).equals(choices(lastSheet))
+                || !Objects.equals(sheet.costs(), lastSheet.costs());
     }
 
     private static List<RankingSummary> choices(ScoreSheet sheet) {
@@ -152,7 +155,8 @@ final class ScoredApplication {
                 0,
                 sheet.algorithm(),
                 sheet.deleted(),
-                sheet.components().stream().map(ScoredApplication::bare).toList());
+                sheet.components().stream().map(ScoredApplication::bare).toList(),
+                sheet.costs());
     }
 
     private static ComponentScores bare(ComponentScores scores) {

@@ -169,7 +169,7 @@ final class MoveTargetEvaluator {
         return 100 * sum;
     }
 
-    private static double advantage(ObjectiveScore offer, ObjectiveScore current, @Nullable Instant time) {
+    static double advantage(ObjectiveScore offer, ObjectiveScore current, @Nullable Instant time) {
         if (!isLive(offer) && !isLive(current)) {
             return RelativeGainCalculator.advantage(offer.term(), current.term());
         }
@@ -195,7 +195,7 @@ final class MoveTargetEvaluator {
      * @param time a future time whose announced values replace the recent ones; null = now
      * @param runsThere whether the component runs in the cluster. What it may add to a meter is then taken off, so that it never flees its own load
      */
-    private static double recent(RawObjectiveValue raw, boolean highest, @Nullable Instant time, boolean runsThere) {
+    static double recent(RawObjectiveValue raw, boolean highest, @Nullable Instant time, boolean runsThere) {
         RawObjectiveValue.LiveInputs readings = raw.live();
         return readings == null
                 ? raw.comparable()

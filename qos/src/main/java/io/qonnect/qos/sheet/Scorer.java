@@ -10,6 +10,7 @@ import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.kb.score.ScoreSheet;
 import io.qonnect.qos.method.RankingMethod;
 import io.qonnect.qos.method.ScoreNormaliser;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -22,16 +23,17 @@ public final class Scorer {
         ScoreRequest request = scoreRequest.withCurrentCalendarValues();
         ApplicationSpec spec = request.spec();
         Optional<RankingMethod> method = ScoreNormaliser.method(spec.qos().algorithm());
-        List<ComponentScores> components = spec.components().stream()
-                .map(component -> score(request, component, method))
-                .toList();
+        CostSheetBuilder costs = new CostSheetBuilder(request);
+        List<ComponentScores> components = new ArrayList<>();
+        spec.components().forEach(component -> components.add(score(request, component, method, costs)));
         return new ScoreSheet(
                 request.application(),
                 request.generation(),
                 request.profileOffset(),
                 spec.qos().algorithm(),
                 false,
-                components);
+                components,
+                costs.build());
     }
 
     /** Creates the score sheet of a deleted application. */
@@ -72,15 +74,17 @@ public final class Scorer {
     }
 
     private static ComponentScores score(
-            ScoreRequest request, ComponentSpec component, Optional<RankingMethod> method) {
+            ScoreRequest request, ComponentSpec component, Optional<RankingMethod> method, CostSheetBuilder costs) {
         FeasibilityResult selection = FeasibilityResult.of(request, component, method.isPresent());
         List<ScoredCluster> ranked = ranked(request, component, selection, method);
-        return ScoreSheetTruncator.of(
+        ComponentScores scores = ScoreSheetTruncator.of(
                         component.name(),
                         ranked,
                         selection.rejected(),
-                        request.listedFor(component.name()),
+                        costs.listedFor(component.name()),
                         request.fullOf(component.name()))
                 .with(MoveTargetEvaluator.offers(request, component.name(), ranked));
+        costs.add(component, selection, ranked, scores);
+        return scores;
     }
 }

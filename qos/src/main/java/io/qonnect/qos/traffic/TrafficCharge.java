@@ -22,4 +22,11 @@ public record TrafficCharge(Map<String, Double> money, double gigabytes, List<St
     public double amountIn(String currency) {
         return money.getOrDefault(currency, 0.0);
     }
+
+    /** Whether this charge has an unknown part that may be larger than that of another charge. */
+    public boolean addsUnknownTo(TrafficCharge other, String currency) {
+        return !other.unpriced.containsAll(unpriced)
+                || money.keySet().stream()
+                        .anyMatch(foreign -> !foreign.equals(currency) && amountIn(foreign) > other.amountIn(foreign));
+    }
 }

@@ -307,7 +307,7 @@ public final class AssessCore {
 
     /** Removes and returns the service-level measurements of components that have not been sent to the leader yet. */
     public List<ServiceReading> takeServiceReadings() {
-        return serviceReadings.take();
+        return serviceReadings.take(wallTime);
     }
 
     /**

@@ -4,6 +4,7 @@ import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.reading.Reading;
 import io.qonnect.kb.reading.ReadingSubject;
 import io.qonnect.kb.reading.ServiceReading;
+import io.qonnect.kb.reading.TrafficMetric;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -38,9 +39,14 @@ final class ServiceReadingSampler {
     private record SeriesState(Instant at, Reading.@Nullable Interval best) {}
 
     private final Map<Key, SeriesState> sent = new HashMap<>();
+    private final TrafficReadingSampler traffic = new TrafficReadingSampler();
     private final List<ServiceReading> due = new ArrayList<>();
 
     void add(Reading reading, Instant now) {
+        if (TrafficMetric.of(reading.metric()).isPresent()) {
+            traffic.add(reading, now);
+            return;
+        }
         ComponentKey component = Objects.requireNonNull(reading.subject().component());
         if (sent.size() > MAX_SERIES) {
             sent.clear();
@@ -72,8 +78,9 @@ final class ServiceReadingSampler {
         }
     }
 
-    List<ServiceReading> take() {
-        List<ServiceReading> taken = List.copyOf(due);
+    List<ServiceReading> take(Instant now) {
+        List<ServiceReading> taken = new ArrayList<>(due);
+        taken.addAll(traffic.take(now));
         due.clear();
         return taken;
     }

@@ -10,6 +10,7 @@ import io.qonnect.kb.reading.ServiceReading;
 import io.qonnect.kb.record.UnreadableRecordException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -215,5 +216,24 @@ class ReadingsTest {
         signals.measure("a1", CARBON, "100 g/kWh");
         signals.tick();
         assertThat(signals.assess.silentSources()).containsExactly(Map.entry(List.of("meter", CARBON), false));
+    }
+
+    @Test
+    void passesOnTheNewestTrafficOfEachFewSecondsAndItsWithdrawal() {
+        String reading = "{component: shop/web, metric: traffic.responses.db, source: mesh, %s}";
+        List<ServiceReading> sent = new ArrayList<>();
+        for (String value : List.of("3 kB/s", "1 kB/s", "7.2 MB/h")) {
+            signals.write(reading.formatted("validFor: 1m, value: " + value));
+            signals.tick();
+            sent.addAll(signals.assess.takeServiceReadings());
+        }
+        signals.pass(Duration.ofSeconds(5));
+        sent.addAll(signals.assess.takeServiceReadings());
+        signals.write(reading.formatted("withdrawn: true"));
+        signals.pass(Duration.ofSeconds(5));
+        sent.addAll(signals.assess.takeServiceReadings());
+
+        assertThat(sent).extracting(ServiceReading::value).containsExactly(3000.0, 2000.0, 0.0);
+        assertThat(sent).extracting(one -> one.validSeconds() > 0).containsExactly(true, true, false);
     }
 }

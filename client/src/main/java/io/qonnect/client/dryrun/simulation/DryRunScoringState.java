@@ -19,6 +19,7 @@ import io.qonnect.qos.filter.MaxResourceRequest;
 import io.qonnect.qos.gain.MinimumGain;
 import io.qonnect.qos.score.ScoreCore;
 import io.qonnect.qos.sheet.MoveTargetPrefilter;
+import io.qonnect.qos.traffic.TrafficFlow;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -47,6 +48,7 @@ final class DryRunScoringState {
     private final Map<String, Set<String>> lostToOthers = new TreeMap<>();
     private boolean queued = true;
     private boolean pending;
+    private boolean hasTraffic;
     private boolean awake;
 
     /** Whether nothing has changed since the application was found to need no score sheet. */
@@ -74,6 +76,8 @@ final class DryRunScoringState {
 
     void onDecision(Decision decision) {
         pending = !decision.pending().isEmpty();
+        hasTraffic = TrafficFlow.mayCount(spec)
+                && !TrafficFlow.of(spec, decision.traffic()).isEmpty();
         for (ClusterChoice choice : decision.choices()) {
             String before = chosen.put(choice.component(), choice.cluster());
             if (before != null && !before.equals(choice.cluster())) {
@@ -166,7 +170,7 @@ final class DryRunScoringState {
     /**
      * Whether the application must be scored again. Some input must have changed since it was last scored. To save
      * time, the change must also matter: the lead needs up-to-date scores, a component is waiting for a cluster,
-     * round-trip times affect the placement, or a component could move.
+     * round-trip times or traffic affect the placement, or a component could move.
      */
     boolean isDue(MoveTargetPrefilter prefilter) {
         if (!queued || unchanged) {
@@ -175,6 +179,7 @@ final class DryRunScoringState {
         boolean needed = scores.isEmpty() ? awake : !onlyCapacityChanged || !moved.isEmpty();
         unchanged = !needed
                 && !pending
+                && !hasTraffic
                 && !RoundTripTimeTable.affects(spec)
                 && spec.components().stream().noneMatch(component -> mayMove(component, prefilter));
         return !unchanged;

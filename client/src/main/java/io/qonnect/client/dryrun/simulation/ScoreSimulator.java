@@ -3,7 +3,9 @@ package io.qonnect.client.dryrun.simulation;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.cluster.Capacity;
 import io.qonnect.kb.cluster.ClusterProfile;
+import io.qonnect.kb.decision.CopyBuilder;
 import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.DecisionBuilder;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.score.RescoreRequest;
@@ -103,8 +105,25 @@ final class ScoreSimulator {
 
     void onDecision(AppKey key, Decision decision) {
         application(key).ifPresent(scored -> scored.onDecision(decision));
-        core.putDecision(key, decision);
+        core.putDecision(key, withPresentPods(key, decision));
         takeQueued(false);
+    }
+
+    /** Returns a decision whose copies have the pods that run now, because simulated agents report none. */
+    private Decision withPresentPods(AppKey key, Decision decision) {
+        Decision present = decisions.get(key);
+        if (present == null || present.copies().stream().allMatch(copy -> copy.scaled() == null)) {
+            return decision;
+        }
+        return new DecisionBuilder()
+                .from(decision)
+                .copies(decision.copies().stream()
+                        .map(copy -> new CopyBuilder()
+                                .from(copy)
+                                .scaled(present.scaled(copy.component()))
+                                .build())
+                        .toList())
+                .build();
     }
 
     void onRescore(RescoreRequest rescore) {

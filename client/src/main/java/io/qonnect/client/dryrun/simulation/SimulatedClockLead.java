@@ -2,6 +2,8 @@ package io.qonnect.client.dryrun.simulation;
 
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.DecisionBuilder;
+import io.qonnect.kb.decision.MeasuredTraffic;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.report.Report;
@@ -126,7 +128,7 @@ final class SimulatedClockLead {
         dryRunInput.decisions().forEach((key, decision) -> {
             long next = core.decisionLog().nextOffset();
             feed(new LeadInput.DecisionRead(
-                    next, decision.refreshed(new Stamp(epoch, next), term, decision.at(), NAME)));
+                    next, withLastingTraffic(decision).refreshed(new Stamp(epoch, next), term, decision.at(), NAME)));
             decision.copies()
                     .forEach(copy -> agent(copy.cluster())
                             .ifPresent(agent -> agent.addExisting(key.component(copy.component()), copy)));
@@ -136,6 +138,22 @@ final class SimulatedClockLead {
             working().forEach((name, agent) -> report(name, agent.heartbeatReports()));
         }
         measure();
+    }
+
+    /** Returns a decision whose measured traffic outlasts the dry run, in which no source renews it. */
+    private static Decision withLastingTraffic(Decision decision) {
+        return new DecisionBuilder()
+                .from(decision)
+                .traffic(decision.traffic().stream()
+                        .map(one -> new MeasuredTraffic(
+                                one.component(),
+                                one.target(),
+                                one.direction(),
+                                one.bytesPerSecond(),
+                                one.peak(),
+                                LOST_AFTER.toSeconds()))
+                        .toList())
+                .build();
     }
 
     private void lead() {

@@ -6,6 +6,7 @@ import io.qonnect.kb.decision.CopyObjects;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.DecisionBuilder;
 import io.qonnect.kb.decision.Failure;
+import io.qonnect.kb.decision.MeasuredTraffic;
 import io.qonnect.kb.decision.Pause;
 import io.qonnect.kb.decision.PendingComponent;
 import io.qonnect.kb.decision.RetainedVolumeClaims;
@@ -31,7 +32,8 @@ public record DecisionContent(
         Map<String, Map<String, Failure>> failures,
         List<CopyObjects> objects,
         Map<String, TrialMove> trials,
-        @Nullable Pause pause) {
+        @Nullable Pause pause,
+        List<MeasuredTraffic> traffic) {
     public static DecisionContent of(Decision decision) {
         return new DecisionContent(
                 decision.generation(),
@@ -44,7 +46,8 @@ public record DecisionContent(
                 decision.failuresWithCauses(),
                 decision.objects(),
                 decision.trials(),
-                decision.pause());
+                decision.pause(),
+                decision.traffic());
     }
 
     /** Sets this content in a decision that is being built. */
@@ -60,7 +63,8 @@ public record DecisionContent(
                 .failureCauses(ofFailures(Failure::cause))
                 .objects(objects)
                 .trials(trials)
-                .pause(pause);
+                .pause(pause)
+                .traffic(traffic);
     }
 
     private <T> Map<String, Map<String, T>> ofFailures(Function<Failure, T> part) {

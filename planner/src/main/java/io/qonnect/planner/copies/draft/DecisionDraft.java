@@ -9,6 +9,7 @@ import io.qonnect.kb.decision.CopyObjects;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.DecisionTrigger;
+import io.qonnect.kb.decision.MeasuredTraffic;
 import io.qonnect.kb.decision.PendingComponent;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.report.CopyCondition;
@@ -62,6 +63,7 @@ public final class DecisionDraft {
     private final Map<String, Map<String, CopyDraft>> copies = new TreeMap<>();
     private final TreeSet<String> mayStay = new TreeSet<>();
     private @Nullable CallGraph calls;
+    private List<MeasuredTraffic> traffic = List.of();
 
     public DecisionDraft(PlanningInput input) {
         this.input = input;
@@ -352,6 +354,15 @@ public final class DecisionDraft {
         return observed == null || (observed.present() && observed.condition() != CopyCondition.Available);
     }
 
+    /** Returns the measured traffic between the components. */
+    public List<MeasuredTraffic> traffic() {
+        return traffic;
+    }
+
+    public void setTraffic(List<MeasuredTraffic> measured) {
+        traffic = List.copyOf(measured);
+    }
+
     public void addCause(DecisionCause cause, String detail) {
         causes.putIfAbsent(cause, detail);
     }
@@ -488,6 +499,7 @@ public final class DecisionDraft {
                 inForce != null ? inForce.failuresWithCauses() : failures.all(),
                 objects.finish(finished, data.kept()),
                 trials.all(),
-                deleted ? null : input.pause());
+                deleted ? null : input.pause(),
+                traffic);
     }
 }

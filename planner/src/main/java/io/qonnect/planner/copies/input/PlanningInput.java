@@ -15,6 +15,7 @@ import io.qonnect.kb.report.MissingKindMessage;
 import io.qonnect.kb.score.ScoreSheet;
 import io.qonnect.planner.liveness.ClusterState;
 import io.qonnect.planner.servicelevel.ServiceReadings;
+import io.qonnect.planner.traffic.CountedTraffic;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Objects;
@@ -37,6 +38,7 @@ import org.jspecify.annotations.Nullable;
  * @param others the applications with which this one exchanges objects, by name
  * @param clocks times at which copies and components entered their present state
  * @param readings recent service-level measurements of the components
+ * @param traffic the measured traffic between the components
  * @param wallClock the time of the step, to record it for later leaders; times are compared on the monotonic clock
  * @param facts facts about clusters and copies
  * @param limits times and limits
@@ -54,6 +56,7 @@ public record PlanningInput(
         Map<String, OtherApplication> others,
         StateTimestamps clocks,
         ServiceReadings readings,
+        CountedTraffic traffic,
         Instant wallClock,
         PlanningContext facts,
         CopyLimits limits) {

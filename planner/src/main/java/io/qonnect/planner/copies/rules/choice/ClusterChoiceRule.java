@@ -11,7 +11,7 @@ import java.util.List;
 
 /**
  * Chooses the cluster of each component. Components are handled in the order of the wish, and each gets the capacity
- * that the earlier ones have left. Where round-trip times or missing network paths count, all components are placed at
+ * that the earlier ones have left. Where round-trip times, traffic or missing network paths count, all components are placed at
  * once.
  */
 public final class ClusterChoiceRule {

@@ -12,6 +12,7 @@ import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionDraft;
 import io.qonnect.planner.copies.facts.ComponentData;
 import io.qonnect.planner.copies.facts.CurrentCopyFinder;
+import io.qonnect.planner.copies.facts.InitialReplicaCalculator;
 import io.qonnect.planner.copies.input.ApplicationClusterAvailability;
 import io.qonnect.planner.copies.input.AwaitedChange;
 import io.qonnect.planner.copies.input.MoveReason;
@@ -20,10 +21,12 @@ import io.qonnect.planner.joint.JointClusterSelector;
 import io.qonnect.planner.joint.JointPlacement;
 import io.qonnect.planner.joint.JointPlacementComponent;
 import io.qonnect.planner.joint.JointPlacementComponent.MovePolicy;
+import io.qonnect.planner.joint.PricedTraffic;
 import io.qonnect.planner.joint.RoundTripTimeTable;
 import io.qonnect.planner.selection.CurrentPlacement;
 import io.qonnect.planner.selection.LeaveReason;
 import io.qonnect.planner.selection.SelectionResult;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -36,7 +39,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses the clusters of all components at once. That is needed if the round-trip times between the components matter,
+ * Chooses the clusters of all components at once. That is needed if the round-trip times or the traffic between the components matter,
  * or if some of their clusters have no network path between them. A component that gets no cluster here is placed
  * alone, which records the reason.
  */
@@ -44,27 +47,33 @@ final class JointClusterChooser {
     private static final Set<String> CONNECTION_CODES =
             Set.of(PendingComponent.TOO_FAR, PendingComponent.NO_NETWORK_PATH);
 
+    /** The time that an autoscaler gets to bring a moved component back to its size. */
+    private static final Duration REGROWTH = Duration.ofMinutes(10);
+
     private final DecisionDraft draft;
     private final PlanningInput input;
     private final ComponentClusterChooser chooser;
     private final ClusterChoiceRecorder recorder;
     private final RoundTripTimeTable table;
     private final UnreachableClusterPairs unreachable;
+    private final PricedTraffic traffic;
 
     private JointClusterChooser(
             DecisionDraft draft,
             ComponentClusterChooser chooser,
             RoundTripTimeTable table,
-            UnreachableClusterPairs unreachable) {
+            UnreachableClusterPairs unreachable,
+            PricedTraffic traffic) {
         this.draft = draft;
         this.input = draft.input;
         this.chooser = chooser;
         this.recorder = new ClusterChoiceRecorder(draft);
         this.table = table;
         this.unreachable = unreachable;
+        this.traffic = traffic;
     }
 
-    /** Returns a chooser if round-trip times or missing network paths matter for the application. */
+    /** Returns a chooser if round-trip times, traffic or missing network paths matter for the application. */
     static Optional<JointClusterChooser> ifNeeded(
             DecisionDraft draft, ScoreSheet sheet, ComponentClusterChooser chooser) {
         ApplicationSpec spec = draft.input.spec();
@@ -79,19 +88,20 @@ final class JointClusterChooser {
         draft.triggers.await(AwaitedChange.NETWORK_PATHS);
         UnreachableClusterPairs unreachable = UnreachableClusterPairs.of(
                 spec, clusters.stream().map(draft.input.facts()::network).toList());
+        PricedTraffic traffic = PricedTraffic.of(spec, sheet, draft.traffic());
         if (RoundTripTimeTable.affects(spec)) {
             draft.triggers.await(AwaitedChange.ROUND_TRIP_TIMES);
-        } else if (unreachable.isEmpty()) {
+        } else if (unreachable.isEmpty() && !traffic.counts()) {
             return Optional.empty();
         }
         boolean weighedBefore = draft.choices().stream().anyMatch(ClusterChoice::byDistance);
         clusters.addAll(spec.addresses());
         RoundTripTimeTable table = new RoundTripTimeTable(spec, clusters, draft.input.facts()::distance, weighedBefore);
-        if (!table.isWeighed() && !RoundTripTimeTable.hasLimits(spec) && unreachable.isEmpty()) {
+        if (!table.isWeighed() && !RoundTripTimeTable.hasLimits(spec) && unreachable.isEmpty() && !traffic.counts()) {
             return Optional.empty();
         }
 
-        return Optional.of(new JointClusterChooser(draft, chooser, table, unreachable));
+        return Optional.of(new JointClusterChooser(draft, chooser, table, unreachable, traffic));
     }
 
     void choose() {
@@ -128,7 +138,7 @@ final class JointClusterChooser {
         spec.addresses().forEach(address -> members.add(JointPlacementComponent.at(address)));
         ApplicationClusterAvailability clusters =
                 new ApplicationClusterAvailability(input.application(), spec.isExclusive(), input.facts());
-        return new JointClusterSelector(members, table, unreachable, clusters, spec.minImprovementPercent())
+        return new JointClusterSelector(members, table, unreachable, traffic, clusters, spec.minImprovementPercent())
                 .choose(destination -> draft.triggers.hasMovePermit(MoveReason.Offer, destination));
     }
 
@@ -236,6 +246,19 @@ final class JointClusterChooser {
                 workedBefore);
     }
 
+    /** Whether a moved component may still be too small. Its traffic would then seem to outweigh its pods, and move it back. */
+    private boolean isRegrowing(String component) {
+        ClusterChoice choice = draft.choice(component);
+        return traffic.flows().stream().anyMatch(flow -> flow.touches(component))
+                && choice != null
+                && choice.previous() != null
+                && input.spec()
+                        .component(component)
+                        .filter(InitialReplicaCalculator::mayStartSmaller)
+                        .isPresent()
+                && !draft.triggers.hasPassed(input.clocks().placedSince(component) + REGROWTH.toNanos());
+    }
+
     private MovePolicy movePolicy(CopyDraft present, CurrentPlacement place, boolean offers) {
         if (chooser.breakage(present).isEmpty() && CurrentCopyFinder.staysWhereItServes(draft, present)) {
             return MovePolicy.None;
@@ -246,7 +269,7 @@ final class JointClusterChooser {
         if (draft.failures.isExhausted(present.component) || !hasCurrentReports(present.cluster)) {
             return MovePolicy.IfItMust;
         }
-        if (!place.mayMove() || !offers) {
+        if (!place.mayMove() || !offers || isRegrowing(present.component)) {
             return MovePolicy.ForLimits;
         }
         return draft.triggers.hasPassed(new BetterClusterMovePolicy(draft).cooldownEnd(present.component))

@@ -9,6 +9,7 @@ import io.qonnect.planner.copies.draft.CopyRenewer;
 import io.qonnect.planner.copies.draft.DecisionCause;
 import io.qonnect.planner.copies.draft.DecisionDraft;
 import io.qonnect.planner.copies.facts.ComponentData;
+import io.qonnect.planner.copies.facts.InitialReplicaCalculator;
 import io.qonnect.planner.copies.facts.ObjectHandovers;
 import io.qonnect.planner.copies.facts.TakeoverReadiness;
 import io.qonnect.planner.copies.facts.UnfinishedWork;

@@ -1,4 +1,4 @@
-package io.qonnect.planner.copies.rules.lifecycle;
+package io.qonnect.planner.copies.facts;
 
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.PodPolicyMatcher;
@@ -21,15 +21,23 @@ public final class InitialReplicaCalculator {
     private InitialReplicaCalculator() {}
 
     public static int replicas(DecisionDraft draft, ComponentSpec component) {
-        boolean scaled = count(component, WORKLOADS) == 1
-                && (count(component, AUTOSCALERS) > 0
-                        || component.shared().stream().anyMatch(PodPolicyMatcher::isAutoscaler));
+        boolean scaled = count(component, WORKLOADS) == 1 && hasAutoscaler(component);
         return !scaled
                 ? component.replicas()
                 : draft.copiesOf(component.name()).stream()
                         .filter(c -> c.is(CopyState.Serving) || c.is(CopyState.Stranded))
                         .mapToInt(c -> c.before == null ? 0 : wanted(draft.input.seen(c.before)))
                         .reduce(component.replicas(), Math::max);
+    }
+
+    /** Whether a new copy of a component may start with fewer pods than an autoscaler has given its predecessor. */
+    public static boolean mayStartSmaller(ComponentSpec component) {
+        return count(component, WORKLOADS) > 1 && hasAutoscaler(component);
+    }
+
+    private static boolean hasAutoscaler(ComponentSpec component) {
+        return count(component, AUTOSCALERS) > 0
+                || component.shared().stream().anyMatch(PodPolicyMatcher::isAutoscaler);
     }
 
     private static long count(ComponentSpec component, Set<String> kinds) {
