@@ -119,7 +119,7 @@ paths:
     get:
       operationId: getSavings
       tags: [federation]
-      description: "Estimates money, energy and carbon against the baseline. The default of `since` is 7d; `limit` and `after` apply to the applications."
+      description: "Estimates money, energy and carbon against the first cluster and the best fixed cluster. The default of `since` is 7d; `limit` and `after` apply to the applications."
       parameters:
       - $ref: "#/components/parameters/since"
       - $ref: "#/components/parameters/namespace"
@@ -134,7 +134,7 @@ paths:
     get:
       operationId: exportSavings
       tags: [federation]
-      description: "Returns the same estimates with a row for each application and quantity."
+      description: "Returns the estimates against the first cluster, with a row for each application and quantity."
       parameters:
       - $ref: "#/components/parameters/since"
       - $ref: "#/components/parameters/namespace"
@@ -734,6 +734,14 @@ components:
         at: {type: string, format: date-time}
         current: {type: boolean, description: "false = the gateway does not hear from Kafka, and what it shows may be outdated"}
         currentAt: {type: string, format: date-time, description: "the last time at which the gateway was known to have all records; absent = never"}
+    BestFixed:
+      description: "The comparison with the best fixed cluster in hindsight. Money, energy and carbon each have their own."
+      type: object
+      required: [saved, clusters, atLeast]
+      properties:
+        saved: {$ref: "#/components/schemas/Consumption", description: a loss is negative}
+        clusters: {type: object, additionalProperties: {type: array, items: {type: string}}, description: "for `money`, `energy` and `carbon`, the best clusters"}
+        atLeast: {type: array, items: {type: string}, description: the quantities whose saving is a lower bound}
     BlockedComponent:
       type: object
       required: [application, component, cluster, why]
@@ -1053,6 +1061,15 @@ components:
         past: {type: array, items: {type: array, items: {type: number}}, description: ends with the present value}
         forecast: {type: array, items: {type: array, items: {type: number}}}
         outlook: {$ref: "#/components/schemas/Outlook", description: where the forecast comes from}
+    MonthlyRate:
+      description: The amounts of the counted time, scaled to 730 hours.
+      type: object
+      required: [used, saved, savedByGain, savedAgainstBestFixed]
+      properties:
+        used: {$ref: "#/components/schemas/Consumption"}
+        saved: {$ref: "#/components/schemas/Consumption"}
+        savedByGain: {$ref: "#/components/schemas/Consumption"}
+        savedAgainstBestFixed: {$ref: "#/components/schemas/Consumption"}
     Move:
       description: A component was placed in a cluster.
       type: object
@@ -1321,7 +1338,7 @@ components:
     SavingsLine:
       description: "The sums of an application, of a namespace or of all."
       type: object
-      required: [name, used, baseline, saved, moves, uncountedSeconds]
+      required: [name, used, baseline, saved, moves, uncountedSeconds, movesByCause, savedBy, traffic, baselineTraffic, bestFixed]
       properties:
         name: {type: string}
         used: {$ref: "#/components/schemas/Consumption"}
@@ -1329,6 +1346,12 @@ components:
         saved: {$ref: "#/components/schemas/Consumption", description: the baseline less the use; a loss is negative}
         moves: {type: integer}
         uncountedSeconds: {type: integer, description: "time between totals for which none was written; of several applications, the longest"}
+        movesByCause: {type: object, additionalProperties: {type: integer}, description: "`Gain`; the forced causes `Failover`, `Drain`, `ServiceLevel`, `Wish` and `Other`; `UNKNOWN`"}
+        savedBy: {type: object, additionalProperties: {$ref: "#/components/schemas/Consumption"}, description: "`gain`, `forced` and `unclassified` add up to `saved`. `attributed` and `ifNodesGo` are the price and idle power of nodes in it, where the cluster left behind is not elastic or is"}
+        traffic: {$ref: "#/components/schemas/TrafficUse", description: "its price is in `used`"}
+        baselineTraffic: {$ref: "#/components/schemas/TrafficUse", description: "its price is in `baseline`"}
+        bestFixed: {$ref: "#/components/schemas/BestFixed"}
+        perMonth: {$ref: "#/components/schemas/MonthlyRate", description: "absent = less than 23 hours are counted"}
     SavingsLinePage:
       type: object
       required: [items, total]
@@ -1339,7 +1362,7 @@ components:
     SavingsReport:
       description: What applications used and saved. All amounts are estimates.
       type: object
-      required: [estimates, baseline, since, total, namespaces, applications, period, periods, unknown]
+      required: [estimates, baseline, since, total, namespaces, applications, period, periods, unknown, notes]
       properties:
         estimates: {type: boolean}
         baseline: {type: string, description: what the use is compared with}
@@ -1351,7 +1374,8 @@ components:
         applications: {$ref: "#/components/schemas/SavingsLinePage"}
         period: {type: string, description: "`hour` or `day`, the length of each of the periods"}
         periods: {type: array, items: {$ref: "#/components/schemas/Period"}}
-        unknown: {type: object, additionalProperties: {type: array, items: {type: string}}, description: "for `money`, `energy` and `carbon`, the clusters that had no value at some time"}
+        unknown: {type: object, additionalProperties: {type: array, items: {type: string}}, description: "for `money`, `energy`, `carbon` and `traffic`, the clusters that had no value at some time"}
+        notes: {$ref: "#/components/schemas/UsageNotes"}
     SearchHit:
       description: Something whose name contains the text of a search.
       type: object
@@ -1435,6 +1459,13 @@ components:
     Tier:
       description: Where in the continuum a cluster stands.
       enum: [cloud, fog, edge, UNKNOWN]
+    TrafficUse:
+      description: The traffic between components that left a cluster.
+      type: object
+      required: [gigabytes]
+      properties:
+        gigabytes: {type: number}
+        money: {type: object, additionalProperties: {type: number}, description: "the part of the price that is known, by currency"}
     UndoneWork:
       description: "Work that a component fails to do, although its state may be Serving."
       type: object
@@ -1454,6 +1485,17 @@ components:
         component: {type: string}
         from: {type: string, description: "its cluster without the change; absent = it has none"}
         why: {type: string}
+    UsageNotes:
+      description: "What the amounts rest on. A quantity is `money`, `energy` or `carbon`."
+      type: object
+      properties:
+        estimated: {type: object, additionalProperties: {type: array, items: {type: string}}, description: "by quantity, the clusters whose value rested on an estimate or an assumed power"}
+        stale: {type: object, additionalProperties: {type: array, items: {type: string}}, description: "by quantity, the clusters whose last known value was used"}
+        leftElastic: {type: array, items: {type: string}, description: first clusters that were left and can remove nodes}
+        leftInelastic: {type: array, items: {type: string}, description: first clusters that were left and keep their nodes}
+        fixedEstimated: {type: array, items: {type: string}, description: quantities whose best fixed cluster was chosen among estimated values}
+        fixedIncomplete: {type: array, items: {type: string}, description: quantities of which a part was not compared with a fixed cluster}
+        passedOver: {type: array, items: {type: string}, description: clusters that were candidates for the best fixed cluster for only a part of the time}
     ValueChange:
       description: Another value of a cluster. Exactly one of factor and value is given.
       type: object

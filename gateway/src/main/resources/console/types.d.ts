@@ -47,6 +47,25 @@ interface Sums {
 interface SavingsLine extends Sums {
   name: string;
   moves: number;
+  movesByCause: Record<string, number>;
+  savedBy: Record<string, Consumption>;
+  traffic: TrafficUse;
+  baselineTraffic: TrafficUse;
+  bestFixed: { saved: Consumption; clusters: Record<string, string[]>; atLeast: string[] };
+  perMonth?: { used: Consumption; saved: Consumption; savedByGain: Consumption; savedAgainstBestFixed: Consumption };
+}
+interface TrafficUse {
+  gigabytes: number;
+  money?: Record<string, number>;
+}
+interface UsageNotes {
+  estimated?: Record<string, string[]>;
+  stale?: Record<string, string[]>;
+  leftElastic?: string[];
+  leftInelastic?: string[];
+  fixedEstimated?: string[];
+  fixedIncomplete?: string[];
+  passedOver?: string[];
 }
 interface Savings {
   baseline: string;
@@ -56,6 +75,7 @@ interface Savings {
   period: string;
   periods: { at: string; used: Consumption; baseline: Consumption }[];
   unknown: Record<string, string[]>;
+  notes: UsageNotes;
 }
 
 interface FindingGroup {

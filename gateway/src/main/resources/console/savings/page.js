@@ -6,9 +6,10 @@ import { never, useResource } from '../lib/resource.js';
 import { Chart } from '../parts/chart.js';
 import { Difference, measuresOf } from '../parts/consumption.js';
 import { Icon } from '../parts/icon.js';
-import { Card, Empty, Loaded, Notice, PageHead } from '../parts/layout.js';
+import { Card, Empty, Loaded, PageHead } from '../parts/layout.js';
 import { ApplicationLink, NONE } from '../parts/links.js';
 import { Pager, PeriodFilter, Table, usePeriod } from '../parts/table.js';
+import { againstBestFixed, Breakdown, Caveats, forcedMoves } from './breakdown.js';
 
 /** @typedef {import('../parts/consumption.js').Measure} Measure */
 
@@ -19,7 +20,7 @@ export function SavingsPage() {
     never,
   );
   return html`
-    <${PageHead} title="Savings" lead="Estimates, against leaving each component where it was first placed.">
+    <${PageHead} title="Savings" lead="Estimates, against leaving each component where it was first placed, and against the best fixed cluster in hindsight.">
       <${PeriodFilter} />
       <a class="button" download href=${withQuery(`${API}/savings.csv`, { since })}><${Icon} name="download" />CSV</a>
     <//>
@@ -27,16 +28,15 @@ export function SavingsPage() {
 }
 
 /** @param {Savings} props */
-function Content({ countedFrom, total, applications, period, periods, unknown }) {
+function Content({ countedFrom, total, applications, period, periods, unknown, notes }) {
   if (!countedFrom) {
     return html`<div class="card"><${Empty} icon="savings" title="Nothing is counted in this time">The first sums come some minutes after an application starts.<//></div>`;
   }
   const measures = measuresOf(total.used, total.baseline);
-  const gaps = Object.entries(unknown).filter(([, clusters]) => clusters.length);
   /** @type {import('../parts/table.js').Columns<SavingsLine>} */
   const columns = [
     ['Application', ({ name }) => html`<${ApplicationLink} application=${name} />`],
-    ['Moves', ({ moves }) => moves, 'number'],
+    ['Moves', movesCell, 'number'],
     ...measures.map(savedColumn),
   ];
   return html`
@@ -45,19 +45,27 @@ function Content({ countedFrom, total, applications, period, periods, unknown })
       <${Table} columns=${columns} rows=${applications.items} />
       <${Pager} page=${applications} />
     <//>
-    ${
-      gaps.length > 0 &&
-      html`<${Notice}>${gaps.map(([what, clusters]) => html`<p>The sum of ${what} leaves out the times in which these clusters had no value: ${clusters.join(', ')}.</p>`)}<//>`
-    }`;
+    <${Breakdown} total=${total} measures=${measures} notes=${notes} />
+    <${Caveats} total=${total} unknown=${unknown} notes=${notes} />`;
+}
+
+/** @param {SavingsLine} line */
+function movesCell(line) {
+  const forced = forcedMoves(line);
+  return html`${line.moves}${forced > 0 && html`<p class="small muted">${forced} forced</p>`}`;
 }
 
 /** @type {(measure: Measure) => import('../parts/table.js').Columns<SavingsLine>[number]} */
-const savedColumn = ({ name, unit, of }) => [
-  `${name} saved`,
-  ({ used, baseline, saved }) => {
+const savedColumn = (measure) => [
+  `${measure.name} saved`,
+  (line) => {
+    const { unit, of } = measure;
+    const { used, baseline, saved } = line;
+    const fixed = againstBestFixed(line, measure);
     const amount = of(saved);
     if (amount == null) return NONE;
-    return html`${quantity(amount, unit)}<p class="small"><${Difference} amount=${of(used)} reference=${of(baseline)} /></p>`;
+    return html`${quantity(amount, unit)}<p class="small"><${Difference} amount=${of(used)} reference=${of(baseline)} /></p>
+      ${fixed && html`<p class="small muted">${fixed} against the best fixed cluster</p>`}`;
   },
   'number',
 ];

@@ -4,11 +4,13 @@ import io.qonnect.cli.render.Table;
 import io.qonnect.client.history.Savings;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.text.EstimateFormat;
+import io.qonnect.kb.decision.MoveCause;
 import io.qonnect.kb.history.EstimatedConsumption;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +28,13 @@ public final class SavingsReportFormatter {
 
     /** Returns the tables and remarks, with the tables fitted to a width. The most recent moves follow if requested. */
     public static String text(Savings savings, boolean withMoves, int width) {
+        String remarks = SavingsBreakdownFormatter.remarks(savings) + remarks(savings);
+        return usage(savings, withMoves, width) + "\n" + SavingsBreakdownFormatter.tables(savings.total(), width)
+                + (remarks.isEmpty() ? "" : "\n" + remarks);
+    }
+
+    /** Returns only the tables of what was used and saved against the first cluster, and the moves if requested. */
+    public static String usage(Savings savings, boolean withMoves, int width) {
         StringBuilder text = new StringBuilder();
         Instant from = savings.countedFrom();
         Instant until = savings.countedUntil();
@@ -46,8 +55,7 @@ public final class SavingsReportFormatter {
         if (withMoves && !savings.moves().isEmpty()) {
             text.append('\n').append(moves(savings.moves()));
         }
-        String remarks = remarks(savings);
-        return text + (remarks.isEmpty() ? "" : "\n" + remarks);
+        return text.toString();
     }
 
     private static Table table(String heading, List<Savings.Line> lines) {
@@ -60,24 +68,28 @@ public final class SavingsReportFormatter {
         EstimatedConsumption used = line.used();
         EstimatedConsumption saved = line.saved();
         EstimatedConsumption baseline = line.baseline();
-        // amounts of different currencies have no ratio
-        boolean oneCurrency = saved.money().size() == 1;
+
         return List.of(
                 name,
                 Integer.toString(line.moves()),
                 money(used),
-                money(saved) + (oneCurrency ? share(onlyAmount(saved), onlyAmount(baseline)) : ""),
+                money(saved) + moneyShare(saved, baseline),
                 amount(used.wattHours(), "Wh"),
                 amount(saved.wattHours(), "Wh") + share(saved.wattHours(), baseline.wattHours()),
                 amount(used.grams(), "g"),
                 amount(saved.grams(), "g") + share(saved.grams(), baseline.grams()));
     }
 
-    private static @Nullable Double onlyAmount(EstimatedConsumption amounts) {
-        return amounts.money().values().stream().findFirst().orElse(null);
+    /** Returns the share of a saving in money; amounts of different currencies have none. */
+    static String moneyShare(EstimatedConsumption saved, EstimatedConsumption baseline) {
+        if (saved.money().size() != 1) {
+            return "";
+        }
+        String currency = saved.money().keySet().iterator().next();
+        return share(saved.money().get(currency), baseline.money().get(currency));
     }
 
-    private static String money(EstimatedConsumption amounts) {
+    static String money(EstimatedConsumption amounts) {
         return amounts.money().isEmpty()
                 ? UNKNOWN
                 : amounts.money().entrySet().stream()
@@ -102,7 +114,7 @@ public final class SavingsReportFormatter {
     }
 
     private static String moves(List<Savings.TimedMove> moves) {
-        Table table = new Table(List.of("MOVED AT", "COMPONENT", "FROM", "TO", "TOOK"));
+        Table table = new Table(List.of("MOVED AT", "COMPONENT", "FROM", "TO", "TOOK", "CAUSE"));
         int older = Math.max(0, moves.size() - MAX_MOVES);
         moves.stream()
                 .skip(older)
@@ -112,7 +124,9 @@ public final class SavingsReportFormatter {
                         DisplayFormatter.plain(timed.move().from()),
                         DisplayFormatter.plain(timed.move().to()),
                         DisplayFormatter.span(
-                                Duration.ofMillis(Math.round(timed.move().seconds() * 1000))))));
+                                Duration.ofMillis(Math.round(timed.move().seconds() * 1000))),
+                        SavingsBreakdownFormatter.name(
+                                Objects.requireNonNullElse(timed.move().cause(), MoveCause.UNKNOWN)))));
         return table.text()
                 + (older > 0 ? "-o json also lists " + DisplayFormatter.count(older, "earlier move") + ".\n" : "");
     }
@@ -125,7 +139,7 @@ public final class SavingsReportFormatter {
                         .append('\n'));
         if (!savings.unknown().isEmpty()) {
             text.append(
-                    "What is unknown counts as neither used nor saved. Where only the power is unknown, money and carbon assume 10 W per core.\n");
+                    "What is unknown counts as neither used nor saved. Where only the power is unknown, money and carbon assume that of the other clusters, or 10 W per core.\n");
         }
         if (savings.total().uncountedSeconds() > 0) {
             text.append("Not counted: up to ")

@@ -17,29 +17,42 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class SavingsReportFormatterTest {
+
     private static final List<String> HISTORY = List.of("""
-            {"at": "2026-05-04T06:00:21Z",
-             "move": {"component": "shop/web/ui", "from": "north", "to": "south", "seconds": 21.4, "reason": "cheaper"}}
+            {"at": "2026-05-04T06:00:21Z", "move": {"component": "shop/web/ui", "from": "north", "to": "south",
+             "seconds": 21.4, "reason": "cheaper", "cause": "Gain"}}
+            """, """
+            {"at": "2026-05-04T09:00:00Z", "move": {"component": "shop/web/ui", "from": "south", "to": "west",
+             "seconds": 12, "reason": "south is Lost", "cause": "Failover"}}
             """, """
             {"at": "2026-05-04T10:00:00Z", "totals": [
              {"application": "shop/web", "seconds": 86400,
               "used": {"money": {"EUR": 3.1}, "wattHours": 1250, "grams": 210},
-              "baseline": {"money": {"EUR": 4.0}, "wattHours": 1200, "grams": 480}},
+              "baseline": {"money": {"EUR": 4.0}, "wattHours": 1200, "grams": 480},
+              "savedBy": {"gain": {"money": {"EUR": 1.0}, "wattHours": -40, "grams": 285},
+                          "forced": {"money": {"EUR": -0.1}, "wattHours": -10, "grams": -15},
+                          "attributed": {"money": {"EUR": 0.96}, "wattHours": -20, "grams": 108}},
+              "traffic": {"gigabytes": 3, "money": {"EUR": 0.06}},
+              "fixed": [{"group": "a", "unit": "EUR", "extra": {"north": 0.9, "west": 0.2}},
+                        {"group": "a", "unit": "Wh", "extra": {"north": -50, "west": 30}},
+                        {"group": "a", "unit": "g", "extra": {"north": 270, "west": 40}}],
+              "notes": {"leftInelastic": ["north"], "estimated": {"energy": ["west"]}}},
              {"application": "shop/search", "seconds": 86400, "used": {"money": {"EUR": 0.8}},
-              "unknown": {"carbon": ["west"], "energy": ["west"]}}]}
+              "fixed": [{"group": "a", "unit": "EUR", "extra": {"east": 0}}],
+              "unknown": {"carbon": ["east"]}}]}
             """);
 
     @Test
     void printsWhatTheManualShows() throws IOException {
         String text = SavingsReportFormatter.text(savings(), false);
-        assertThat(text).contains("Estimates", "0.9 EUR (22.5 %)", "-50 Wh (-4.2 %)", "carbon in west");
+        assertThat(text).contains("Estimates", "0.9 EUR (22.5 %)", "-50 Wh (-4.2 %)", "carbon in east");
         assertThat(Files.readString(Path.of("../docs/savings.md"))).contains(text);
     }
 
     @Test
     void listsMoves() throws IOException {
         assertThat(SavingsReportFormatter.text(savings(), true))
-                .containsPattern("2026-05-04T06:00:21Z +ui +north +south +21.4 s");
+                .containsPattern("2026-05-04T06:00:21Z +ui +north +south +21.4 s +gain");
         assertThat(Json.mapper()
                         .readTree(DisplayFormatter.json(savings()))
                         .at("/moves/0/component")
@@ -47,9 +60,32 @@ class SavingsReportFormatterTest {
                 .isEqualTo("shop/web/ui");
     }
 
+    @Test
+    void saysWhatAShortAndBoundedHistoryCannotTell() {
+        String text = SavingsReportFormatter.text(savings(List.of("""
+            {"at": "2026-05-04T10:00:00Z", "totals": [
+             {"application": "shop/old", "seconds": 300, "used": {"wattHours": 5}, "baseline": {"wattHours": 7}},
+             {"application": "shop/web", "seconds": 300, "used": {"grams": 10},
+              "fixed": [{"group": "a", "unit": "g", "extra": {"north": -2}, "others": -1, "atLeast": ["north"]}],
+              "notes": {"stale": {"carbon": ["north"]}}}]}
+            """)), false);
+        assertThat(text)
+                .doesNotContain("PER MONTH", "Best fixed cluster in hindsight")
+                .contains(
+                        "A rate per month needs 23 hours",
+                        "at least -2 g",
+                        "last known value: carbon in north",
+                        "at least in part: energy")
+                .containsPattern("of unknown cause +unknown +2 Wh");
+    }
+
     private static Savings savings() {
+        return savings(HISTORY);
+    }
+
+    private static Savings savings(List<String> history) {
         SavingsAggregator fold = new SavingsAggregator(Instant.parse("2026-05-03T10:00:00Z"), application -> true);
-        HISTORY.forEach(json -> fold.accept(new TopicRecord(Topics.HISTORY, 0, 0, 0, null, json.getBytes(UTF_8))));
+        history.forEach(json -> fold.accept(new TopicRecord(Topics.HISTORY, 0, 0, 0, null, json.getBytes(UTF_8))));
         return fold.savings();
     }
 }

@@ -1,23 +1,29 @@
 package io.qonnect.client.history;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.qonnect.kb.decision.MoveCause;
 import io.qonnect.kb.history.EstimatedConsumption;
 import io.qonnect.kb.history.HistoryRecord;
+import io.qonnect.kb.history.SavingPart;
+import io.qonnect.kb.history.TrafficUse;
+import io.qonnect.kb.history.UsageNotes;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The estimated money, energy and carbon that applications used in a period, and what they saved compared with never
- * moving.
+ * The estimated money, energy and carbon that applications used in a period, and what they saved compared with never moving, and with the best fixed clusters.
  *
  * @param baseline a readable description of what the usage is compared with
  * @param since the start that was asked for
  * @param countedFrom start of the first usage total; null = there is none
  * @param countedUntil end of the last total; null = there is none
- * @param unknown for {@code money}, {@code energy} and {@code carbon}, the clusters that had no value at some time
+ * @param unknown for {@code money}, {@code energy}, {@code carbon} and {@code traffic}, the clusters that had no value at some time
  * @param unreadable number of records that were left out
  */
 public record Savings(
@@ -31,7 +37,8 @@ public record Savings(
         List<Line> applications,
         List<TimedMove> moves,
         Map<String, Set<String>> unknown,
-        int unreadable) {
+        int unreadable,
+        UsageNotes notes) {
 
     static final String BASELINE = "each component had stayed in the cluster where it was first placed";
 
@@ -40,8 +47,11 @@ public record Savings(
      *
      * @param baseline what would have been used if each component had stayed in its first cluster
      * @param saved the baseline minus the usage; a loss is negative
-     * @param uncountedSeconds the total length of the gaps in the usage records; for several applications, the largest
-     *     such total
+     * @param uncountedSeconds the total length of the gaps in the usage records; for several applications, the largest such total
+     * @param savedBy the parts of {@code saved}
+     * @param traffic the traffic whose price is in {@code used}
+     * @param baselineTraffic the traffic whose price is in {@code baseline}
+     * @param perMonth null = too little time is counted
      */
     public record Line(
             String name,
@@ -49,21 +59,66 @@ public record Savings(
             EstimatedConsumption baseline,
             EstimatedConsumption saved,
             int moves,
-            long uncountedSeconds) {
+            long uncountedSeconds,
+            Map<MoveCause, Integer> movesByCause,
+            Map<SavingPart, EstimatedConsumption> savedBy,
+            TrafficUse traffic,
+            TrafficUse baselineTraffic,
+            BestFixed bestFixed,
+            @Nullable MonthlyRate perMonth) {
 
         static Line empty(String name) {
-            return new Line(
-                    name, EstimatedConsumption.NONE, EstimatedConsumption.NONE, EstimatedConsumption.NONE, 0, 0);
+            return new UsageSum().line(name, Map.of(), Duration.ZERO);
         }
 
+        public EstimatedConsumption savedBy(SavingPart part) {
+            return savedBy.getOrDefault(part, EstimatedConsumption.NONE);
+        }
+
+        /** Returns the number of moves whose cause passes a test. */
+        public int moves(Predicate<MoveCause> counted) {
+            return movesByCause.entrySet().stream()
+                    .filter(moved -> counted.test(moved.getKey()))
+                    .mapToInt(Map.Entry::getValue)
+                    .sum();
+        }
+
+        /** Returns the sum of both lines, without a rate per month. */
         Line plus(Line other) {
+            Map<MoveCause, Integer> causes = new TreeMap<>(movesByCause);
+            other.movesByCause.forEach((cause, count) -> causes.merge(cause, count, Integer::sum));
+            Map<SavingPart, EstimatedConsumption> parts = new TreeMap<>(savedBy);
+            other.savedBy.forEach((part, amounts) -> parts.merge(part, amounts, EstimatedConsumption::plus));
             return new Line(
                     name,
                     used.plus(other.used),
                     baseline.plus(other.baseline),
                     saved.plus(other.saved),
                     moves + other.moves,
-                    Math.max(uncountedSeconds, other.uncountedSeconds));
+                    Math.max(uncountedSeconds, other.uncountedSeconds),
+                    causes,
+                    parts,
+                    traffic.plus(other.traffic),
+                    baselineTraffic.plus(other.baselineTraffic),
+                    bestFixed.plus(other.bestFixed),
+                    null);
+        }
+
+        /** Returns this line with the rate per month that follows from the time that it counts. */
+        Line over(Duration counted) {
+            return new Line(
+                    name,
+                    used,
+                    baseline,
+                    saved,
+                    moves,
+                    uncountedSeconds,
+                    movesByCause,
+                    savedBy,
+                    traffic,
+                    baselineTraffic,
+                    bestFixed,
+                    MonthlyRate.of(this, counted).orElse(null));
         }
     }
 

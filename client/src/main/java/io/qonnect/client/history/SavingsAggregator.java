@@ -1,26 +1,25 @@
 package io.qonnect.client.history;
 
 import io.qonnect.client.view.TopicRecord;
-import io.qonnect.kb.history.EstimatedConsumption;
+import io.qonnect.kb.decision.MoveCause;
 import io.qonnect.kb.history.HistoryRecord;
+import io.qonnect.kb.history.UsageNotes;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.record.Json;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Collectors;
 
 /**
  * Adds up usage and moves from the {@code history} topic into {@link Savings}. Records must be passed in offset order.
@@ -33,26 +32,14 @@ public final class SavingsAggregator {
     private final Predicate<AppKey> wanted;
     private final Map<AppKey, Sums> sums = new TreeMap<>();
     private final Map<MoveKey, Savings.TimedMove> moves = new LinkedHashMap<>();
-    private final Map<String, Set<String>> unknown = new TreeMap<>();
     private int unreadable;
 
     private record MoveKey(ComponentKey component, Instant at) {}
 
     private static final class Sums {
-        EstimatedConsumption used = EstimatedConsumption.NONE;
-        EstimatedConsumption baseline = EstimatedConsumption.NONE;
-        Duration uncounted = Duration.ZERO;
-        int moves;
-
-        @Nullable
-        Instant from;
-
-        @Nullable
-        Instant until;
-
-        Savings.Line line(String name) {
-            return new Savings.Line(name, used, baseline, baseline.minus(used), moves, uncounted.toSeconds());
-        }
+        final UsageSum usage = new UsageSum();
+        final CountedTime counted = new CountedTime();
+        final Map<MoveCause, Integer> moves = new EnumMap<>(MoveCause.class);
     }
 
     public SavingsAggregator(Instant since, Predicate<AppKey> wanted) {
@@ -66,7 +53,7 @@ public final class SavingsAggregator {
                 .ifPresentOrElse(this::accept, () -> unreadable++);
     }
 
-    void accept(HistoryRecord record) {
+    public void accept(HistoryRecord record) {
         Instant at = record.at();
         if (!at.isAfter(since)) {
             return;
@@ -75,7 +62,9 @@ public final class SavingsAggregator {
         if (move != null
                 && wanted.test(move.component().application())
                 && moves.putIfAbsent(new MoveKey(move.component(), at), new Savings.TimedMove(at, move)) == null) {
-            sumsOf(move.component().application()).moves++;
+            sumsOf(move.component().application())
+                    .moves
+                    .merge(Objects.requireNonNullElse(move.cause(), MoveCause.UNKNOWN), 1, Integer::sum);
         }
         record.totals().stream()
                 .filter(total -> total.seconds() > 0 && wanted.test(total.application()))
@@ -84,24 +73,12 @@ public final class SavingsAggregator {
 
     private void add(HistoryRecord.Total total, Instant until) {
         Sums sum = sumsOf(total.application());
-        Instant covered = Objects.requireNonNullElse(sum.until, since);
-        if (!until.isAfter(covered)) {
-            return;
+        Instant covered = sum.counted.until().orElse(since);
+        if (until.isAfter(covered)) {
+            Instant from = firstUncovered(total, until, covered);
+            sum.counted.add(from, until);
+            sum.usage.add(total, Duration.between(from, until).toMillis() / 1000.0);
         }
-        Instant from = firstUncovered(total, until, covered);
-        if (sum.from == null) {
-            sum.from = from;
-        } else {
-            sum.uncounted = sum.uncounted.plus(Duration.between(covered, from));
-        }
-        sum.until = until;
-        double part = Duration.between(from, until).toMillis() / 1000.0 / total.seconds();
-        sum.used = sum.used.plus(total.used().times(part));
-        sum.baseline = sum.baseline.plus(
-                Objects.requireNonNullElse(total.baseline(), total.used()).times(part));
-        total.unknown()
-                .forEach((quantity, clusters) -> unknown.computeIfAbsent(quantity, absent -> new TreeSet<>())
-                        .addAll(clusters));
     }
 
     /**
@@ -120,31 +97,43 @@ public final class SavingsAggregator {
     }
 
     public Savings savings() {
-        List<Savings.Line> applications = new ArrayList<>();
-        Map<String, Savings.Line> namespaces = new TreeMap<>();
-        sums.forEach((application, sum) -> {
-            applications.add(sum.line(application.toString()));
-            namespaces.merge(application.namespace(), sum.line(application.namespace()), Savings.Line::plus);
-        });
+        Map<AppKey, Savings.Line> lines = new TreeMap<>();
+        sums.forEach((application, sum) -> lines.put(
+                application,
+                sum.usage
+                        .line(application.toString(), sum.moves, sum.counted.gaps())
+                        .over(sum.counted.length())));
+        Map<String, List<AppKey>> namespaces = sums.keySet().stream()
+                .collect(Collectors.groupingBy(AppKey::namespace, TreeMap::new, Collectors.toList()));
+        CountedTime counted = countedTime(sums.keySet());
         return new Savings(
                 true,
                 Savings.BASELINE,
                 since,
-                sums.values().stream()
-                        .flatMap(sum -> Stream.ofNullable(sum.from))
-                        .min(Instant::compareTo)
-                        .orElse(null),
-                sums.values().stream()
-                        .flatMap(sum -> Stream.ofNullable(sum.until))
-                        .max(Instant::compareTo)
-                        .orElse(null),
-                applications.stream().reduce(Savings.Line.empty("total"), Savings.Line::plus),
-                List.copyOf(namespaces.values()),
-                applications,
+                counted.from().orElse(null),
+                counted.until().orElse(null),
+                sum("total", sums.keySet(), lines),
+                namespaces.entrySet().stream()
+                        .map(namespace -> sum(namespace.getKey(), namespace.getValue(), lines))
+                        .toList(),
+                List.copyOf(lines.values()),
                 moves.values().stream()
                         .sorted(Comparator.comparing(Savings.TimedMove::at))
                         .toList(),
-                unknown,
-                unreadable);
+                sums.values().stream().map(sum -> sum.usage.unknown()).reduce(Map.of(), UsageNotes::union),
+                unreadable,
+                sums.values().stream().map(sum -> sum.usage.notes()).reduce(UsageNotes.NONE, UsageNotes::plus));
+    }
+
+    /** Returns the line of several applications. Its rate is not the sum of theirs, because they may have run one after another. */
+    private Savings.Line sum(String name, Collection<AppKey> applications, Map<AppKey, Savings.Line> lines) {
+        return applications.stream()
+                .map(lines::get)
+                .reduce(Savings.Line.empty(name), Savings.Line::plus)
+                .over(countedTime(applications).length());
+    }
+
+    private CountedTime countedTime(Collection<AppKey> applications) {
+        return CountedTime.union(applications.stream().map(application -> sumsOf(application).counted));
     }
 }

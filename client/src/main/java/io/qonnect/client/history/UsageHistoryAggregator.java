@@ -15,10 +15,8 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * Keeps the records of the {@code history} topic in memory for a process that answers many queries. The usage totals of
@@ -62,16 +60,14 @@ public final class UsageHistoryAggregator {
         double seconds = Duration.between(SavingsAggregator.firstUncovered(total, until, covered), until)
                         .toMillis()
                 / 1000.0;
-        double share = seconds / total.seconds();
-        Total part = new Total(
-                total.application(),
-                seconds,
-                total.used().times(share),
-                baseline(total).times(share),
-                total.unknown());
         ChronoUnit unit = until.isBefore(now.minus(HOURLY)) ? ChronoUnit.DAYS : ChronoUnit.HOURS;
         boolean samePeriod = !kept.isEmpty() && start(covered, unit).equals(start(until, unit));
-        kept.put(until, samePeriod ? sum(kept.pollLastEntry().getValue(), part) : part);
+        UsageSum sum = new UsageSum();
+        if (samePeriod) {
+            Total earlier = kept.pollLastEntry().getValue();
+            sum.add(earlier, earlier.seconds());
+        }
+        kept.put(until, sum.add(total, seconds).total(total.application()));
     }
 
     /**
@@ -84,20 +80,6 @@ public final class UsageHistoryAggregator {
 
     private static EstimatedConsumption baseline(Total total) {
         return Objects.requireNonNullElse(total.baseline(), total.used());
-    }
-
-    private static Total sum(Total one, Total other) {
-        Map<String, Set<String>> unknown = new TreeMap<>();
-        Stream.of(one, other)
-                .forEach(total -> total.unknown()
-                        .forEach((quantity, clusters) -> unknown.computeIfAbsent(quantity, absent -> new TreeSet<>())
-                                .addAll(clusters)));
-        return new Total(
-                one.application(),
-                one.seconds() + other.seconds(),
-                one.used().plus(other.used()),
-                baseline(one).plus(baseline(other)),
-                Map.copyOf(unknown));
     }
 
     /**

@@ -3,8 +3,10 @@ package io.qonnect.client.history;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
+import static org.assertj.core.api.Assertions.within;
 
 import io.qonnect.client.view.TopicRecord;
+import io.qonnect.kb.decision.MoveCause;
 import io.qonnect.kb.history.EstimatedConsumption;
 import io.qonnect.kb.history.HistoryRecord;
 import io.qonnect.kb.name.AppKey;
@@ -14,6 +16,7 @@ import io.qonnect.kb.topic.Topics;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -66,6 +69,43 @@ class SavingsAggregatorTest {
             read(Json.bytes(new HistoryRecord(SINCE.plusSeconds(second), move, List.of())));
         }
         assertThat(fold.savings().total().moves()).isEqualTo(2);
+    }
+
+    @Test
+    void countsMovesByTheirTypedCause() {
+        List<String> causes =
+                List.of(", \"cause\": \"Gain\"", ", \"cause\": \"Drain\"", ", \"cause\": \"FromALaterRelease\"", "");
+        for (int i = 0; i < causes.size(); i++) {
+            read("""
+      {"at": "2026-05-04T11:0%d:00Z", "move": {"component": "shop/web/ui", "from": "a", "to": "b",
+       "seconds": 1, "reason": "a is Lost"%s}}
+      """.formatted(i, causes.get(i)).getBytes(UTF_8));
+        }
+        assertThat(fold.savings().total().movesByCause())
+                .isEqualTo(Map.of(MoveCause.Gain, 1, MoveCause.Drain, 1, MoveCause.UNKNOWN, 2));
+    }
+
+    @Test
+    void ratePerMonthNeedsNearlyADayAndLeavesOutGaps() {
+        total("shop/web", 22 * 3600, 22 * 3600, 22, 44);
+        assertThat(fold.savings().total().perMonth()).isNull();
+
+        total("shop/web", 100 * 3600, 3600, 1, 2);
+        assertThat(Objects.requireNonNull(fold.savings().total().perMonth())
+                        .saved()
+                        .grams())
+                .isCloseTo(730, within(1e-6));
+    }
+
+    @Test
+    void ratePerMonthDoesNotAddUpApplicationsThatRanOneAfterAnother() {
+        total("shop/old", 24 * 3600, 24 * 3600, 24, 24);
+        total("shop/new", 48 * 3600, 24 * 3600, 24, 24);
+        total("shop/brief", 30 * 3600, 3600, 0, 0);
+        Savings savings = fold.savings();
+        assertThat(Objects.requireNonNull(savings.total().perMonth()).used().grams())
+                .isCloseTo(730, within(1e-6));
+        assertThat(savings.applications().get(0).perMonth()).as("brief").isNull();
     }
 
     /** The JSON is a record in its stored format, which later versions must still be able to read. */

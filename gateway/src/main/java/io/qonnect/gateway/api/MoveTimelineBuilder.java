@@ -5,6 +5,7 @@ import io.qonnect.client.view.ComponentStatus;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.MoveCollector;
 import io.qonnect.gateway.model.HistoryModel;
+import io.qonnect.kb.decision.MoveCause;
 import io.qonnect.kb.history.HistoryRecord;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.planner.copies.draft.DecisionCause;
@@ -38,7 +39,7 @@ final class MoveTimelineBuilder {
     private static final Set<String> CLUSTER_CAUSES =
             Set.of(DecisionCause.ClusterLost.name(), DecisionCause.ClusterDrained.name());
 
-    /** The cause that is shown for moves that are recorded only in {@code history}. */
+    /** The cause that is shown for a move whose cause is not recorded. */
     private static final String NO_CAUSE = "Unknown";
 
     private MoveTimelineBuilder() {}
@@ -126,13 +127,25 @@ final class MoveTimelineBuilder {
                         startedAt,
                         move.from(),
                         move.to(),
-                        NO_CAUSE,
+                        causeOf(move),
                         move.reason(),
                         finished.at()));
             }
         }
         moves.sort(Comparator.comparing(Move::at));
         return moves;
+    }
+
+    /** Returns the cause of a move from the history, named as the trigger of a decision is. */
+    private static String causeOf(HistoryRecord.Move move) {
+        return switch (Objects.requireNonNullElse(move.cause(), MoveCause.UNKNOWN)) {
+            case Gain -> DecisionCause.BetterOffer.name();
+            case Failover -> DecisionCause.ClusterLost.name();
+            case Drain -> DecisionCause.ClusterDrained.name();
+            case ServiceLevel -> DecisionCause.ServiceLevel.name();
+            case Wish -> DecisionCause.WishChanged.name();
+            case Other, UNKNOWN -> NO_CAUSE;
+        };
     }
 
     /** Groups moves by cause, the newest group first. */

@@ -10,6 +10,7 @@ import io.qonnect.client.history.UsageHistoryAggregator;
 import io.qonnect.gateway.access.NamespaceSet;
 import io.qonnect.gateway.model.HistoryModel;
 import io.qonnect.kb.history.EstimatedConsumption;
+import io.qonnect.kb.history.UsageNotes;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -45,7 +46,7 @@ final class SavingsQueryHandlers {
      * @param countedFrom start of the first usage total that is included; null = none is included
      * @param countedUntil end of the last usage total that is included; null = none is included
      * @param period the length of each item of {@code periods}: {@code hour} or {@code day}
-     * @param unknown for each of {@code money}, {@code energy} and {@code carbon}, the clusters whose value was missing
+     * @param unknown for each of {@code money}, {@code energy}, {@code carbon} and {@code traffic}, the clusters whose value was missing
      *     at some time
      */
     record SavingsReport(
@@ -59,7 +60,8 @@ final class SavingsQueryHandlers {
             ResultPage<Savings.Line> applications,
             String period,
             List<UsageHistoryAggregator.Period> periods,
-            Map<String, Set<String>> unknown) {}
+            Map<String, Set<String>> unknown,
+            UsageNotes notes) {}
 
     SavingsQueryHandlers(HistoryModel historyModel) {
         this.historyModel = historyModel;
@@ -95,7 +97,8 @@ final class SavingsQueryHandlers {
                 hourly ? "hour" : "day",
                 historyModel.history(history -> history.periods(
                         savings.since(), request::includes, hourly ? ChronoUnit.HOURS : ChronoUnit.DAYS)),
-                savings.unknown()));
+                savings.unknown(),
+                savings.notes()));
     }
 
     /** Returns the savings as CSV, with a row for each application and quantity. */

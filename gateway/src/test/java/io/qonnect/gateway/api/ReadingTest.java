@@ -7,7 +7,11 @@ import io.qonnect.gateway.fixture.ApiClient;
 import io.qonnect.gateway.fixture.RecordedGateway;
 import io.qonnect.kb.event.Event;
 import io.qonnect.kb.history.EstimatedConsumption;
+import io.qonnect.kb.history.FixedClusterComparison;
 import io.qonnect.kb.history.HistoryRecord;
+import io.qonnect.kb.history.SavingPart;
+import io.qonnect.kb.history.TrafficUse;
+import io.qonnect.kb.history.UsageNotes;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.topic.Topics;
@@ -19,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -119,6 +124,31 @@ class ReadingTest {
                         ",2.0,6.0,4.0\r
                         bookinfo/bookinfo,energy,Wh,10.0,30.0,20.0\r
                         """);
+    }
+
+    @Test
+    void comparesWithTheBestFixedClusterAndGivesARatePerMonth() {
+        EstimatedConsumption used = EstimatedConsumption.of("EUR", 24);
+        HistoryRecord.Total day = new HistoryRecord.Total(
+                BOOKINFO,
+                86_400,
+                used,
+                used.times(2),
+                Map.of(),
+                Map.of(SavingPart.forced, used),
+                new TrafficUse(3, Map.of("EUR", 1.0)),
+                null,
+                List.of(new FixedClusterComparison("all", "EUR", Map.of("a", -6.0, "b", 24.0), null, Set.of())),
+                UsageNotes.ofFixedClusters(Set.of(), Set.of("c")));
+        gateway.add(Topics.HISTORY, "totals", new HistoryRecord(gateway.now(), null, List.of(day)));
+
+        JsonNode savings = api.get("/savings").is(200).json();
+
+        assertThat(savings.at("/total/bestFixed/clusters/money/0").asText()).isEqualTo("a");
+        assertThat(savings.at("/total/savedBy/forced/money/EUR").asDouble()).isEqualTo(24);
+        assertThat(savings.at("/total/perMonth/savedAgainstBestFixed/money/EUR").asDouble())
+                .isEqualTo(-182.5);
+        assertThat(savings.at("/notes/passedOver/0").asText()).isEqualTo("c");
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.qonnect.kb.history;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.DoubleUnaryOperator;
@@ -22,7 +23,52 @@ public record EstimatedConsumption(
     public static final EstimatedConsumption NONE = new EstimatedConsumption(Map.of(), null, null);
 
     public EstimatedConsumption {
-        money = money == null || money.isEmpty() ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(money));
+        if (money == null) {
+            money = Map.of();
+        }
+        // a gateway holds many of these records, and nearly all have one currency
+        money = money.size() <= 1 ? Map.copyOf(money) : Collections.unmodifiableMap(new TreeMap<>(money));
+    }
+
+    /** The key of energy in {@link #byUnit}. */
+    public static final String WATT_HOURS = "Wh";
+
+    /** The key of carbon in {@link #byUnit}. */
+    public static final String GRAMS = "g";
+
+    /** Returns an estimate that knows one amount, in a unit as {@link #byUnit} names it. */
+    public static EstimatedConsumption of(String unit, double amount) {
+        return switch (unit) {
+            case WATT_HOURS -> new EstimatedConsumption(Map.of(), amount, null);
+            case GRAMS -> new EstimatedConsumption(Map.of(), null, amount);
+            default -> new EstimatedConsumption(Map.of(unit, amount), null, null);
+        };
+    }
+
+    /** Returns {@code money}, {@code energy} or {@code carbon} for a unit as {@link #byUnit} names it. */
+    public static String quantityOf(String unit) {
+        return switch (unit) {
+            case WATT_HOURS -> "energy";
+            case GRAMS -> "carbon";
+            default -> "money";
+        };
+    }
+
+    /** Returns the known amounts by unit: a currency, {@link #WATT_HOURS} or {@link #GRAMS}. */
+    public Map<String, Double> byUnit() {
+        Map<String, Double> amounts = new LinkedHashMap<>(money);
+        if (wattHours != null) {
+            amounts.put(WATT_HOURS, wattHours);
+        }
+        if (grams != null) {
+            amounts.put(GRAMS, grams);
+        }
+        return amounts;
+    }
+
+    /** Whether any known amount differs from 0. */
+    public boolean hasAmount() {
+        return byUnit().values().stream().anyMatch(amount -> amount != 0);
     }
 
     /** Returns the sum of both estimates. Unknown amounts are left out of the sum. */

@@ -1,9 +1,12 @@
 package io.qonnect.kb.history;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.qonnect.kb.decision.MoveCause;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -29,8 +32,20 @@ public record HistoryRecord(
      *
      * @param seconds for how long the component existed in both clusters
      * @param reason the lead's reason for the move; empty = not known
+     * @param cause null = not known
      */
-    public record Move(ComponentKey component, String from, String to, double seconds, String reason) {}
+    public record Move(
+            ComponentKey component,
+            String from,
+            String to,
+            double seconds,
+            String reason,
+            @Nullable MoveCause cause) {
+        /** Creates a move whose cause is not known. */
+        public Move(ComponentKey component, String from, String to, double seconds, String reason) {
+            this(component, from, to, seconds, reason, null);
+        }
+    }
 
     /**
      * What an application consumed in one period.
@@ -38,17 +53,44 @@ public record HistoryRecord(
      * @param seconds length of the period, which ends at the record's time
      * @param baseline what the application would have consumed if each component had stayed where it was first placed;
      *     null = equal to the actual consumption
-     * @param unknown for {@code money}, {@code energy} and {@code carbon}, the clusters that had no value
+     * @param unknown for {@code money}, {@code energy}, {@code carbon} and {@code traffic}, the clusters that had no value
+     * @param savedBy the parts of the saving that are not 0; an earlier release wrote none
+     * @param traffic the traffic whose price is in {@code used}; null = none
+     * @param baselineTraffic the traffic whose price is in {@code baseline}; null = none
+     * @param fixed the comparisons with staying in one cluster; an earlier release wrote none
+     * @param notes null = none
      */
     public record Total(
             AppKey application,
             double seconds,
             EstimatedConsumption used,
             @Nullable EstimatedConsumption baseline,
-            @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Set<String>> unknown) {
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Set<String>> unknown,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<SavingPart, EstimatedConsumption> savedBy,
+            @Nullable TrafficUse traffic,
+            @Nullable TrafficUse baselineTraffic,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<FixedClusterComparison> fixed,
+            @Nullable UsageNotes notes) {
 
         public Total {
             unknown = unknown == null ? Map.of() : unknown;
+            savedBy = savedBy == null || savedBy.isEmpty()
+                    ? Map.of()
+                    : Collections.unmodifiableMap(new EnumMap<>(savedBy));
+            traffic = TrafficUse.NONE.equals(traffic) ? null : traffic;
+            baselineTraffic = TrafficUse.NONE.equals(baselineTraffic) ? null : baselineTraffic;
+            fixed = fixed == null ? List.of() : List.copyOf(fixed);
+            notes = UsageNotes.NONE.equals(notes) ? null : notes;
+        }
+
+        /** Creates a total that compares only with the first cluster, as earlier releases do. */
+        public Total(
+                AppKey application,
+                double seconds,
+                EstimatedConsumption used,
+                @Nullable EstimatedConsumption baseline,
+                Map<String, Set<String>> unknown) {
+            this(application, seconds, used, baseline, unknown, Map.of(), null, null, List.of(), null);
         }
     }
 }

@@ -1,6 +1,5 @@
 package io.qonnect.streams.history;
 
-import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.history.HistoryRecord;
 import io.qonnect.kb.name.AppKey;
 import java.time.Duration;
@@ -8,7 +7,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -24,11 +22,10 @@ final class ApplicationUsage {
 
     private static final double MILLIS_PER_HOUR = Duration.ofHours(1).toMillis();
 
-    /** A component that has pods, with the clusters that host it. */
-    record RunningComponent(Resources request, ComponentLocations where, Set<String> clusters) {}
-
     private final Map<String, ComponentLocations> locations = new TreeMap<>();
     private List<RunningComponent> running = List.of();
+    private List<RunningCall> calls = List.of();
+    private int groups;
     private UsageTotals totals;
     private Instant counted;
     private Instant watchedUntil = Instant.MIN;
@@ -46,6 +43,14 @@ final class ApplicationUsage {
     /** Sets the components that run from now on. */
     void setRunning(List<RunningComponent> components) {
         running = components;
+        calls = RunningCall.among(components);
+        groups = (int)
+                components.stream().map(RunningComponent::group).distinct().count();
+    }
+
+    /** Returns the number of groups that are compared with fixed clusters. */
+    int groups() {
+        return groups;
     }
 
     void watch(Instant now) {
@@ -59,11 +64,11 @@ final class ApplicationUsage {
     /**
      * Adds the usage since the last call. If the clock was set back, nothing is added until the clock has caught up.
      */
-    void count(Instant now, HourlyConsumptionCalculator use) {
+    void count(Instant now, HourlyRates rates) {
         if (now.isAfter(counted)) {
             double hours = Duration.between(counted, now).toMillis() / MILLIS_PER_HOUR;
-            running.forEach(
-                    component -> totals.add(component.request(), component.where(), component.clusters(), use, hours));
+            running.forEach(component -> totals.add(component, rates, hours));
+            calls.forEach(call -> totals.add(call, rates, hours));
             counted = now;
         }
     }
@@ -71,12 +76,14 @@ final class ApplicationUsage {
     /**
      * Returns the usage accumulated up to the last call of {@link #count}, and starts a new total; empty = no time has
      * been counted.
+     *
+     * @param listed how many clusters a comparison with fixed clusters may list
      */
-    Optional<HistoryRecord.Total> takeTotal(AppKey application) {
+    Optional<HistoryRecord.Total> takeTotal(AppKey application, int listed) {
         if (!counted.isAfter(totals.from())) {
             return Optional.empty();
         }
-        HistoryRecord.Total total = totals.total(application, counted);
+        HistoryRecord.Total total = totals.total(application, counted, listed);
         totals = new UsageTotals(counted);
         return Optional.of(total);
     }

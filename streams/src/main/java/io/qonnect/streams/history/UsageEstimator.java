@@ -8,6 +8,7 @@ import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.placement.Placement;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.record.UnreadableRecordException;
+import io.qonnect.qos.charge.Demand;
 import io.qonnect.qos.score.ScoreCore;
 import io.qonnect.streams.core.StreamEffect;
 import java.time.Duration;
@@ -27,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Estimates the cost, energy and carbon of the applications of one stream task, for the topic {@code history}. To show
- * savings, it also estimates what they would have consumed if each component had stayed in its first cluster. Cluster
+ * savings, it also estimates what they would have consumed if each component had stayed in its first cluster, or in any other one. Cluster
  * values, such as prices, are sampled periodically. A change of a component's clusters is counted as soon as it is
  * read. Does no I/O; not thread safe.
  */
@@ -43,6 +44,16 @@ public final class UsageEstimator {
     private static final Duration MAX_PAUSE = Duration.ofMinutes(15);
 
     private static final int TOTALS_PER_RECORD = 200;
+
+    /** A record ends after the total with which it lists this many fixed clusters, to stay far below the size that Kafka accepts. */
+    private static final int FIXED_CLUSTERS_PER_RECORD = 3_000;
+
+    /** How many fixed clusters all groups of components together list for one unit and period. */
+    private static final int FIXED_CLUSTERS_PER_PERIOD = 1_000;
+
+    /** How many fixed clusters a group lists even if there are many groups. */
+    private static final int MIN_FIXED_CLUSTERS = 4;
+
     private static final String COMPONENT = "history/";
 
     /** Store key of the time up to which the consumption totals of all applications are written. */
@@ -51,6 +62,7 @@ public final class UsageEstimator {
     private final ScoreCore score;
     private final Map<AppKey, ApplicationUsage> accounts = new TreeMap<>();
     private final Map<ComponentKey, ComponentLocations> restored = new HashMap<>();
+    private final HourlyRates rates = new HourlyRates();
     private Instant written;
     private Instant sampled;
 
@@ -105,11 +117,13 @@ public final class UsageEstimator {
     public List<StreamEffect> changed(AppKey application, @Nullable Placement placement, Instant now) {
         List<StreamEffect> effects = new ArrayList<>(isLongPause(sampled, now) ? sample(now) : List.of());
         ApplicationUsage account = account(application, now);
-        account.count(now, new HourlyConsumptionCalculator(score::profileOf));
+        rates.update(score.profiles(), now);
+        account.count(now, rates);
         boolean moved = updateUsage(application, account, placement, now, effects);
         boolean deleted = !score.applications().contains(application);
         if (moved || deleted) {
-            effects.addAll(records(account.takeTotal(application).stream().toList(), now));
+            effects.addAll(records(
+                    account.takeTotal(application, listedClusters()).stream().toList(), now));
         }
         if (deleted) {
             accounts.remove(application);
@@ -135,15 +149,24 @@ public final class UsageEstimator {
     }
 
     private List<StreamEffect> countAndWrite(Instant until, Predicate<ApplicationUsage> due) {
-        HourlyConsumptionCalculator use = new HourlyConsumptionCalculator(score::profileOf);
+        rates.startSample();
+        rates.update(score.profiles(), until);
+        int listed = listedClusters();
         List<HistoryRecord.Total> totals = new ArrayList<>();
         accounts.forEach((application, account) -> {
-            account.count(until, use);
+            account.count(until, rates);
             if (due.test(account)) {
-                account.takeTotal(application).ifPresent(totals::add);
+                account.takeTotal(application, listed).ifPresent(totals::add);
             }
         });
         return records(totals, until);
+    }
+
+    /** Returns how many clusters a comparison with fixed clusters may list. */
+    private int listedClusters() {
+        int groups =
+                accounts.values().stream().mapToInt(ApplicationUsage::groups).sum();
+        return Math.max(MIN_FIXED_CLUSTERS, FIXED_CLUSTERS_PER_PERIOD / Math.max(1, groups));
     }
 
     /**
@@ -160,7 +183,7 @@ public final class UsageEstimator {
         // use the time of the decision, so that a record that is read twice yields the same move
         Instant at = placement == null ? now : placement.at();
         Set<String> gone = new TreeSet<>(account.locations().keySet());
-        List<ApplicationUsage.RunningComponent> running = new ArrayList<>();
+        List<RunningComponent> running = new ArrayList<>();
         boolean moved = false;
         for (ComponentSpec spec : score.components(application)) {
             gone.remove(spec.name());
@@ -169,22 +192,25 @@ public final class UsageEstimator {
             if (clusters.isEmpty()) {
                 continue;
             }
+            Placement own = placement != null && placement.component().equals(component) ? placement : null;
             ComponentLocations before = account.locations().get(spec.name());
-            ComponentLocations where = (before == null
-                            ? ComponentLocations.placedIn(oldest(clusters, placement))
-                            : before)
-                    .with(clusters, at);
+            ComponentLocations where = (before == null ? ComponentLocations.placedIn(oldest(clusters, own)) : before)
+                    .with(clusters, own, at);
             if (!where.equals(before)) {
                 account.locations().put(spec.name(), where);
-                account.watch(now);
                 effects.add(new StreamEffect.StoreValue(COMPONENT + component, where));
             }
+            if (where.hasMovedSince(before)) {
+                account.watch(now);
+            }
             if (before != null && !before.home().equals(where.home())) {
-                effects.add(move(component, before, where.home(), placement, at));
+                effects.add(move(component, before, where.home(), own, at));
                 moved = true;
             }
-            if (spec.totalRequest().pods() > 0) {
-                running.add(new ApplicationUsage.RunningComponent(spec.totalRequest(), where, clusters));
+            Demand demand = score.demand(component);
+            if (!demand.isAsleep()) {
+                running.add(RunningComponent.of(
+                        spec, score.requestOf(application).spec().qos(), demand, where, clusters));
             }
         }
         for (String name : gone) {
@@ -216,7 +242,8 @@ public final class UsageEstimator {
                 .map(Placement.PlacedCopy::reason)
                 .findFirst()
                 .orElse("");
-        HistoryRecord.Move move = new HistoryRecord.Move(component, before.home(), to, seconds, reason);
+        HistoryRecord.Move move =
+                new HistoryRecord.Move(component, before.home(), to, seconds, reason, before.causeOfMove(placement));
         return new StreamEffect.Publish(component.toString(), new HistoryRecord(at, move, List.of()));
     }
 
@@ -226,9 +253,18 @@ public final class UsageEstimator {
 
     private static List<StreamEffect> records(List<HistoryRecord.Total> totals, Instant until) {
         List<StreamEffect> records = new ArrayList<>();
-        for (int i = 0; i < totals.size(); i += TOTALS_PER_RECORD) {
-            List<HistoryRecord.Total> batch = totals.subList(i, Math.min(totals.size(), i + TOTALS_PER_RECORD));
-            records.add(new StreamEffect.Publish("totals", new HistoryRecord(until, null, batch)));
+        int start = 0;
+        int listed = 0;
+        for (int end = 1; end <= totals.size(); end++) {
+            listed += totals.get(end - 1).fixed().stream()
+                    .mapToInt(fixed -> fixed.extra().size())
+                    .sum();
+            if (end == totals.size() || end - start == TOTALS_PER_RECORD || listed >= FIXED_CLUSTERS_PER_RECORD) {
+                records.add(
+                        new StreamEffect.Publish("totals", new HistoryRecord(until, null, totals.subList(start, end))));
+                start = end;
+                listed = 0;
+            }
         }
         return records;
     }

@@ -1,64 +1,26 @@
 package io.qonnect.streams.history;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import io.qonnect.kb.application.ClusterAffinity;
-import io.qonnect.kb.application.ComponentSpec;
-import io.qonnect.kb.application.Objective;
-import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.Fact;
 import io.qonnect.kb.cluster.FactState;
 import io.qonnect.kb.cluster.Metric;
 import io.qonnect.kb.cluster.Resources;
-import io.qonnect.kb.cluster.Tier;
-import io.qonnect.kb.decision.CopyState;
-import io.qonnect.kb.fixture.PaperTestbed;
+import io.qonnect.kb.decision.MoveCause;
 import io.qonnect.kb.fixture.SpecBuilder;
-import io.qonnect.kb.history.EstimatedConsumption;
 import io.qonnect.kb.history.HistoryRecord;
-import io.qonnect.kb.name.AppKey;
-import io.qonnect.kb.name.Stamp;
-import io.qonnect.kb.placement.Placement;
-import io.qonnect.kb.record.Json;
+import io.qonnect.kb.history.SavingPart;
 import io.qonnect.kb.record.UnreadableRecordException;
-import io.qonnect.streams.core.StreamEffect;
-import io.qonnect.streams.score.ScoreTask;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.stream.Stream;
-import org.assertj.core.data.Offset;
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests the usage estimates. In the set-up, the component takes half a node and a node draws 2 kW, so the component
- * uses 1 kWh per hour.
- */
-class UsageEstimatorTest {
-    private static final AppKey APP = AppKey.parse("shop");
-    private static final Offset<Double> ROUNDING = within(1e-3);
-
-    private final ScoreTask score = new ScoreTask();
-    private final Map<String, byte[]> store = new TreeMap<>();
-    private final List<HistoryRecord> records = new ArrayList<>();
-    private Instant now = Instant.parse("2026-05-04T10:00:00Z");
-    private UsageEstimator estimator = new UsageEstimator(score.core(), now);
-    private long generation;
-
-    @BeforeEach
-    void publish() {
-        cluster("coal", 0.30, 600.0);
-        cluster("sun", 0.10, 60.0);
-        wish(APP, 1);
-    }
+/** Tests what is counted as used, and against the first cluster. */
+class UsageEstimatorTest extends UsageEstimatorFixture {
 
     @Test
     void countsTheShareOfANodeInOneTotalEveryFiveMinutes() {
@@ -167,8 +129,7 @@ class UsageEstimatorTest {
     void writesTheRestAndForgetsADeletedApplication() {
         place("coal");
         pass(2);
-        score.onWish(SpecBuilder.deleted(APP, ++generation));
-        run(estimator.changed(APP, null, now));
+        give(SpecBuilder.deleted(APP, 99));
         assertThat(used().grams()).isCloseTo(20, ROUNDING);
         pass(10);
         assertThat(used().grams()).isCloseTo(20, ROUNDING);
@@ -176,107 +137,61 @@ class UsageEstimatorTest {
     }
 
     @Test
-    void writesAThousandApplicationsInAFewSmallRecords() {
-        for (int i = 0; i < 999; i++) {
-            AppKey application = AppKey.parse("shop/app-" + i);
-            wish(application, 1);
-            place(application, "coal");
-        }
-        pass(1);
-        records.clear();
-        pass(4);
-        assertThat(totals()).hasSize(1000);
-        assertThat(records).hasSize(5).allMatch(record -> Json.bytes(record).length < 25_000);
+    void countsThePodsThatAnAutoscalerRuns() {
+        place(APP.component("web"), null, List.of(), new Resources(15_000, 5, 0, 5), "coal");
+        pass(30);
+        place(APP.component("web"), null, List.of(), Resources.ZERO, "coal");
+        pass(30);
+        assertThat(used().wattHours()).isCloseTo(2500, within(0.01));
     }
 
-    private void restartAfter(int minutes) throws UnreadableRecordException {
-        now = now.plusSeconds(60L * minutes);
-        estimator = new UsageEstimator(score.core(), now);
-        for (Map.Entry<String, byte[]> kept : store.entrySet()) {
-            estimator.restore(kept.getKey(), kept.getValue());
-        }
-        run(estimator.start(now));
+    @Test
+    void missingNodePriceIsUnknownAndSavesNothing() {
+        set("coal", Metric.COST, 0.40);
+        place("coal");
+        place(MoveCause.Gain, "sun");
+        pass(60);
+        assertThat(saved().money()).isEmpty();
+        assertThat(totals()).allMatch(total -> total.unknown().equals(Map.of("money", Set.of("sun"))));
     }
 
-    private void pass(int minutes) {
-        for (Instant end = now.plusSeconds(60L * minutes); now.isBefore(end); ) {
-            now = now.plus(UsageEstimator.SAMPLE_INTERVAL);
-            run(estimator.sample(now));
-        }
+    @Test
+    void rentIncludesElectricity() {
+        set("coal", Metric.COST, 0.40);
+        change("coal", profile -> profile.withLabels(Map.of("qonnect.io/billing", "rented")));
+        place("coal");
+        pass(60);
+        assertThat(used().money().get("EUR")).isCloseTo(0.20, ROUNDING);
     }
 
-    private void wish(AppKey application, int replicas) {
-        ComponentSpec web = new ComponentSpec(
-                "web", List.of(), replicas, new Resources(3000, 1, 0, 1), ClusterAffinity.ANY, List.of(), List.of());
-        score.onWish(new SpecBuilder().component(web).only(Objective.cost).wish(application, ++generation));
-        run(estimator.changed(application, null, now));
+    @Test
+    void namesEstimatedAndStaleValuesOfTheClustersInUse() {
+        cluster("unused", 0.2, 100.0);
+        set(
+                "unused",
+                Metric.ENERGY_PRICE,
+                new Fact(0.2, Metric.ENERGY_PRICE.unit(), FactState.Stale, "market", null, null));
+        set(
+                "coal",
+                Metric.ENERGY_PRICE,
+                new Fact(0.3, Metric.ENERGY_PRICE.unit(), FactState.Stale, "market", null, null));
+        set("sun", Metric.CARBON, new Fact(60.0, Metric.CARBON.unit(), FactState.Fresh, Fact.ESTIMATE, null, null));
+        place("coal");
+        place(MoveCause.Gain, "sun");
+        pass(5);
+        assertThat(notes().stale()).isEqualTo(Map.of("money", Set.of("coal")));
+        assertThat(notes().estimated()).isEqualTo(Map.of("carbon", Set.of("sun")));
+        assertThat(notes().fixedEstimated()).containsExactly("carbon");
     }
 
-    private void place(String... clusters) {
-        place(APP, clusters);
-    }
-
-    private void place(AppKey application, String... clusters) {
-        Stamp stamp = new Stamp(1, 1);
-        List<Placement.PlacedCopy> copies = Stream.of(clusters)
-                .map(cluster -> new Placement.PlacedCopy(cluster, CopyState.Serving, stamp, 1, 1, "test"))
-                .toList();
-        Placement placement = new Placement(application.component("web"), stamp, 1, false, copies, null, now);
-        score.onPlacement(placement);
-        run(estimator.changed(application, placement, now));
-    }
-
-    private void cluster(String name, double price, @Nullable Double carbon) {
-        ClusterProfile model = PaperTestbed.profile(Tier.fog, PaperTestbed.Kind.energy);
-        Map<String, Fact> facts = new TreeMap<>(model.facts());
-        facts.remove(Metric.COST.id());
-        put(facts, Metric.POWER, 2000);
-        put(facts, Metric.ENERGY_PRICE, price);
-        if (carbon != null) {
-            put(facts, Metric.CARBON, carbon);
-        }
-        score.onProfile(
-                new ClusterProfile(
-                        name, true, Tier.fog, null, null, Map.of(), false, true, null, facts, model.capacity(), "i", 1),
-                1);
-    }
-
-    private static void put(Map<String, Fact> facts, Metric metric, double value) {
-        facts.put(metric.id(), new Fact(value, metric.unit(), FactState.Fresh, "declared", null, null));
-    }
-
-    private void run(List<StreamEffect> effects) {
-        for (StreamEffect effect : effects) {
-            if (effect instanceof StreamEffect.StoreValue keep) {
-                Object value = keep.value();
-                store.compute(keep.key(), (key, old) -> value == null ? null : Json.bytes(value));
-            } else {
-                byte[] written = Json.bytes(((StreamEffect.Publish) effect).value());
-                records.add(Json.tryRead(written, HistoryRecord.class).orElseThrow());
-            }
-        }
-    }
-
-    private List<HistoryRecord.Total> totals() {
-        return records.stream().flatMap(record -> record.totals().stream()).toList();
-    }
-
-    private List<HistoryRecord.Move> moves() {
-        return records.stream()
-                .flatMap(record -> Stream.ofNullable(record.move()))
-                .toList();
-    }
-
-    private EstimatedConsumption used() {
-        return totals().stream()
-                .map(HistoryRecord.Total::used)
-                .reduce(EstimatedConsumption.NONE, EstimatedConsumption::plus);
-    }
-
-    private EstimatedConsumption saved() {
-        return totals().stream()
-                .map(total -> Objects.requireNonNullElse(total.baseline(), total.used())
-                        .minus(total.used()))
-                .reduce(EstimatedConsumption.NONE, EstimatedConsumption::plus);
+    @Test
+    void keepsTheBaselineThatAnEarlierReleaseStored() throws UnreadableRecordException {
+        place("sun");
+        store.put("history/" + APP.component("web"), "{\"first\": \"coal\", \"home\": \"sun\"}".getBytes(UTF_8));
+        restartAfter(0);
+        pass(60);
+        assertThat(saved().grams()).isCloseTo(540, ROUNDING);
+        assertThat(savedBy(SavingPart.unclassified).grams()).isCloseTo(540, ROUNDING);
+        assertThat(savedBy(SavingPart.gain).grams()).isZero();
     }
 }

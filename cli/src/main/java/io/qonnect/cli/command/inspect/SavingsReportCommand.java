@@ -28,7 +28,7 @@ import picocli.CommandLine.Parameters;
         name = "report",
         description = {
             "Estimates the money, energy and carbon that applications used and saved.",
-            "The baseline is that each component had stayed where it was first placed. The last 35 days are kept."
+            "The baselines are the cluster in which each component was first placed, and the best fixed cluster in hindsight. The last 35 days are kept."
         },
         footer = {
             "",

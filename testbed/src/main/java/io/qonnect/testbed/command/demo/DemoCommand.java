@@ -127,7 +127,7 @@ public final class DemoCommand extends TestbedCommand.Demo {
             scenario.savings()
                     .ifPresent(savings -> console.data(
                             DemoOutputFormatter.fit("What `qonnect report` says of the seconds since the sun rose:\n"
-                                    + SavingsReportFormatter.text(savings, verbose, DemoOutputFormatter.WIDTH))));
+                                    + SavingsReportFormatter.usage(savings, verbose, DemoOutputFormatter.WIDTH))));
             Map<String, Object> conditions = conditions();
             String memory = "";
             if (flags.hasRealClusters()) {
