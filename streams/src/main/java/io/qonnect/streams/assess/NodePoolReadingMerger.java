@@ -3,6 +3,7 @@ package io.qonnect.streams.assess;
 import io.qonnect.kb.application.nodes.NodeNeeds;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.Fact;
+import io.qonnect.kb.cluster.Metric;
 import io.qonnect.kb.cluster.NodePool;
 import io.qonnect.kb.cluster.reading.FactConverter;
 import io.qonnect.qos.pool.NodePoolView;
@@ -18,11 +19,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/**
- * Adds the readings that name some nodes to the {@link NodePool}s of these nodes.
+/** Adds the readings that name some nodes to the {@link NodePool}s of these nodes.
  *
- * <p>As for clusters, a reading overrides a label, and a fresh reading wins over a stale one. Next, the reading that names more node labels wins, so a reading for the whole cluster holds for the pools that have none of their own.
- */
+ * <p>As for clusters, a reading overrides a label, and a fresh reading wins over a stale one. Next, the reading that names more node labels wins. A reading for the whole cluster holds only for the pools that have none of their own, and its node price not for GPU nodes: a source that prices pools gives the cluster the price of ordinary nodes. */
 final class NodePoolReadingMerger {
     private record Match(ReadingSeries series, Map<String, String> nodes, Fact fact) {}
 
@@ -83,12 +82,14 @@ final class NodePoolReadingMerger {
         for (String metric : NodePool.METRICS) {
             Fact ofAll = cluster.fact(metric);
             Fact own = readings.get(metric);
-            if (ofAll.isReading()
-                    && ofAll.value() != null
-                    && (own == null || ofAll.state().compareTo(own.state()) < 0)) {
-                facts.compute(metric, (id, label) -> readByPool.contains(id) ? ofAll : null);
-            } else if (own != null) {
+            if (own != null) {
                 facts.merge(metric, own, (label, reading) -> reading.value() == null ? label : reading);
+            } else if (ofAll.isReading() && ofAll.value() != null) {
+                if (!readByPool.contains(metric)) {
+                    facts.remove(metric);
+                } else if (pool.gpus() == 0 || !metric.equals(Metric.COST.id())) {
+                    facts.put(metric, ofAll);
+                }
             }
         }
         FactConverter.convert(facts);

@@ -294,6 +294,24 @@ class NodePoolPricesTest {
     }
 
     @Test
+    void freshPriceOfTheWholeClusterDoesNotReplaceThatOfAnEmptiedPool() {
+        spotAndOnDemand().without("b").pass(Duration.ofHours(2));
+        assertThat(cluster.read("metric: cost.node, value: 0.4 EUR/h").cost(ON_SPOT))
+                .isEqualTo(0.03);
+    }
+
+    @Test
+    void priceOfTheWholeClusterDoesNotStandInForAMissingOneOrForGpuNodes() {
+        spotAndOnDemand()
+                .with(eks("c", "c6", "SPOT"), eks("g", "g5", "ON_DEMAND").withGpus(1));
+        cluster.read("metric: cost.node, value: 0.4 EUR/h")
+                .read("nodes: {" + NodeLabels.INSTANCE_TYPE + ": c6}, metric: cost.node, problem: no price");
+        assertThat(cluster.cost(ON_SPOT)).isNaN();
+        assertThat(cluster.cost(pod(GPU))).isNaN();
+        assertThat(cluster.cost(PLAIN)).isEqualTo(0.1);
+    }
+
+    @Test
     void lastResortFillsEachPoolAndKeepsWhatIsStated() {
         cluster.with(priced("a", "0.2"), node("g").withGpus(1));
         ClusterProfile filled = LastResortFacts.fill(
