@@ -1,6 +1,5 @@
 package io.qonnect.streams.history;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import io.qonnect.kb.decision.MeasuredTraffic;
 import io.qonnect.kb.decision.MoveCause;
 import io.qonnect.kb.placement.Placement;
@@ -27,7 +26,7 @@ record ComponentLocations(
         @Nullable Instant movingSince,
         @Nullable String chosen,
         @Nullable MoveCause movingFor,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<MeasuredTraffic> traffic) {
+        List<MeasuredTraffic> traffic) {
 
     ComponentLocations {
         chosen = chosen == null && home.equals(first) ? first : chosen;
