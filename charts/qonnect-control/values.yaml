@@ -29,6 +29,8 @@ systemId: qonnect
 
 # Partitions over which a new federation spreads its applications; the upper limit for streams.replicas. Never change it afterwards.
 partitions: 12
+# Whether nodes of AWS, Google Cloud and Azure count as rented, and get estimates of power and carbon (docs/clouds.md).
+cloudEstimates: false
 
 lead:
   # One replica leads; the others are hot standbys and take over within seconds.

@@ -28,6 +28,9 @@ spec:
           env:
             {{- include "qonnect-control.env" . | nindent 12 }}
             - {name: QONNECT_STATE_DIR, value: /var/lib/qonnect/state}
+            {{- if .Values.cloudEstimates }}
+            - {name: QONNECT_CLOUD_ESTIMATES, value: "true"}
+            {{- end }}
             {{- with .Values.extraEnv }}
             {{- toYaml . | nindent 12 }}
             {{- end }}

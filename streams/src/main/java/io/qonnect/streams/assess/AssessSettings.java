@@ -10,9 +10,19 @@ import java.time.Duration;
  *     earlier
  * @param staleAfter how long a measured value stays valid after it was reported
  * @param band relative change of a measured value that is too small to publish a new profile
+ * @param cloudEstimates whether values that nothing states are estimated for the nodes of known clouds
  */
-public record AssessSettings(Duration silentAfter, Duration staleAfter, double band) {
+public record AssessSettings(Duration silentAfter, Duration staleAfter, double band, boolean cloudEstimates) {
     private static final double BAND = 0.02;
+
+    /** Creates settings without estimates for clouds. */
+    public AssessSettings(Duration silentAfter, Duration staleAfter, double band) {
+        this(silentAfter, staleAfter, band, false);
+    }
+
+    public AssessSettings withCloudEstimates(boolean wanted) {
+        return new AssessSettings(silentAfter, staleAfter, band, wanted);
+    }
 
     /**
      * Returns the settings for {@code QONNECT_PROFILE=default}, whose timeouts suit clusters connected over a wide area

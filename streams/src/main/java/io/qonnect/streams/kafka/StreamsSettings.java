@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param partitions partition count for the topics of a new installation; see {@link ApplicationTopicPartitionCount}
  * @param stateDir QONNECT_STATE_DIR, a directory that no other instance uses
  * @param readyFile QONNECT_READY_FILE, a file that exists while both applications run; null = no file
+ * @param cloudEstimates QONNECT_CLOUD_ESTIMATES; default false
  */
 public record StreamsSettings(
         KafkaConnectionSettings kafka,
@@ -31,7 +33,8 @@ public record StreamsSettings(
         TimeoutProfile profile,
         int partitions,
         Path stateDir,
-        @Nullable Path readyFile) {
+        @Nullable Path readyFile,
+        boolean cloudEstimates) {
     /**
      * The pattern of a valid instance name. The name is restricted because it becomes part of the group instance id and
      * of client ids, which Kafka limits, and Kafka Streams appends its own suffixes.
@@ -59,14 +62,22 @@ public record StreamsSettings(
         int partitions = PartitionCountSetting.read(reader);
         Path state = reader.path("QONNECT_STATE_DIR").orElse(Path.of("target", "qonnect-" + name));
         Path ready = reader.readyFile();
+        boolean estimates = reader.parse(
+                        "QONNECT_CLOUD_ESTIMATES",
+                        "true or false",
+                        text -> Optional.of(text)
+                                .filter(Set.of("true", "false")::contains)
+                                .map(Boolean::valueOf))
+                .orElse(false);
         if (!problems.isEmpty()) {
             return new ParseResult(null, problems);
         }
-        return new ParseResult(new StreamsSettings(kafka, name, profile, partitions, state, ready), problems);
+        return new ParseResult(
+                new StreamsSettings(kafka, name, profile, partitions, state, ready, estimates), problems);
     }
 
     public AssessSettings assess() {
-        return profile.choose(AssessSettings.defaults(), AssessSettings.fast());
+        return profile.choose(AssessSettings.defaults(), AssessSettings.fast()).withCloudEstimates(cloudEstimates);
     }
 
     /**

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 class StreamsSettingsTest {
@@ -82,5 +83,19 @@ class StreamsSettingsTest {
                         "QONNECT_STATE_DIR", "/tmp/state",
                         "QONNECT_READY_FILE", "/tmp/ready"))
                 .settings());
+    }
+
+    @Test
+    void estimatesCloudsOnlyWhenAsked() {
+        Function<String, StreamsSettings.ParseResult> with = value ->
+                StreamsSettings.of(Map.of("QONNECT_BOOTSTRAP_SERVERS", "kafka:9092", "QONNECT_CLOUD_ESTIMATES", value));
+
+        assertThat(settings("fast").assess().cloudEstimates()).isFalse();
+        assertThat(Objects.requireNonNull(with.apply("true").settings())
+                        .assess()
+                        .cloudEstimates())
+                .isTrue();
+        assertThat(with.apply("aws").problems())
+                .containsExactly("QONNECT_CLOUD_ESTIMATES is \"aws\"; it must be true or false.");
     }
 }

@@ -17,6 +17,7 @@ import java.nio.file.Path;
  * @param metrics whether every process serves its metrics
  * @param links whether agents route Service calls between clusters; applies only to {@link ClusterKind#real}
  * @param servers number of Kafka brokers, and of etcd servers for leader election
+ * @param cloudEstimates whether Streams estimates power and carbon for the nodes of known clouds
  */
 public record FederationOptions(
         Path folder,
@@ -29,7 +30,8 @@ public record FederationOptions(
         ClusterKind clusterKind,
         boolean metrics,
         boolean links,
-        int servers) {
+        int servers,
+        boolean cloudEstimates) {
     public FederationOptions {
         if (members < 1 || leads < 0 || streams < 0) {
             throw new IllegalArgumentException("a federation needs a member, and no number may be negative");
@@ -42,51 +44,112 @@ public record FederationOptions(
      * and two Kafka Streams instances, with short timeouts.
      */
     public static FederationOptions paper(Path folder) {
-        return new FederationOptions(folder, 9, 3, 2, true, "fast", KubeOptions.TEST, ClusterKind.kube, false, true, 1);
+        return new FederationOptions(
+                folder, 9, 3, 2, true, "fast", KubeOptions.TEST, ClusterKind.kube, false, true, 1, false);
     }
 
     public FederationOptions withMembers(int n) {
         return new FederationOptions(
-                folder, n, leads, streams, agents, profile, kube, clusterKind, metrics, links, servers);
+                folder, n, leads, streams, agents, profile, kube, clusterKind, metrics, links, servers, cloudEstimates);
     }
 
     public FederationOptions withLeads(int n) {
         return new FederationOptions(
-                folder, members, n, streams, agents, profile, kube, clusterKind, metrics, links, servers);
+                folder,
+                members,
+                n,
+                streams,
+                agents,
+                profile,
+                kube,
+                clusterKind,
+                metrics,
+                links,
+                servers,
+                cloudEstimates);
     }
 
     public FederationOptions withStreams(int n) {
         return new FederationOptions(
-                folder, members, leads, n, agents, profile, kube, clusterKind, metrics, links, servers);
+                folder, members, leads, n, agents, profile, kube, clusterKind, metrics, links, servers, cloudEstimates);
     }
 
     public FederationOptions withProfile(String name) {
         return new FederationOptions(
-                folder, members, leads, streams, agents, name, kube, clusterKind, metrics, links, servers);
+                folder,
+                members,
+                leads,
+                streams,
+                agents,
+                name,
+                kube,
+                clusterKind,
+                metrics,
+                links,
+                servers,
+                cloudEstimates);
     }
 
     public FederationOptions withKube(KubeOptions options) {
         return new FederationOptions(
-                folder, members, leads, streams, agents, profile, options, clusterKind, metrics, links, servers);
+                folder,
+                members,
+                leads,
+                streams,
+                agents,
+                profile,
+                options,
+                clusterKind,
+                metrics,
+                links,
+                servers,
+                cloudEstimates);
     }
 
     public FederationOptions withClusterKind(ClusterKind other) {
         return new FederationOptions(
-                folder, members, leads, streams, agents, profile, kube, other, metrics, links, servers);
+                folder, members, leads, streams, agents, profile, kube, other, metrics, links, servers, cloudEstimates);
     }
 
     public FederationOptions withMetrics(boolean served) {
         return new FederationOptions(
-                folder, members, leads, streams, agents, profile, kube, clusterKind, served, links, servers);
+                folder,
+                members,
+                leads,
+                streams,
+                agents,
+                profile,
+                kube,
+                clusterKind,
+                served,
+                links,
+                servers,
+                cloudEstimates);
     }
 
     public FederationOptions withoutLinks() {
         return new FederationOptions(
-                folder, members, leads, streams, agents, profile, kube, clusterKind, metrics, false, servers);
+                folder,
+                members,
+                leads,
+                streams,
+                agents,
+                profile,
+                kube,
+                clusterKind,
+                metrics,
+                false,
+                servers,
+                cloudEstimates);
     }
 
     public FederationOptions withServers(int n) {
         return new FederationOptions(
-                folder, members, leads, streams, agents, profile, kube, clusterKind, metrics, links, n);
+                folder, members, leads, streams, agents, profile, kube, clusterKind, metrics, links, n, cloudEstimates);
+    }
+
+    public FederationOptions withCloudEstimates(boolean wanted) {
+        return new FederationOptions(
+                folder, members, leads, streams, agents, profile, kube, clusterKind, metrics, links, servers, wanted);
     }
 }

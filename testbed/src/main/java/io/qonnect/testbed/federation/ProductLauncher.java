@@ -27,15 +27,18 @@ record ProductLauncher(Distribution distribution, Path folder, Map<String, Strin
      */
     ProductLauncher(
             Distribution distribution, FederationOptions options, Map<String, String> kafka, String etcdEndpoints) {
-        this(distribution, options.folder(), common(options.profile(), kafka, etcdEndpoints), options.metrics());
+        this(distribution, options.folder(), common(options, kafka, etcdEndpoints), options.metrics());
     }
 
-    private static Map<String, String> common(String profile, Map<String, String> kafka, String etcdEndpoints) {
+    private static Map<String, String> common(
+            FederationOptions options, Map<String, String> kafka, String etcdEndpoints) {
         Map<String, String> settings = new TreeMap<>(Map.of(
                 "QONNECT_ETCD_ENDPOINTS",
                 etcdEndpoints,
                 "QONNECT_PROFILE",
-                profile,
+                options.profile(),
+                "QONNECT_CLOUD_ESTIMATES",
+                Boolean.toString(options.cloudEstimates()),
                 "QONNECT_SYSTEM_ID",
                 "qonnect",
                 // set to empty values, so that the processes do not inherit settings for another federation from this

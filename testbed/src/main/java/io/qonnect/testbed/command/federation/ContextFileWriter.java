@@ -3,6 +3,7 @@ package io.qonnect.testbed.command.federation;
 import io.qonnect.kb.record.Json;
 import io.qonnect.testbed.federation.ClusterKind;
 import io.qonnect.testbed.federation.Federation;
+import io.qonnect.testbed.federation.FederationOptions;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -18,7 +19,8 @@ final class ContextFileWriter {
     private ContextFileWriter() {}
 
     /** Writes the federation's addresses, kubeconfig paths and process ids as JSON, replacing the file atomically. */
-    static void write(Path file, String name, String profile, String sources, boolean camelK, Federation federation) {
+    static void write(
+            Path file, String name, FederationOptions options, String sources, boolean camelK, Federation federation) {
         Map<String, Object> content = new LinkedHashMap<>();
         content.put("name", name);
         content.put("bootstrapServers", federation.bootstrapServers());
@@ -33,7 +35,10 @@ final class ContextFileWriter {
         if (federation.clusterKind() == ClusterKind.real) {
             content.put("network", federation.real().namespace());
         }
-        content.put("profile", profile);
+        content.put("profile", options.profile());
+        if (options.cloudEstimates()) {
+            content.put("cloudEstimates", true);
+        }
         if (!sources.isEmpty()) {
             content.put("signals", sources);
         }

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The arguments are, in order: context name, folder, members, leads, profile, cluster kind, whether to start the
  * watchdog, whether to serve metrics, the file of sources or an empty text, whether to add Camel K, whether to start
- * the gateway, whether to start a hub, Streams instances, servers.
+ * the gateway, whether to start a hub, Streams instances, servers, whether to estimate clouds.
  */
 public final class FederationProcess {
     static final String LOCK_FILE = "keeper.lock";
@@ -76,6 +76,7 @@ public final class FederationProcess {
                 .withLeads(Integer.parseInt(args[3]))
                 .withStreams(Integer.parseInt(args[12]))
                 .withServers(Integer.parseInt(args[13]))
+                .withCloudEstimates(Boolean.parseBoolean(args[14]))
                 .withProfile(args[4])
                 .withClusterKind(ClusterKind.valueOf(args[5]))
                 .withMetrics(Boolean.parseBoolean(args[7]));
@@ -191,7 +192,7 @@ public final class FederationProcess {
      * after the start and after each restart of a process. Synchronized, because restarts may overlap.
      */
     private synchronized void writeContext(Federation federation) {
-        ContextFileWriter.write(file, name, options.profile(), sources, camelK, federation);
+        ContextFileWriter.write(file, name, options, sources, camelK, federation);
     }
 
     /** Stops restarting dead processes, then ends the federation. */

@@ -50,6 +50,9 @@ public record RunningFederationOptions(FederationContext context) {
         options.put("--signals", context.content().path("signals").asText());
         options.put(
                 "--camel-k", Boolean.toString(context.content().path("camelK").asBoolean()));
+        options.put(
+                "--cloud-estimates",
+                Boolean.toString(context.content().path("cloudEstimates").asBoolean()));
         options.put("--hub", Boolean.toString(context.content().has("hub")));
         options.put("--no-gateway", Boolean.toString(parts("gateway") == 0));
         options.put("--watchdog", Boolean.toString(parts("watchdog") > 0));

@@ -73,6 +73,11 @@ public final class UpCommand extends TestbedCommand.Up {
     boolean watchdog;
 
     @Option(
+            names = "--cloud-estimates",
+            description = "Estimate power and carbon for nodes with the labels of AWS, Google Cloud or Azure.")
+    boolean cloudEstimates;
+
+    @Option(
             names = "--signals",
             paramLabel = "FILE",
             description = "Also poll the sources of readings that this YAML file lists.")
@@ -237,7 +242,8 @@ public final class UpCommand extends TestbedCommand.Up {
                 Boolean.toString(!noGateway),
                 Boolean.toString(hub),
                 Integer.toString(options.streams()),
-                Integer.toString(options.servers())));
+                Integer.toString(options.servers()),
+                Boolean.toString(cloudEstimates)));
         return new ProcessBuilder(command)
                 .redirectOutput(log.toFile())
                 .redirectErrorStream(true)
