@@ -1560,3 +1560,4 @@ components:
         values: {type: array, items: {$ref: "#/components/schemas/ValueChange"}}
         added: {type: array, items: {$ref: "#/components/schemas/AddedCluster"}}
         weights: {type: array, items: {$ref: "#/components/schemas/WeightChange"}}
+        cloudEstimates: {type: boolean, description: "true = the estimates for AWS, Google Cloud and Azure are turned on"}

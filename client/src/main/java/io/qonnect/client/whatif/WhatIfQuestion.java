@@ -1,5 +1,6 @@
 package io.qonnect.client.whatif;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -11,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param lost clusters that fall silent and do not return
  * @param drained clusters that an operator drains
  * @param cordoned clusters that accept no new components
+ * @param cloudEstimates whether the estimates for clouds are turned on
  */
 public record WhatIfQuestion(
         List<String> lost,
@@ -18,8 +20,8 @@ public record WhatIfQuestion(
         List<String> cordoned,
         List<Value> values,
         List<AddedCluster> added,
-        List<Weights> weights) {
-
+        List<Weights> weights,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean cloudEstimates) {
     public static final WhatIfQuestion NONE =
             new WhatIfQuestion(List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
 
@@ -53,6 +55,21 @@ public record WhatIfQuestion(
         values = copy("values", values);
         added = copy("added", added);
         weights = copy("weights", weights);
+    }
+
+    /** Creates a question that leaves the estimates for clouds as they are. */
+    public WhatIfQuestion(
+            List<String> lost,
+            List<String> drained,
+            List<String> cordoned,
+            List<Value> values,
+            List<AddedCluster> added,
+            List<Weights> weights) {
+        this(lost, drained, cordoned, values, added, weights, false);
+    }
+
+    public WhatIfQuestion withCloudEstimates(boolean on) {
+        return new WhatIfQuestion(lost, drained, cordoned, values, added, weights, on);
     }
 
     private static <T> List<T> copy(String field, @Nullable List<T> items) {

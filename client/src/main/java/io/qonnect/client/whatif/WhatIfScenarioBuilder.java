@@ -72,19 +72,23 @@ final class WhatIfScenarioBuilder {
         dryRunInput = state.situation();
         members = new TreeSet<>(state.members().keySet());
         int changes = Stream.of(
-                        question.lost(),
-                        question.drained(),
-                        question.cordoned(),
-                        question.values(),
-                        question.added(),
-                        question.weights())
-                .mapToInt(List::size)
-                .sum();
+                                question.lost(),
+                                question.drained(),
+                                question.cordoned(),
+                                question.values(),
+                                question.added(),
+                                question.weights())
+                        .mapToInt(List::size)
+                        .sum()
+                + (question.cloudEstimates() ? 1 : 0);
         if (changes == 0 || changes > MAX_CHANGES) {
             throw RequestFailed.refused("The question names " + changes + " changes; it must name 1 to " + MAX_CHANGES
-                    + ": clusters that are lost, drained, cordoned or added, values, or weights.");
+                    + ": clusters that are lost, drained, cordoned or added, values, weights, or cloud estimates.");
         }
         question.added().forEach(this::add);
+        if (question.cloudEstimates()) {
+            estimateClouds();
+        }
         question.values().forEach(this::applyValue);
         question.cordoned().forEach(name -> close(name, ClusterRegistration::asCordoned, "cordon"));
         question.drained().forEach(name -> close(name, ClusterRegistration::asDraining, "drain"));
@@ -170,6 +174,18 @@ final class WhatIfScenarioBuilder {
         });
     }
 
+    private void estimateClouds() {
+        List<ClusterRecords> changed = dryRunInput.clusters().values().stream()
+                .map(ClusterRecords::withCloudEstimates)
+                .filter(cluster -> !cluster.equals(dryRunInput.clusters().get(cluster.name())))
+                .toList();
+        changed.forEach(cluster -> dryRunInput = dryRunInput.with(cluster));
+        remarks.add(
+                changed.isEmpty()
+                        ? "Cloud estimates change nothing: they are on already, or no nodes have the labels of AWS, Google Cloud or Azure."
+                        : "To turn cloud estimates on, set the chart's value cloudEstimates, or QONNECT_CLOUD_ESTIMATES=true for Streams.");
+    }
+
     private void applyValue(WhatIfQuestion.Value value) {
         Optional<ClusterRecords> cluster = member(value.cluster());
         String name = String.valueOf(value.metric());
@@ -208,7 +224,9 @@ final class WhatIfScenarioBuilder {
                 return;
             }
             text = new Amount(before.value() * factor, before.unit()).text();
-            facts.put(id, before.converted(factor, before.unit()));
+            facts.put(
+                    id,
+                    before.isEstimate() ? FactConverter.declared(id, text) : before.converted(factor, before.unit()));
         } else {
             ParsedQuantity<Amount> parsed = LenientMetricValueParser.parse(id, Objects.requireNonNull(text));
             if (!parsed.isOk()) {

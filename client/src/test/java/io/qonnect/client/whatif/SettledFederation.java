@@ -181,10 +181,7 @@ final class SettledFederation {
                 new ClusterProfile(
                         name,
                         true,
-                        registration.tier(),
-                        null,
-                        null,
-                        Map.of(),
+                        registration.tier(), null, null, registration.labels(),
                         registration.closed(),
                         true,
                         null,

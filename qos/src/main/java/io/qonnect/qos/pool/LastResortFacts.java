@@ -41,8 +41,9 @@ public final class LastResortFacts {
         pools.stream()
                 .flatMap(pool -> pool.facts().keySet().stream())
                 .distinct()
-                .forEach(metric ->
-                        ordinary.fact(metric).filter(Fact::isUsable).ifPresent(fact -> fill(facts, metric, fact)));
+                .forEach(metric -> ordinary.fact(metric)
+                        .filter(fact -> fact.isUsable() || !NodePool.METRICS.contains(metric))
+                        .ifPresent(fact -> fill(facts, metric, fact)));
         return cluster.withFacts(facts)
                 .withPools(
                         pools.stream().map(LastResortFacts::withPoolMetricsOnly).toList());

@@ -17,6 +17,7 @@ import io.qonnect.kb.record.UnreadableRecordException;
 import io.qonnect.kb.report.Heartbeat;
 import io.qonnect.kb.report.NodeReport;
 import io.qonnect.kb.report.Report;
+import io.qonnect.qos.cloud.CloudEstimator;
 import io.qonnect.streams.core.IncomingRecord;
 import io.qonnect.streams.core.StreamEffect;
 import java.time.Duration;
@@ -323,10 +324,10 @@ public final class AssessCore {
     }
 
     private ClusterProfile profile(ClusterState state, long now) {
-        ClusterProfile whole = meters.track(
-                ReadingMerger.of(ClusterProfileAssembler.of(state, settings, now), readings.ofClusters(), wallTime),
-                wallTime);
-        return NodePoolAssembler.of(whole, state, readings.ofNodes(), wallTime);
+        ClusterProfile reported = ClusterProfileAssembler.of(state, settings, now);
+        ClusterProfile whole = meters.track(ReadingMerger.of(reported, readings.ofClusters(), wallTime), wallTime);
+        ClusterProfile pooled = NodePoolAssembler.of(whole, state, readings.ofNodes(), wallTime);
+        return settings.cloudEstimates() ? CloudEstimator.addTo(pooled) : pooled;
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.qonnect.streams.assess;
 
+import io.qonnect.kb.cluster.Billing;
 import io.qonnect.kb.cluster.Capacity;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.ClusterRegistration;
@@ -11,6 +12,7 @@ import io.qonnect.kb.cluster.reading.NodeAutoscalingLimitsReader;
 import io.qonnect.kb.report.ClusterCapacityCalculator;
 import io.qonnect.kb.report.Heartbeat;
 import io.qonnect.kb.report.NodeReport;
+import io.qonnect.qos.cloud.CloudEstimator;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -61,7 +63,7 @@ final class ClusterProfileAssembler {
             labels.putAll(registration.labels());
             region = registration.region() == null ? region : registration.region();
         }
-        return new ClusterProfile(
+        ClusterProfile profile = new ClusterProfile(
                 state.name(),
                 registration != null,
                 registration == null ? Tier.UNKNOWN : registration.tier(),
@@ -75,6 +77,15 @@ final class ClusterProfileAssembler {
                 capacity,
                 state.incarnation(),
                 state.sequence());
+        // the label is set before readings are merged, so that their selectors can match it
+        return settings.cloudEstimates()
+                ? CloudEstimator.markRented(
+                        profile,
+                        state.nodes().stream()
+                                .filter(NodeReport::takesSomePods)
+                                .map(NodeReport::labels)
+                                .toList())
+                : profile;
     }
 
     private static @Nullable String notReady(ClusterState state, Capacity capacity, AssessSettings settings) {
@@ -112,6 +123,7 @@ final class ClusterProfileAssembler {
         Map<String, Fact> known = new TreeMap<>(sent.facts());
         known.values()
                 .removeIf(fact -> fact.isReading()
+                        || fact.isEstimate()
                         || fact.source().equals(FactConverter.DECLARED)
                         || (measuredAreStale
                                 && fact.observedAt() != null
@@ -132,6 +144,7 @@ final class ClusterProfileAssembler {
         last.values()
                 .removeIf(fact -> fact.state() != FactState.Fresh
                         || fact.isReading()
+                        || fact.isEstimate()
                         || fact.source().equals(FactConverter.DECLARED));
         return last;
     }
@@ -144,6 +157,8 @@ final class ClusterProfileAssembler {
             Map<String, String> before, List<NodeReport> counted, Map<String, String> common) {
         Map<String, String> last = new TreeMap<>(before);
         last.keySet().removeAll(common.keySet());
+// a billing label that no node has was derived from the nodes' cloud, and is derived anew
+if (counted.stream().noneMatch(node -> node.labels().containsKey(Billing.LABEL))) { last.remove(Billing.LABEL); }
         last.entrySet()
                 .removeIf(e -> counted.stream()
                         .map(node -> node.labels().get(e.getKey()))

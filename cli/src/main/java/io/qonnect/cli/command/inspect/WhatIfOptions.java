@@ -70,6 +70,12 @@ final class WhatIfOptions {
             description = "The application gets other weights. Objectives that are not named weigh 0.")
     List<String> weights = new ArrayList<>();
 
+    @Option(
+            names = "--cloud-estimates",
+            description =
+                    "Nodes of AWS, Google Cloud and Azure count as rented, and get estimates of power and carbon.")
+    boolean cloudEstimates;
+
     WhatIfQuestion question() {
         WhatIfQuestion question = new WhatIfQuestion(
                 lost,
@@ -77,10 +83,11 @@ final class WhatIfOptions {
                 cordoned,
                 values.stream().map(WhatIfOptions::value).toList(),
                 added(),
-                weights.stream().map(WhatIfOptions::weights).toList());
+                weights.stream().map(WhatIfOptions::weights).toList(),
+                cloudEstimates);
         if (question.equals(WhatIfQuestion.NONE)) {
             throw RequestFailed.usage(
-                    "Say what changes, with --lost, --drain, --cordon, --set, --add or --weights. For example: whatif --lost fog-cost");
+                    "Say what changes, with --lost, --drain, --cordon, --set, --add, --weights or --cloud-estimates. For example: whatif --lost fog-cost");
         }
         return question;
     }

@@ -5,6 +5,7 @@ import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.Fact;
 import io.qonnect.kb.cluster.reading.FactConverter;
 import io.qonnect.kb.report.Report;
+import io.qonnect.qos.cloud.CloudEstimator;
 import io.qonnect.qos.filter.ProfileChange;
 import java.time.Instant;
 import java.util.List;
@@ -48,10 +49,21 @@ public record ClusterRecords(
         if (profile == null) {
             return new ClusterRecords(name, declared, null, reports, changedValues);
         }
-        ClusterProfile next = SimulatedProfileFactory.declared(profile, registration, declared)
-                .withFacts(facts);
+        return with(
+                declared,
+                profile,
+                SimulatedProfileFactory.declared(profile, registration, declared)
+                        .withFacts(facts));
+    }
+
+    /** Returns these records as they would be if Assess estimated the values of clouds. */
+    public ClusterRecords withCloudEstimates() {
+        return profile == null ? this : with(registration, profile, CloudEstimator.addTo(profile));
+    }
+
+    private ClusterRecords with(@Nullable ClusterRegistration declared, ClusterProfile before, ClusterProfile next) {
         Set<String> changed = new TreeSet<>(changedValues);
-        changed.addAll(new ProfileChange(profile, next).newValues());
+        changed.addAll(new ProfileChange(before, next).newValues());
         return new ClusterRecords(name, declared, next, reports, changed);
     }
 
