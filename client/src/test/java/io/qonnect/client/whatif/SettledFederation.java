@@ -181,7 +181,10 @@ final class SettledFederation {
                 new ClusterProfile(
                         name,
                         true,
-                        registration.tier(), null, null, registration.labels(),
+                        registration.tier(),
+                        null,
+                        null,
+                        registration.labels(),
                         registration.closed(),
                         true,
                         null,

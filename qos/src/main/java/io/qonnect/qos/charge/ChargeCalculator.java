@@ -1,6 +1,7 @@
 package io.qonnect.qos.charge;
 
 import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.RankingAlgorithm;
 import io.qonnect.kb.cluster.Billing;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.Fact;
@@ -94,6 +95,15 @@ public final class ChargeCalculator {
         return power().stated(cluster, use)
                 .orElseGet(() -> ChargeFormula.product(Metric.POWER, cluster.fact(Metric.POWER), use.share())
                         .asIdle());
+    }
+
+    /** Returns the demand by which the candidates' power is compared. Estimated power is compared for the component's request under every algorithm, because a comparison of whole nodes would only find the smallest instance type. */
+    public Demand forComparingPower(Demand demand) {
+        boolean byRequest = demand.wholeNode()
+                && candidates.stream()
+                        .anyMatch(cluster -> cluster.fact(Metric.CORE_POWER).isEstimate()
+                                && !cluster.fact(Metric.POWER).isUsable());
+        return byRequest ? demand.comparedBy(RankingAlgorithm.Proportional) : demand;
     }
 
     /** Whether a cluster has a usable power of its own for a demand, so that none is assumed. */

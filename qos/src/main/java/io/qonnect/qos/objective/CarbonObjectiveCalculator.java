@@ -17,8 +17,9 @@ final class CarbonObjectiveCalculator implements ObjectiveCalculator {
             .toList();
 
     @Override
-    public List<RawObjectiveValue> of(List<ClusterProfile> competitors, Demand demand) {
+    public List<RawObjectiveValue> of(List<ClusterProfile> competitors, Demand asked) {
         ChargeCalculator charges = new ChargeCalculator(competitors);
+        Demand demand = charges.forComparingPower(asked);
         boolean anyPower = competitors.stream()
                 .anyMatch(cluster -> charges.intensity(cluster).isUsable() && charges.hasPower(demand, cluster));
         if (!anyPower

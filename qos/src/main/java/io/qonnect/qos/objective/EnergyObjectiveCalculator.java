@@ -9,8 +9,9 @@ import java.util.List;
 /** Values of the energy objective: the watts that a component is charged. A cluster that states no power has no value. */
 final class EnergyObjectiveCalculator implements ObjectiveCalculator {
     @Override
-    public List<RawObjectiveValue> of(List<ClusterProfile> competitors, Demand demand) {
+    public List<RawObjectiveValue> of(List<ClusterProfile> competitors, Demand asked) {
         ChargeCalculator charges = new ChargeCalculator(competitors);
+        Demand demand = charges.forComparingPower(asked);
         return competitors.stream()
                 .map(cluster -> CompositeValueBuilder.of(charges.watts(demand, cluster)))
                 .toList();

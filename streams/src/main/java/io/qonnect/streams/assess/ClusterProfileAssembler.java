@@ -157,8 +157,10 @@ final class ClusterProfileAssembler {
             Map<String, String> before, List<NodeReport> counted, Map<String, String> common) {
         Map<String, String> last = new TreeMap<>(before);
         last.keySet().removeAll(common.keySet());
-// a billing label that no node has was derived from the nodes' cloud, and is derived anew
-if (counted.stream().noneMatch(node -> node.labels().containsKey(Billing.LABEL))) { last.remove(Billing.LABEL); }
+        // a billing label that no node has was derived from the nodes' cloud, and is derived anew
+        if (counted.stream().noneMatch(node -> node.labels().containsKey(Billing.LABEL))) {
+            last.remove(Billing.LABEL);
+        }
         last.entrySet()
                 .removeIf(e -> counted.stream()
                         .map(node -> node.labels().get(e.getKey()))
