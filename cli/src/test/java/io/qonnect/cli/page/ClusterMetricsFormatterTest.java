@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.client.view.ClusterStatus;
 import io.qonnect.kb.cluster.Capacity;
+import io.qonnect.kb.cluster.CarbonKind;
 import io.qonnect.kb.cluster.Fact;
 import io.qonnect.kb.cluster.FactState;
+import io.qonnect.kb.cluster.Metric;
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.cluster.ValueTrend;
 import java.time.Instant;
@@ -55,5 +57,41 @@ class ClusterMetricsFormatterTest {
                         "water.usage    2.00 l         grid       30.0 s   the same",
                         "power.node: the declared value hides the reading 80.00 W of source grid.",
                         "water.usage: the measurement 20.00 l differs so much that it waits for a second one.");
+    }
+
+    @Test
+    void marksEstimatesAndSaysWhatTheyRestOn() {
+        Fact failed = Fact.unknown("gCO2eq/kWh", "grid", "source grid has no value: HTTP 401");
+        Map<String, Fact> facts = Map.of(
+                "power.idle",
+                Fact.estimate(Metric.IDLE_POWER, 3.1, "m5.xlarge"),
+                "power.core",
+                Fact.estimate(Metric.CORE_POWER, 1.8, "m5.xlarge"),
+                "carbon.intensity",
+                Fact.estimate(Metric.CARBON, 311, "aws eu-central-1")
+                        .withKind(CarbonKind.Direct)
+                        .withOverriddenReading(failed));
+        ClusterStatus cluster = new ClusterStatus(
+                "a",
+                Tier.cloud,
+                ClusterStatus.State.Ready,
+                null,
+                null,
+                null,
+                0,
+                Capacity.NONE,
+                facts,
+                Map.of(),
+                null,
+                List.of());
+
+        assertThat(cluster.power()).isEqualTo("idle 3.10 W (estimate)");
+        assertThat(ClusterMetricsFormatter.lines(cluster, NOW))
+                .anyMatch(line -> line.contains("311.00 gCO2eq/kWh (estimate)"))
+                .endsWith(
+                        "carbon.intensity: source grid has no value: HTTP 401.",
+                        "carbon.intensity: estimated for aws eu-central-1.",
+                        "power.core, power.idle: estimated for m5.xlarge.",
+                        "carbon.intensity: its kind is direct.");
     }
 }

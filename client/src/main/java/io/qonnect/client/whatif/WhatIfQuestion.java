@@ -1,6 +1,5 @@
 package io.qonnect.client.whatif;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -12,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param lost clusters that fall silent and do not return
  * @param drained clusters that an operator drains
  * @param cordoned clusters that accept no new components
- * @param cloudEstimates whether the estimates for clouds are turned on
+ * @param cloudEstimates true = the estimates for clouds are turned on; null = they stay as they are
  */
 public record WhatIfQuestion(
         List<String> lost,
@@ -21,7 +20,7 @@ public record WhatIfQuestion(
         List<Value> values,
         List<AddedCluster> added,
         List<Weights> weights,
-        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean cloudEstimates) {
+        @Nullable Boolean cloudEstimates) {
     public static final WhatIfQuestion NONE =
             new WhatIfQuestion(List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
 
@@ -55,6 +54,7 @@ public record WhatIfQuestion(
         values = copy("values", values);
         added = copy("added", added);
         weights = copy("weights", weights);
+        cloudEstimates = Boolean.TRUE.equals(cloudEstimates) ? Boolean.TRUE : null;
     }
 
     /** Creates a question that leaves the estimates for clouds as they are. */
@@ -65,11 +65,15 @@ public record WhatIfQuestion(
             List<Value> values,
             List<AddedCluster> added,
             List<Weights> weights) {
-        this(lost, drained, cordoned, values, added, weights, false);
+        this(lost, drained, cordoned, values, added, weights, null);
     }
 
     public WhatIfQuestion withCloudEstimates(boolean on) {
         return new WhatIfQuestion(lost, drained, cordoned, values, added, weights, on);
+    }
+
+    public boolean turnsOnCloudEstimates() {
+        return cloudEstimates != null;
     }
 
     private static <T> List<T> copy(String field, @Nullable List<T> items) {

@@ -80,13 +80,13 @@ final class WhatIfScenarioBuilder {
                                 question.weights())
                         .mapToInt(List::size)
                         .sum()
-                + (question.cloudEstimates() ? 1 : 0);
+                + (question.turnsOnCloudEstimates() ? 1 : 0);
         if (changes == 0 || changes > MAX_CHANGES) {
             throw RequestFailed.refused("The question names " + changes + " changes; it must name 1 to " + MAX_CHANGES
                     + ": clusters that are lost, drained, cordoned or added, values, weights, or cloud estimates.");
         }
         question.added().forEach(this::add);
-        if (question.cloudEstimates()) {
+        if (question.turnsOnCloudEstimates()) {
             estimateClouds();
         }
         question.values().forEach(this::applyValue);
