@@ -88,10 +88,15 @@ final class BacktestPlacementSimulator {
      * @throws RequestFailed when the metric cannot have one of the values
      */
     static int[] run(BacktestSettings settings, MetricSeries values) {
-        return new BacktestPlacementSimulator(settings, values).plan();
+        return new BacktestPlacementSimulator(settings, values).plan(true);
     }
 
-    private int[] plan() {
+    /** Simulates like {@link #run}, but scores at every step. Tests compare the two. */
+    static int[] runWithoutShortcut(BacktestSettings settings, MetricSeries values) {
+        return new BacktestPlacementSimulator(settings, values).plan(false);
+    }
+
+    private int[] plan(boolean shortcut) {
         Duration cooldown = Duration.ofSeconds(application.spec().cooldownSeconds());
         int[] plan = new int[values.steps()];
         int published = 0;
@@ -104,7 +109,7 @@ final class BacktestPlacementSimulator {
                                     && values.step(published).from().isBefore(now.plus(ReadingSeries.HORIZON))))) {
                 publish(published++, now);
             }
-            if (t > 0 && now.isBefore(moved.plus(cooldown))) {
+            if (t > 0 && (now.isBefore(moved.plus(cooldown)) || (shortcut && isWaitingBest(t, plan[t - 1])))) {
                 plan[t] = plan[t - 1];
             } else {
                 plan[t] = choose(
@@ -114,6 +119,25 @@ final class BacktestPlacementSimulator {
             }
         }
         return plan;
+    }
+
+    /**
+     * Whether announced values show that a move in a step cannot pay: no zone is better now, and leaving a step later costs no more. Most steps are of this kind, and scoring them would take most of the time.
+     */
+    private boolean isWaitingBest(int step, int present) {
+        if (!settings.announced()
+                || step + 1 == values.steps()
+                || !values.step(step).until().equals(values.step(step + 1).from())) {
+            return false;
+        }
+        double own = values.value(step, present);
+        double dearerMove = (double) settings.moveTime().toSeconds()
+                * Math.max(0, values.value(step + 1, present) - Math.max(0, own));
+        long seconds = Math.max(0, values.step(step).length().minus(DELAY).toSeconds());
+        return IntStream.range(0, values.zones().size())
+                .filter(zone -> zone != present)
+                .allMatch(zone ->
+                        values.value(step, zone) >= own && (values.value(step, zone) - own) * seconds >= dearerMove);
     }
 
     private void publish(int index, Instant now) {

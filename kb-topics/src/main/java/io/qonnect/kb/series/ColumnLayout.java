@@ -98,7 +98,10 @@ final class ColumnLayout {
                 labels.stream().filter(column -> !hasNumber(column)).toList();
         Optional<Integer> byName = finest(texts, ColumnNames.ZONE);
         if (byName.isPresent()) {
-            return byName;
+            // in the file of one zone no column is finer than another, and its country may be that of other files too
+            return table.distinctCells(byName.get()).size() > 1
+                    ? byName
+                    : finest(texts, ColumnNames.ZONE_ID).or(() -> byName);
         }
         List<Integer> varying = texts.stream()
                 .filter(column -> table.distinctCells(column).size() > 1

@@ -15,6 +15,9 @@ final class ColumnNames {
     /** Matches the name of a column of zones. */
     static final Pattern ZONE = Pattern.compile("(?i)(?<!time.?)zone|area|region|cluster|country|location");
 
+    /** Matches the name of a column that identifies zones uniquely. */
+    static final Pattern ZONE_ID = Pattern.compile("(?i)^(zone|area|region).?(id|key|code)$");
+
     /** Matches names that a column of zones may have, but other columns too. */
     static final Pattern PLACE = Pattern.compile("(?i)node|name|site|hub|point|market|city|state|gebiet|data.?cent");
 

@@ -55,17 +55,16 @@ public final class CsvSeriesReader {
                         .in(files.get(0).name());
             }
         }
-        List<TableReader> readers = tables.stream()
-                .map(table -> in(
-                        table.getKey(),
-                        () -> new TableReader(
-                                table.getKey(),
-                                table.getValue(),
-                                options.purpose() == CsvOptions.Purpose.SOURCE
-                                        ? ""
-                                        : table.getKey().zoneByName(files),
-                                options)))
-                .toList();
+        List<TableReader> readers = new ArrayList<>();
+        int values = 0;
+        for (Map.Entry<CsvFile, CsvTable> table : tables) {
+            CsvFile file = table.getKey();
+            String zone = options.purpose() == CsvOptions.Purpose.SOURCE ? "" : file.zoneByName(files);
+            int soFar = values;
+            TableReader reader = in(file, () -> new TableReader(file, table.getValue(), zone, soFar, options));
+            values += reader.valueCount();
+            readers.add(reader);
+        }
         List<String> leftOut = new ArrayList<>();
         Set<String> zones = new TreeSet<>();
         if (options.zones().isEmpty()) {

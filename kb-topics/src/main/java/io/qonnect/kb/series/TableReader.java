@@ -6,6 +6,7 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,6 +20,9 @@ import org.jspecify.annotations.Nullable;
 /** Reads the samples of one table of a file, and says how it has read them. */
 final class TableReader {
 
+    /** The limit of values in all files, which fit into the heap of the command line. */
+    private static final int MAX_VALUES = 1_500_000;
+
     private final CsvFile file;
     private final CsvTable table;
     private final CsvOptions options;
@@ -26,6 +30,7 @@ final class TableReader {
     private final ColumnLayout layout;
     private final @Nullable ZoneId timeZone;
     private final List<RawSample> samples = new ArrayList<>();
+    private final Set<String> zonesWithNumbers = new HashSet<>();
 
     /** The unit that the header names for each zone's values. */
     private final Map<String, String> units = new HashMap<>();
@@ -37,8 +42,9 @@ final class TableReader {
      * Detects the layout of a table. Options that name a column which this table lacks are meant for another file.
      *
      * @param zoneByName the zone of a table that names none; empty = it stays without a name
+     * @param valuesSoFar how many values the tables before this one have
      */
-    TableReader(CsvFile file, CsvTable whole, String zoneByName, CsvOptions options) {
+    TableReader(CsvFile file, CsvTable whole, String zoneByName, int valuesSoFar, CsvOptions options) {
         this.file = file;
         this.options = options;
         table = filtered(whole, options.where());
@@ -47,6 +53,7 @@ final class TableReader {
         timeZone = times.isUtc()
                 ? ZoneOffset.UTC
                 : Optional.ofNullable(options.timeZone()).or(times::marketTime).orElse(null);
+        int room = MAX_VALUES - valuesSoFar;
         Optional<Integer> zoneColumn = layout.zoneColumn();
         String given = file.zone();
         if (given != null) {
@@ -59,21 +66,21 @@ final class TableReader {
                         + options.name(layout.isWide() ? Setting.COLUMN : Setting.WHERE) + ".");
             }
             zonesOrigin = "the zone " + SafeText.quoted(given) + " as given";
-            collect((row, column) -> given);
+            collect(room, (row, column) -> given);
         } else if (zoneColumn.isPresent()) {
             zonesOrigin = "zones from " + SafeText.quoted(table.name(zoneColumn.get()));
-            collect((row, column) -> row.cell(zoneColumn.get()));
+            collect(room, (row, column) -> row.cell(zoneColumn.get()));
         } else if (layout.isWide()) {
             zonesOrigin = "each column is taken as a zone";
             List<String> names = table.header().cells().stream()
                     .map(ColumnNames::withoutUnit)
                     .toList();
-            collect((row, column) -> names.get(column));
+            collect(room, (row, column) -> names.get(column));
         } else {
             String zone = layout.zoneInHeader().orElse(zoneByName);
             zonesOrigin = "the zone " + SafeText.quoted(zone) + " from "
                     + (layout.zoneInHeader().isPresent() ? "the header" : "the file's name");
-            collect((row, column) -> zone);
+            collect(room, (row, column) -> zone);
         }
     }
 
@@ -86,7 +93,10 @@ final class TableReader {
         return table;
     }
 
-    private void collect(BiFunction<Row, Integer, String> zoneOf) {
+    private void collect(int room, BiFunction<Row, Integer, String> zoneOf) {
+        Set<String> wanted = options.zones().stream()
+                .map(CsvRowParser::plain)
+                .collect(Collectors.toCollection(() -> new TreeSet<>(String.CASE_INSENSITIVE_ORDER)));
         List<Optional<String>> unitOfColumn =
                 table.header().cells().stream().map(ColumnNames::unit).toList();
         for (Row row : table.rows()) {
@@ -96,11 +106,24 @@ final class TableReader {
                         "The row has " + row.cells().size() + " cells, but the header names " + unitOfColumn.size()
                                 + " columns. Name every column, and put numbers with a decimal comma in quotation marks.");
             }
+            if (samples.size() > room) {
+                throw new InvalidSeriesException(
+                        0,
+                        "There are more than " + MAX_VALUES + " values. Choose zones with "
+                                + options.name(Setting.ZONES) + ", or take a shorter time.");
+            }
             TimeColumns.Span span = times.of(row);
             for (int column : layout.valueColumns()) {
                 String zone = zoneOf.apply(row, column);
-                unitOfColumn.get(column).ifPresent(unit -> units.put(zone, unit));
-                samples.add(new RawSample(row, span.start(), span.end(), zone, row.cell(column)));
+                if (!zonesWithNumbers.contains(zone)
+                        && !lacksZone(zone)
+                        && NumberCellParser.isNumber(row.cell(column))) {
+                    zonesWithNumbers.add(zone);
+                }
+                if (wanted.isEmpty() || wanted.contains(zone)) {
+                    unitOfColumn.get(column).ifPresent(unit -> units.put(zone, unit));
+                    samples.add(new RawSample(row, span.start(), span.end(), zone, row.cell(column)));
+                }
             }
         }
     }
@@ -128,13 +151,11 @@ final class TableReader {
 
     /** Returns the zones that have at least one number. */
     Set<String> zones() {
-        Set<String> zones = new TreeSet<>();
-        for (RawSample sample : samples) {
-            if (!zones.contains(sample.zone()) && !lacksZone(sample) && NumberCellParser.isNumber(sample.value())) {
-                zones.add(sample.zone());
-            }
-        }
-        return zones;
+        return new TreeSet<>(zonesWithNumbers);
+    }
+
+    int valueCount() {
+        return samples.size();
     }
 
     /** Returns the zones that are read unless the user names some: those with numbers that are no average of others. */
@@ -147,7 +168,7 @@ final class TableReader {
                                 .toList()
                         : List.of());
         for (RawSample sample : samples) {
-            if (lacksZone(sample)) {
+            if (lacksZone(sample.zone())) {
                 throw new InvalidSeriesException(
                         sample.line(),
                         "The row has no zone in "
@@ -174,8 +195,8 @@ final class TableReader {
         return usable;
     }
 
-    private boolean lacksZone(RawSample sample) {
-        return sample.zone().isEmpty() && layout.zoneColumn().isPresent();
+    private boolean lacksZone(String zone) {
+        return zone.isEmpty() && layout.zoneColumn().isPresent();
     }
 
     /** Parses the samples of some zones, in the order of the file. */

@@ -120,7 +120,7 @@ final class TimeCellParser {
                 sample.line(),
                 SafeText.quoted(sample.time()) + " does not exist in " + timeZone
                         + ", where summer time skips that hour. Check " + options.name(CsvOptions.Setting.TIME_ZONE)
-                        + ".");
+                        + "; for a clock without summer time, name a zone such as UTC.");
     }
 
     /** Returns the end that a sample states; empty = it states none that is after its start. */
@@ -140,8 +140,13 @@ final class TimeCellParser {
                             .orElse(ZoneOffset.UTC);
                     ZonedDateTime until =
                             end.clock().atZone(clockOnly && begin.offset() != null ? begin.offset() : zone);
+                    Duration onTheClock = Duration.between(begin.clock(), end.clock());
                     if (until.toInstant().isAfter(start)) {
-                        return Optional.of(until.toInstant());
+                        // a short step does not grow by the hour that comes twice; that hour has its own rows, or is
+                        // missing
+                        boolean isShort =
+                                end.offset() == null && onTheClock.toSeconds() > 0 && onTheClock.toSeconds() <= 3600;
+                        return Optional.of(isShort ? start.plus(onTheClock) : until.toInstant());
                     }
                     return Stream.of(until.withLaterOffsetAtOverlap(), clockOnly ? until.plusDays(1) : until)
                             .map(ZonedDateTime::toInstant)

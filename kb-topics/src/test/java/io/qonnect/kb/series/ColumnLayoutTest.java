@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.zip.*;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
@@ -122,6 +123,15 @@ class ColumnLayoutTest {
     }
 
     @Test
+    void tellsFilesOfOneCountryApartByTheirZones() {
+        String columns = "Country,Zone Name,Zone Id,value";
+        assertThat(csv.read(
+                        file("1.csv", table(columns, "USA,Alpha,a,1.5")),
+                        file("2.csv", table(columns, "USA,Beta,b,2.5"))))
+                .isEqualTo(BOTH);
+    }
+
+    @Test
     void asksForTheZonesOfFilesThatNameTheSame() {
         assertThat(csv.problem(file("1.csv", table("hinta", "1.5")), file("2.csv", table("hinta", "2.5"))))
                 .startsWith("2.csv:2: ")
@@ -146,6 +156,15 @@ class ColumnLayoutTest {
                         file("a.csv", table("Price [EUR/MWh]", "1")), file("b.csv", table("Price [GBP/MWh]", "1"))))
                 .startsWith("b.csv:1: ")
                 .contains("different units");
+    }
+
+    @Test
+    void refusesTooManyValuesUnlessZonesAreChosen() {
+        String columns = IntStream.range(0, 1000).mapToObj(i -> "z" + i).collect(Collectors.joining(","));
+        CsvFile wide = new CsvFile("f", null, table(columns) + (AT + ",1".repeat(1000) + "\n").repeat(1600));
+        assertThat(csv.problem(wide)).contains("more than 1500000 values", "--zones");
+        csv.zones = List.of("Z7");
+        assertThat(csv.read(wide)).isEqualTo("z7@2025-06-02T10:00 60:1");
     }
 
     @Test

@@ -68,6 +68,15 @@ class ZoneCalendarBuilderTest {
     }
 
     @Test
+    void seesThatAFileLacksTheHourThatComesTwice() {
+        assertThat(csv.inBerlin()
+                        .read("from,to,a\n26.10.2025 02:30,26.10.2025 03:00,1\n26.10.2025 03:00,26.10.2025 09:00,2\n"))
+                .endsWith(" 30:1 60:- 360:2");
+        assertThat(csv.read("from,to,a\n26.10.2025 00:00,26.10.2025 06:00,1\n26.10.2025 06:00,26.10.2025 12:00,2\n"))
+                .endsWith(" 420:1 360:2");
+    }
+
+    @Test
     void readsAZoneWithTwoChangesLikeTheOthers() {
         assertThat(
                         csv.read(
