@@ -192,12 +192,12 @@ final class WhatIfScenarioBuilder {
         String id = Metric.named(name).map(Metric::id).orElse(name);
         if (!Metric.isId(id) || !Metric.hint(id).isEmpty()) {
             List<String> known = Arrays.stream(Metric.values())
-                    .filter(metric -> metric != Metric.EXCHANGE_RATE)
+                    .filter(metric -> metric != Metric.EXCHANGE_RATE && metric != Metric.SPARE_CPU)
                     .map(metric -> metric.shortNames().get(0))
                     .toList();
             problems.add("The metric is " + (value.metric() == null ? "missing" : SafeText.quoted(name))
                     + "; it must be " + String.join(", ", known) + ", or the id of a metric such as water.usage.");
-        } else if (id.equals(Metric.EXCHANGE_RATE.id())) {
+        } else if (FactConverter.isRate(id)) {
             problems.add("An exchange rate cannot be asked about. Multiply price and electricity by a factor instead.");
         } else if ((value.factor() == null) == (value.value() == null)) {
             problems.add("The change of " + name + " needs either a factor or a value.");
@@ -209,35 +209,49 @@ final class WhatIfScenarioBuilder {
     }
 
     private void change(ClusterRecords cluster, String id, String name, WhatIfQuestion.Value value) {
-        Map<String, Fact> facts = new TreeMap<>(cluster.facts());
-        Fact before = facts.get(id);
         Double factor = value.factor();
-        String text = value.value();
         if (factor != null) {
-            if (!(factor >= 0 && factor <= MAX_FACTOR)) {
-                problems.add("The factor of " + name + " is " + factor + "; it must be from 0 to 1000000.");
-                return;
-            }
-            if (before == null || before.value() == null) {
-                problems.add(
-                        name + " of " + cluster.name() + " is not known, so no factor applies. Give a value instead.");
-                return;
-            }
-            text = new Amount(before.value() * factor, before.unit()).text();
-            facts.put(
-                    id,
-                    before.isEstimate() ? FactConverter.declared(id, text) : before.converted(factor, before.unit()));
-        } else {
-            ParsedQuantity<Amount> parsed = LenientMetricValueParser.parse(id, Objects.requireNonNull(text));
-            if (!parsed.isOk()) {
-                problems.add(name + " " + parsed.problem() + ".");
-                return;
-            }
-            facts.put(id, FactConverter.declared(id, text));
-            FactConverter.convert(facts);
+            multiply(cluster, id, name, factor);
+            return;
         }
+        String text = Objects.requireNonNull(value.value());
+        ParsedQuantity<Amount> parsed = LenientMetricValueParser.parse(id, text);
+        if (!parsed.isOk()) {
+            problems.add(name + " " + parsed.problem() + ".");
+            return;
+        }
+        Map<String, Fact> facts = new TreeMap<>(cluster.facts());
+        facts.put(id, FactConverter.ifPossible(id, FactConverter.declared(id, text)));
+        FactConverter.convert(facts);
         dryRunInput = dryRunInput.with(cluster.with(Objects.requireNonNull(cluster.registration()), facts));
+        declare(cluster, id, name, text);
+    }
+
+    private void multiply(ClusterRecords cluster, String id, String name, double factor) {
+        if (!(factor >= 0 && factor <= MAX_FACTOR)) {
+            problems.add("The factor of " + name + " is " + factor + "; it must be from 0 to 1000000.");
+            return;
+        }
+        Optional<ClusterProfile> scaled =
+                Optional.ofNullable(cluster.profile()).flatMap(profile -> MetricScaler.scale(profile, id, factor));
+        if (scaled.isEmpty()) {
+            problems.add(name + " of " + cluster.name() + " is not known, so no factor applies. Give a value instead.");
+            return;
+        }
+        dryRunInput = dryRunInput.with(cluster.withValues(scaled.get()));
+        scaled.get().facts().forEach((metric, fact) -> {
+            Double after = fact.value();
+            if (after != null
+                    && (metric.equals(id) || !fact.equals(cluster.facts().get(metric)))) {
+                declare(cluster, metric, metric.equals(id) ? name : metric, new Amount(after, fact.unit()).text());
+            }
+        });
+    }
+
+    /** Adds the command that would declare a value, and a remark if that value would hide readings. */
+    private void declare(ClusterRecords cluster, String id, String name, String text) {
         applyCommand("set", "cluster", cluster.name(), name + "=" + text);
+        Fact before = cluster.facts().get(id);
         if (before != null && before.isReading()) {
             remarks.add(name + " of " + cluster.name() + " comes from readings of " + before.source()
                     + ". A declared value would hide them until it is taken back.");

@@ -56,6 +56,11 @@ public record ClusterRecords(
                         .withFacts(facts));
     }
 
+    /** Returns these records with other values of the cluster and its pools. */
+    public ClusterRecords withValues(ClusterProfile next) {
+        return profile == null ? this : with(registration, profile, next);
+    }
+
     /** Returns these records as they would be if Assess estimated the values of clouds. */
     public ClusterRecords withCloudEstimates() {
         return profile == null ? this : with(registration, profile, CloudEstimator.addTo(profile));
