@@ -417,6 +417,20 @@ paths:
           description: OK
           content: {application/json: {schema: {$ref: "#/components/schemas/ClusterCardPage"}}}
         default: {$ref: "#/components/responses/Problem"}
+  /sources:
+    get:
+      operationId: listSources
+      tags: [clusters]
+      description: "Lists the sources of readings by name, each with its last result and the clusters that it reaches."
+      parameters:
+      - $ref: "#/components/parameters/q"
+      - $ref: "#/components/parameters/limit"
+      - $ref: "#/components/parameters/after"
+      responses:
+        "200":
+          description: OK
+          content: {application/json: {schema: {$ref: "#/components/schemas/SourceStatusPage"}}}
+        default: {$ref: "#/components/responses/Problem"}
   /clusters/{cluster}:
     get:
       operationId: getCluster
@@ -799,6 +813,27 @@ components:
       required: [items, total]
       properties:
         items: {type: array, items: {$ref: "#/components/schemas/ClusterCard"}}
+        total: {type: integer, description: the number of items on all pages}
+        next: {type: string, description: "the value of `after` for the next page; absent on the last one"}
+    SourceStatus:
+      description: A source of readings with its last result and what it reaches.
+      type: object
+      required: [source, state, metrics, clusters, components, unmatched]
+      properties:
+        source: {type: string}
+        state: {type: string, enum: [Working, Unmatched, Silent, Failing]}
+        metrics: {type: array, items: {type: string}}
+        clusters: {type: array, items: {type: string}, description: the clusters that its readings are about}
+        components: {type: array, items: {type: string}, description: the components that its readings are about}
+        unmatched: {type: array, items: {type: string}, description: "what its readings name, if that is no cluster or component; empty when it reaches any"}
+        lastAt: {type: string, format: date-time, description: when its last reading arrived}
+        lastValue: {type: string, description: "its newest value, with metric and unit"}
+        problem: {type: string, description: why a value is missing; absent when none is}
+    SourceStatusPage:
+      type: object
+      required: [items, total]
+      properties:
+        items: {type: array, items: {$ref: "#/components/schemas/SourceStatus"}}
         total: {type: integer, description: the number of items on all pages}
         next: {type: string, description: "the value of `after` for the next page; absent on the last one"}
     ClusterDetail:

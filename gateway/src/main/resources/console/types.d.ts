@@ -172,6 +172,17 @@ interface NodePool {
   gpus: number;
   facts: Record<string, Fact>;
 }
+interface SourceStatus {
+  source: string;
+  state: string;
+  metrics: string[];
+  clusters: string[];
+  components: string[];
+  unmatched: string[];
+  lastAt?: string;
+  lastValue?: string;
+  problem?: string;
+}
 interface Curve {
   metric: string;
   unit: string;

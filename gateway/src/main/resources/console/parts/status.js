@@ -13,6 +13,7 @@ const TONES = {
     'Cordoned',
     'Silent',
     'Unregistered',
+    'Unmatched',
     'Stale',
     'Obstructed',
     'Warning',

@@ -4,6 +4,9 @@ import static io.qonnect.cli.page.ResourceListing.column;
 import static io.qonnect.cli.page.ResourceListing.wide;
 
 import io.qonnect.admission.tenant.QuotaUsage;
+import io.qonnect.client.source.LatestReadings;
+import io.qonnect.client.source.SourceLister;
+import io.qonnect.client.source.SourceStatus;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.AppStatus;
 import io.qonnect.client.view.ClaimStatus;
@@ -16,9 +19,12 @@ import io.qonnect.client.view.QualifiedNames;
 import io.qonnect.client.view.TenantStatus;
 import io.qonnect.kb.cluster.ElasticCapacity;
 import io.qonnect.kb.report.ObjectNote;
+import java.time.Clock;
+import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.UnaryOperator;
@@ -28,6 +34,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Defines the items and columns that {@code qonnect get} lists for each kind. */
 public final class ResourceListings {
+    /** The number of clusters that the table names for a source; JSON has them all. */
+    private static final int MAX_REACHED = 4;
+
     public static final ResourceListing<AppStatus> APPS = new ResourceListing<>(
             AppStatus::all,
             a -> QualifiedNames.application(a.application()),
@@ -225,5 +234,46 @@ public final class ResourceListings {
 
     private static String number(double value) {
         return String.format(Locale.ROOT, "%.1f", value).replaceFirst("\\.0$", "");
+    }
+
+    /** Returns the listing of the sources that have published these readings. */
+    public static ResourceListing<SourceStatus> sources(LatestReadings readings, Clock clock) {
+        return new ResourceListing<>(
+                view -> SourceLister.list(view, readings.all(clock.instant()), clock.instant()),
+                s -> "source/" + s.source(),
+                List.of(
+                        column("SOURCE", SourceStatus::source),
+                        column("STATE", s -> s.state().name()),
+                        column(
+                                "REACHES",
+                                s -> s.reached().isEmpty()
+                                        ? "nothing"
+                                        : s.reached().size() > MAX_REACHED
+                                                ? String.join(",", s.reached().subList(0, MAX_REACHED)) + ",+"
+                                                        + (s.reached().size() - MAX_REACHED)
+                                                : String.join(",", s.reached())),
+                        column(
+                                "AGE",
+                                s -> s.lastAt() == null
+                                        ? "-"
+                                        : DisplayFormatter.span(Duration.between(s.lastAt(), clock.instant()))),
+                        column(
+                                "LAST VALUE",
+                                s -> DisplayFormatter.plain(Objects.requireNonNullElse(s.lastValue(), "-"))),
+                        wide("METRICS", s -> orDash(String.join(",", s.metrics()))),
+                        wide("REASON", ResourceListings::reason)),
+                s -> List.of(reason(s)),
+                SourceStatus::withoutVolatileFields);
+    }
+
+    private static String reason(SourceStatus source) {
+        String unmatched = source.unmatched().isEmpty()
+                ? ""
+                : "Nothing matches " + source.unmatched().get(0)
+                        + (source.unmatched().size() > 1
+                                ? " and " + (source.unmatched().size() - 1) + " more. "
+                                : ". ");
+        return orDash(DisplayFormatter.plain(unmatched + Objects.requireNonNullElse(source.problem(), ""))
+                .strip());
     }
 }

@@ -1,6 +1,7 @@
 package io.qonnect.client.doctor;
 
 import io.qonnect.client.SuggestedCommandFormatter;
+import io.qonnect.client.source.ReceivedReading;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.kb.topic.TopicFinding;
 import java.time.Instant;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param view the content of the topics; empty when Kafka does not answer
  * @param cited the newest decision that an agent's report or the {@code placements} topic refers to; if the
  *     {@code decisions} topic ends before this decision, it has lost records
+ * @param readings the last record of each series of the topic {@code readings}
  */
 public record DiagnosisInput(
         SuggestedCommandFormatter commands,
@@ -28,9 +30,11 @@ public record DiagnosisInput(
         Kafka kafka,
         List<Etcd> etcd,
         FederationView view,
-        FederationView.ReferencedStamp cited) {
+        FederationView.ReferencedStamp cited,
+        List<ReceivedReading> readings) {
     public DiagnosisInput {
         etcd = List.copyOf(etcd);
+        readings = List.copyOf(readings);
     }
 
     /** Returns a phrase that tells the user where to read the log of a process. */

@@ -1,13 +1,14 @@
 package io.qonnect.client.doctor;
 
 import io.qonnect.client.doctor.Finding.Area;
+import io.qonnect.client.source.SourceLister;
+import io.qonnect.client.source.SourceStatus;
 import io.qonnect.client.text.DisplayFormatter;
+import io.qonnect.client.view.FederationView;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.Fact;
 import io.qonnect.kb.cluster.FactState;
-import io.qonnect.kb.cluster.Metric;
 import io.qonnect.kb.event.EventReasons;
-import io.qonnect.kb.quantity.PriceUnitParser;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,41 +18,29 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * Checks that metric sources, such as price feeds, still publish valid values, and that all prices are in one currency.
- */
+/** Checks that the sources, such as price feeds, publish valid values, and that these values can be compared. */
 final class MetricReadingChecks {
-
     private static final Duration RECENT = Duration.ofMinutes(10);
 
     private MetricReadingChecks() {}
 
-    /**
-     * Returns the findings about metric sources and currencies. The list is empty if no source publishes values and all
-     * prices are in one currency.
-     */
+    /** Returns the findings about sources and values. The list is empty if there is no source and all values can be compared. */
     static List<Finding> of(DiagnosisInput snapshot) {
-        Map<String, List<ReportedMetric>> bySource = new TreeMap<>();
-        Map<String, String> currencies = new TreeMap<>();
-        snapshot.view().profiles().values().stream()
-                .filter(ClusterProfile::registered)
-                .forEach(profile -> profile.facts().forEach((metric, fact) -> {
-                    Stream.concat(Stream.of(fact), Stream.ofNullable(fact.hidden()))
-                            .filter(Fact::isReading)
-                            .forEach(reading -> bySource.computeIfAbsent(reading.source(), none -> new ArrayList<>())
-                                    .add(new ReportedMetric(profile.cluster(), metric, reading)));
-                    if (fact.value() != null
-                            && (metric.equals(Metric.COST.id()) || metric.equals(Metric.ENERGY_PRICE.id()))) {
-                        currencies.putIfAbsent(PriceUnitParser.currency(fact.unit()), profile.cluster());
-                    }
-                }));
-        List<Finding> findings = new ArrayList<>();
-        bySource.values()
-                .forEach(reportedMetrics -> missingReadings(reportedMetrics).ifPresent(findings::add));
-        if (findings.isEmpty() && !bySource.isEmpty()) {
+        Map<String, Finding> missing = new TreeMap<>();
+        metricsBySource(snapshot.view())
+                .forEach((source, metrics) ->
+                        missingReadings(metrics).ifPresent(finding -> missing.put(source, finding)));
+        List<SourceStatus> sources = SourceLister.list(snapshot.view(), snapshot.readings(), snapshot.at());
+        List<Finding> findings = new ArrayList<>(missing.values());
+        if (missing.isEmpty()
+                && !sources.isEmpty()
+                && sources.stream().allMatch(source -> source.state() == SourceStatus.State.Working)) {
             findings.add(Finding.ok(
-                    Area.signals, "Sources with valid readings: " + String.join(", ", bySource.keySet()) + "."));
+                    Area.signals,
+                    "Sources with valid readings: "
+                            + sources.stream().map(SourceStatus::source).collect(Collectors.joining(", ")) + "."));
         }
+        findings.addAll(SourceChecks.of(sources, missing.keySet(), snapshot));
         snapshot.view()
                 .lastEvent(EventReasons.READING_REFUSED)
                 .filter(event -> event.at().plus(RECENT).isAfter(snapshot.at()))
@@ -60,17 +49,21 @@ final class MetricReadingChecks {
                         event.message(),
                         "Correct what the source writes.",
                         RunbookEntry.READING_REFUSED)));
-        if (currencies.size() > 1) {
-            String all = currencies.entrySet().stream()
-                    .map(one -> one.getKey() + " (" + one.getValue() + ")")
-                    .collect(Collectors.joining(" and "));
-            findings.add(Finding.warning(
-                    Area.signals,
-                    "Prices are in " + all + ", and are not compared with each other.",
-                    "Declare a rate for the clusters with the other currency, such as rate=\"0.92 EUR/USD\" in set cluster.",
-                    null));
-        }
+        findings.addAll(ComparabilityChecks.of(snapshot.view()));
         return findings;
+    }
+
+    private static Map<String, List<ReportedMetric>> metricsBySource(FederationView view) {
+        Map<String, List<ReportedMetric>> bySource = new TreeMap<>();
+        view.profiles().values().stream()
+                .filter(ClusterProfile::registered)
+                .forEach(profile -> profile.facts()
+                        .forEach((metric, fact) -> Stream.concat(Stream.of(fact), Stream.ofNullable(fact.hidden()))
+                                .filter(Fact::isReading)
+                                .forEach(
+                                        reading -> bySource.computeIfAbsent(reading.source(), none -> new ArrayList<>())
+                                                .add(new ReportedMetric(profile.cluster(), metric, reading)))));
+        return bySource;
     }
 
     private record ReportedMetric(String cluster, String metric, Fact fact) {}

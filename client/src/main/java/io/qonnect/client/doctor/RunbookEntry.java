@@ -47,6 +47,8 @@ public enum RunbookEntry {
     POLICY_ELSEWHERE("PolicyElsewhere"),
     READING_REFUSED(EventReasons.READING_REFUSED),
     SOURCE_SILENT("A source is silent"),
+    SOURCE_UNMATCHED("A source reaches no cluster"),
+    VALUES_NOT_COMPARABLE("Values cannot be compared"),
     RECORD_UNREADABLE(EventReasons.RECORD_UNREADABLE),
     REPEATEDLY_FAILED(PendingComponent.REPEATEDLY_FAILED),
     DATA_KEPT(PendingComponent.DATA_KEPT),

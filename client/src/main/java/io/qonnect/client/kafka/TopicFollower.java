@@ -61,6 +61,7 @@ public final class TopicFollower implements AutoCloseable {
     private Set<TopicPartition> assigned = Set.of();
     private Consumer<String> lossListener = topic -> {};
     private Function<String, Optional<Instant>> startTimes = topic -> Optional.empty();
+    private long maxBacklog = Long.MAX_VALUE;
     private boolean recordsLost;
     private boolean readingForbidden;
     private long searchedNanos;
@@ -124,6 +125,12 @@ public final class TopicFollower implements AutoCloseable {
     /** Skips the records of one topic that were written before a time. Must be called before reading. */
     public void skipBefore(String topic, Instant time) {
         startTimes = name -> Optional.of(time).filter(any -> name.equals(topic));
+    }
+
+    /** Like {@link #skipBefore(String, Instant)}, and also skips all but the newest {@code maxRecords} of each partition. */
+    public void skipBefore(String topic, Instant time, long maxRecords) {
+        skipBefore(topic, time);
+        maxBacklog = maxRecords;
     }
 
     /** Returns whether the last read found any of the wanted topics. */
@@ -257,7 +264,7 @@ public final class TopicFollower implements AutoCloseable {
         Map<TopicPartition, Long> starts = new HashMap<>(consumer.endOffsets(times.keySet()));
         consumer.offsetsForTimes(times).forEach((partition, first) -> {
             if (first != null) {
-                starts.put(partition, first.offset());
+                starts.computeIfPresent(partition, (same, end) -> Math.max(first.offset(), end - maxBacklog));
             }
         });
         starts.forEach(consumer::seek);

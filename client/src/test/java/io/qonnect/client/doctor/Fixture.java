@@ -1,6 +1,7 @@
 package io.qonnect.client.doctor;
 
 import io.qonnect.client.SuggestedCommandFormatter;
+import io.qonnect.client.source.LatestReadings;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.TopicRecord;
 import io.qonnect.kb.application.Objective;
@@ -26,6 +27,7 @@ import io.qonnect.kb.topic.TopicFinding;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.qos.sheet.ScoreRequest;
 import io.qonnect.qos.sheet.Scorer;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,6 +41,7 @@ final class Fixture {
     static final long EPOCH = 5;
 
     private final FederationView view = new FederationView();
+    private final LatestReadings readings = new LatestReadings();
     private final List<TopicFinding> topics = new ArrayList<>();
     private @Nullable String kafkaFault;
     private boolean kafkaRefuses;
@@ -171,6 +174,17 @@ final class Fixture {
         view.accept(new TopicRecord(topic, 0, offset++, AT.toEpochMilli(), key, Json.bytes(value)));
     }
 
+    /** Adds a record to the topic of readings. */
+    void publish(String reading) {
+        readings.accept(new TopicRecord(
+                Topics.READINGS,
+                0,
+                offset,
+                now.toEpochMilli(),
+                null,
+                reading.replace('\'', '"').getBytes(StandardCharsets.UTF_8)));
+    }
+
     private void heartbeat(String cluster) {
         put(Topics.reports(cluster), Report.HEARTBEAT_KEY, Report.of("i", 1, new Heartbeat(1000, true, false)));
     }
@@ -230,7 +244,8 @@ final class Fixture {
                         groups),
                 etcd,
                 view,
-                view.highestReferencedStamp()));
+                view.highestReferencedStamp(),
+                readings.all(now)));
     }
 
     /** Returns all findings that are not ok: level, area, sentence and runbook entry. */

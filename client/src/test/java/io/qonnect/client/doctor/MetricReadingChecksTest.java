@@ -2,14 +2,19 @@ package io.qonnect.client.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.qonnect.kb.cluster.Billing;
+import io.qonnect.kb.cluster.CarbonKind;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.Fact;
 import io.qonnect.kb.cluster.FactState;
 import io.qonnect.kb.fixture.PaperTestbed;
 import io.qonnect.kb.topic.Topics;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class MetricReadingChecksTest {
 
@@ -17,7 +22,13 @@ class MetricReadingChecksTest {
 
     private void has(String metric, Fact fact) {
         ClusterProfile profile = PaperTestbed.profiles().get(0);
-        fixture.put(Topics.CLUSTER_PROFILES, profile.cluster(), profile.withFacts(Map.of(metric, fact)));
+        fixture.put(Topics.CLUSTER_PROFILES, profile.cluster(), with(profile, metric, fact));
+    }
+
+    private static ClusterProfile with(ClusterProfile profile, String metric, Fact fact) {
+        Map<String, Fact> facts = new HashMap<>(profile.facts());
+        facts.put(metric, fact);
+        return profile.withFacts(facts);
     }
 
     private List<String> findings() {
@@ -56,5 +67,45 @@ class MetricReadingChecksTest {
 
         fixture.secondsLater(3600);
         assertThat(findings()).isEmpty();
+    }
+
+    @Test
+    void namesAClusterWithoutANodePriceUnlessItIsOwned() {
+        ClusterProfile bare = PaperTestbed.profiles().get(0).withFacts(Map.of());
+        fixture.put(Topics.CLUSTER_PROFILES, bare.cluster(), bare);
+        assertThat(findings())
+                .singleElement()
+                .asString()
+                .startsWith("warning: There is no node price for " + bare.cluster() + ",");
+        fixture.put(Topics.CLUSTER_PROFILES, bare.cluster(), bare.withLabels(Map.of(Billing.LABEL, Billing.OWNED)));
+        assertThat(findings()).isEmpty();
+    }
+
+    @Test
+    void acceptsThatNoClusterHasANodePrice() {
+        PaperTestbed.profiles()
+                .forEach(one -> fixture.put(Topics.CLUSTER_PROFILES, one.cluster(), one.withFacts(Map.of())));
+        assertThat(findings()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"cost.gpu, GBP/h", "cost.egress.us, GBP/GB", "energy.price, GBP/kWh"})
+    void namesTheCurrencyOfAnyPrice(String metric, String unit) {
+        has(metric, new Fact(1.0, unit, FactState.Fresh, "declared", null, null));
+        assertThat(findings()).singleElement().asString().contains(" and GBP (");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Direct, look cleaner", "Marginal, not compared"})
+    void namesUnlikeKindsOfCarbon(CarbonKind kind, String effect) {
+        Fact carbon = new Fact(100.0, "gCO2eq/kWh", FactState.Fresh, "declared", null, null);
+        ClusterProfile other = PaperTestbed.profiles().get(1);
+        fixture.put(
+                Topics.CLUSTER_PROFILES,
+                other.cluster(),
+                with(other, "carbon.intensity", carbon.withKind(CarbonKind.LifeCycle)));
+        assertThat(findings()).isEmpty();
+        has("carbon.intensity", carbon.withKind(kind));
+        assertThat(findings()).singleElement().asString().contains("life-cycle (" + other.cluster(), kind.id(), effect);
     }
 }

@@ -3,6 +3,7 @@ package io.qonnect.gateway.kafka;
 import io.qonnect.client.doctor.Diagnosis;
 import io.qonnect.client.doctor.DiagnosisInput;
 import io.qonnect.client.kafka.KafkaInspector;
+import io.qonnect.client.source.ReceivedReading;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.TopicRecord;
 import io.qonnect.connections.kafka.KafkaConnectionSettings;
@@ -102,9 +103,10 @@ public final class ModelUpdaters implements AutoCloseable {
         FederationView.ReferencedStamp cited = model.read(state -> state.view().highestReferencedStamp());
         DiagnosisInput.Kafka brokers = KafkaInspector.inspect(
                 kafka, model.read(state -> List.copyOf(state.view().clusters().keySet())));
+        List<ReceivedReading> readings = models.past().readings(Instant.now());
         models.checkup()
-                .update(model.read(
-                        state -> Diagnosis.of(models.checkup().snapshot(state.view(), cited, brokers, Instant.now()))));
+                .update(model.read(state -> Diagnosis.of(
+                        models.checkup().snapshot(state.view(), cited, brokers, readings, Instant.now()))));
     }
 
     /** Whether all threads run. */

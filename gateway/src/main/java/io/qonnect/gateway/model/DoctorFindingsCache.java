@@ -4,6 +4,7 @@ import io.qonnect.client.SuggestedCommandFormatter;
 import io.qonnect.client.doctor.Diagnosis;
 import io.qonnect.client.doctor.DiagnosisInput;
 import io.qonnect.client.doctor.Finding;
+import io.qonnect.client.source.ReceivedReading;
 import io.qonnect.client.view.FederationView;
 import java.time.Instant;
 import java.util.List;
@@ -35,15 +36,19 @@ public final class DoctorFindingsCache {
      * brokers.
      */
     public DiagnosisInput snapshot(FederationView view, Instant now) {
-        return snapshot(view, view.highestReferencedStamp(), NOT_INSPECTED, now);
+        return snapshot(view, view.highestReferencedStamp(), NOT_INSPECTED, List.of(), now);
     }
 
     /**
      * Returns the input for all {@code doctor} checks except the checks of etcd, to which the gateway has no access.
      */
     public DiagnosisInput snapshot(
-            FederationView view, FederationView.ReferencedStamp cited, DiagnosisInput.Kafka kafka, Instant now) {
-        return new DiagnosisInput(COMMANDS, startedByUp, now, kafka, List.of(), view, cited);
+            FederationView view,
+            FederationView.ReferencedStamp cited,
+            DiagnosisInput.Kafka kafka,
+            List<ReceivedReading> readings,
+            Instant now) {
+        return new DiagnosisInput(COMMANDS, startedByUp, now, kafka, List.of(), view, cited, readings);
     }
 
     /**

@@ -1,6 +1,8 @@
 package io.qonnect.gateway.model;
 
 import io.qonnect.client.history.UsageHistoryAggregator;
+import io.qonnect.client.source.LatestReadings;
+import io.qonnect.client.source.ReceivedReading;
 import io.qonnect.client.view.TopicRecord;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.history.HistoryRecord;
@@ -23,6 +25,7 @@ public final class HistoryModel {
 
     private final UsageHistoryAggregator history = new UsageHistoryAggregator();
     private final ClusterMetricHistory metricHistory = new ClusterMetricHistory();
+    private final LatestReadings readings = new LatestReadings();
     private long historyOffset = -1;
 
     /** Whether this class needs the records of a topic. */
@@ -44,6 +47,7 @@ public final class HistoryModel {
             Json.tryRead(value, HistoryRecord.class).ifPresent(read -> history.accept(read, now));
             historyOffset = record.offset();
         } else if (record.topic().equals(Topics.READINGS)) {
+            readings.accept(record);
             ReadingParser.read(value, written).value().ifPresent(reading -> metricHistory.accept(reading, now));
         } else if (record.partition() == 0) {
             Json.tryRead(value, ClusterProfile.class).ifPresent(profile -> metricHistory.accept(profile, written, now));
@@ -69,5 +73,10 @@ public final class HistoryModel {
 
     public synchronized List<ClusterMetricHistory.MetricCurve> curves(ClusterProfile profile, Instant now) {
         return metricHistory.of(profile, now);
+    }
+
+    /** Returns the last record of each series of readings, oldest first. */
+    public synchronized List<ReceivedReading> readings(Instant now) {
+        return readings.all(now);
     }
 }

@@ -199,4 +199,39 @@ class ReadingTest {
         assertThat(events.items("message")).containsExactly(message);
         assertThat(events.headers().firstValue("X-Content-Type-Options")).contains("nosniff");
     }
+
+    @Test
+    void listsSourcesButNotTheComponentsOfOtherNamespaces() {
+        gateway.add(
+                Topics.READINGS,
+                "",
+                Map.of(
+                        "selector",
+                        Map.of("region", "mars"),
+                        "metric",
+                        "carbon.intensity",
+                        "source",
+                        "grid",
+                        "problem",
+                        "HTTP 401"));
+        gateway.add(
+                Topics.READINGS,
+                "",
+                Map.of(
+                        "component",
+                        "bookinfo/details",
+                        "metric",
+                        "service.errors",
+                        "source",
+                        "istio",
+                        "problem",
+                        "no calls"));
+        gateway.add(Topics.READINGS, "", Map.of("component", "bookinfo/details", "source", "malformed"));
+        JsonNode all = api.get("/sources").is(200).json().path("items");
+        assertThat(all.findValuesAsText("source")).containsExactly("grid", "istio", "malformed");
+        assertThat(all.at("/0/unmatched/0").asText()).isEqualTo("region=mars");
+        assertThat(all.at("/0/problem").asText()).isEqualTo("HTTP 401");
+        assertThat(gateway.as("team").get("/sources").is(200).json().findValuesAsText("source"))
+                .containsExactly("grid");
+    }
 }

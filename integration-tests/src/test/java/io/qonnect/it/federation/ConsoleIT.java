@@ -255,6 +255,7 @@ class ConsoleIT {
                 "/applications/none/none",
                 "/clusters",
                 "/clusters/cloud-cost",
+                "/sources",
                 "/moves",
                 "/events",
                 "/savings");

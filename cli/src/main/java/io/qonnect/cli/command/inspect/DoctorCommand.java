@@ -10,10 +10,12 @@ import io.qonnect.client.doctor.Diagnosis;
 import io.qonnect.client.doctor.DiagnosisInput;
 import io.qonnect.client.kafka.BootstrapServerProbe;
 import io.qonnect.client.kafka.KafkaInspector;
+import io.qonnect.client.source.LatestReadings;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +26,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "doctor",
         description = {
-            "Checks Kafka, topics, the log of decisions, etcd, the lead, scoring, clusters and "
+            "Checks Kafka, topics, the log of decisions, etcd, the lead, scoring, sources, clusters and "
                     + "applications, and says what to do. Changes nothing.",
             "Exit code 0: no problem (there may be warnings); 1: a problem was found."
         },
@@ -81,20 +83,23 @@ public final class DoctorCommand extends BaseCommand {
         KafkaConnectionSettings kafka = connection.kafkaUnchecked();
         String bootstrap = kafka.bootstrapServers();
         FederationView view = new FederationView();
+        LatestReadings readings = new LatestReadings();
         KafkaInspection reading = BootstrapServerProbe.any(bootstrap)
-                ? read(kafka, view)
+                ? read(kafka, view, readings)
                 : new KafkaInspection(
                         KafkaInspector.unreachable(bootstrap, "nothing listens there"), view.highestReferencedStamp());
         String systemId = view.decisionState().systemId().orElse(DEFAULT_SYSTEM_ID);
         List<DiagnosisInput.Etcd> members = etcd.members(connection, systemId);
+        Instant now = Clock.systemUTC().instant();
         return new DiagnosisInput(
                 console().commands(),
                 connection.isContext(),
-                Clock.systemUTC().instant(),
+                now,
                 reading.kafka(),
                 members,
                 view,
-                reading.cited());
+                reading.cited(),
+                readings.all(now));
     }
 
     private record KafkaInspection(DiagnosisInput.Kafka kafka, FederationView.ReferencedStamp cited) {}
@@ -103,9 +108,10 @@ public final class DoctorCommand extends BaseCommand {
      * Reads the topics into the view, and inspects the brokers. The topics are read to their end twice: a record from
      * the first pass may refer to a decision that was written meanwhile, which would otherwise be reported as lost.
      */
-    private KafkaInspection read(KafkaConnectionSettings kafka, FederationView into) {
+    private KafkaInspection read(KafkaConnectionSettings kafka, FederationView into, LatestReadings readings) {
         FederationView.ReferencedStamp cited;
-        try (var follower = connection.follow(into, ConnectionOptions.ViewTopic.values())) {
+        try (var follower =
+                connection.followWithReadings(into, readings, List.of(ConnectionOptions.ViewTopic.values()))) {
             connection.readToEnd(follower);
             cited = into.highestReferencedStamp();
             connection.readToEnd(follower);

@@ -16,6 +16,7 @@ import io.qonnect.client.RequestFailed;
 import io.qonnect.client.doctor.DiagnosisInput;
 import io.qonnect.client.kafka.TopicFollower;
 import io.qonnect.client.publish.ApplicationExporter;
+import io.qonnect.client.source.LatestReadings;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.AppStatus;
 import io.qonnect.client.view.ComponentStatus;
@@ -23,6 +24,7 @@ import io.qonnect.client.view.FederationView;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.record.Json;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -41,7 +43,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "get",
-        description = "Lists apps, components, claims, clusters, leads or tenants.",
+        description = "Lists apps, components, claims, clusters, leads, sources or tenants.",
         footer = {
             "",
             "Examples:",
@@ -51,6 +53,7 @@ import picocli.CommandLine.Parameters;
             "  qonnect get claims                      # also deleted ones that are kept",
             "  qonnect get clusters -o wide",
             "  qonnect get clusters -o name            # one kind/name per line, for scripts",
+            "  qonnect get sources                     # their last results, and the clusters that they reach",
             "  qonnect get leads --etcd http://etcd.example.org:2379"
         })
 public final class GetCommand extends BaseCommand {
@@ -92,6 +95,7 @@ public final class GetCommand extends BaseCommand {
     public EtcdOption etcd = new EtcdOption();
 
     private List<String> names = List.of();
+    private final LatestReadings readings = new LatestReadings();
 
     /** The reason why the present lead is unknown; empty when it is known. */
     private String whyUnknown = "";
@@ -115,7 +119,8 @@ public final class GetCommand extends BaseCommand {
         claims,
         clusters,
         leads,
-        tenants;
+        tenants,
+        sources;
 
         /** The topics that the listing needs. Reading all topics would need much more memory. */
         public List<ViewTopic> parts() {
@@ -128,6 +133,7 @@ public final class GetCommand extends BaseCommand {
                     List.of(ViewTopic.Clusters, ViewTopic.Profiles, ViewTopic.Decisions, ViewTopic.Reports);
                 case leads -> List.of(ViewTopic.Decisions);
                 case tenants -> List.of(ViewTopic.Applications);
+                case sources -> List.of(ViewTopic.Applications, ViewTopic.Profiles);
             };
         }
 
@@ -172,6 +178,11 @@ public final class GetCommand extends BaseCommand {
                         ResourceListings.CLUSTERS,
                         c -> true,
                         (c, name) -> c.cluster().equals(withoutKind(name)));
+            case sources ->
+                show(
+                        ResourceListings.sources(readings, Clock.systemUTC()),
+                        s -> true,
+                        (s, name) -> s.source().equals(withoutKind(name)));
             case leads ->
                 show(
                         ResourceListings.leads(this::leaseEpoch),
@@ -231,7 +242,9 @@ public final class GetCommand extends BaseCommand {
         Predicate<T> filter =
                 byNamespace.and(item -> names.isEmpty() || names.stream().anyMatch(n -> isNamed.test(item, n)));
         FederationView view = new FederationView();
-        try (TopicFollower follower = connection.followPresent(view, what.kind().parts())) {
+        try (TopicFollower follower = what.kind() == ResourceType.sources
+                ? connection.followPresent(view, readings, what.kind().parts())
+                : connection.followPresent(view, what.kind().parts())) {
             List<T> items = listing.items().apply(view).stream().filter(filter).toList();
             List<String> missing = names.stream()
                     .filter(n -> items.stream().noneMatch(item -> isNamed.test(item, n)))
@@ -368,6 +381,7 @@ public final class GetCommand extends BaseCommand {
             case apps -> console().suggestNext(nothingListed ? "publish -f FILE" : "describe app " + app());
             case components -> console().suggestNext("explain " + app());
             case clusters -> console().suggestNext("describe cluster " + (names.isEmpty() ? "CLUSTER" : names.get(0)));
+            case sources -> console().suggestNext("doctor");
             case claims, tenants -> console().suggestNext("get apps");
             case leads -> {
                 if (!whyUnknown.isEmpty()) {

@@ -8,6 +8,7 @@ import io.qonnect.client.kafka.BootstrapServerProbe;
 import io.qonnect.client.kafka.RecordSender;
 import io.qonnect.client.kafka.TopicFollower;
 import io.qonnect.client.publish.NewestSpecFinder;
+import io.qonnect.client.source.LatestReadings;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.versions.ApplicationVersionCollector;
 import io.qonnect.client.view.FederationView;
@@ -20,6 +21,7 @@ import io.qonnect.kb.record.ProductVersion;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.telemetry.Traces;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -331,5 +333,34 @@ public final class ConnectionOptions {
     /** Fails if the Kafka user may not read the state of the federation. */
     public void requireReadAccess() {
         view();
+    }
+
+    /** Returns a follower that fills a view from these topics, and keeps the recent readings too. The caller reads and closes it. */
+    public TopicFollower followWithReadings(FederationView view, LatestReadings readings, List<ViewTopic> parts) {
+        TopicFollower follower = new TopicFollower(
+                kafka(),
+                topic -> topic.equals(Topics.READINGS) || parts.stream().anyMatch(part -> part.has(topic)),
+                record -> {
+                    if (record.topic().equals(Topics.READINGS)) {
+                        readings.accept(record);
+                    } else {
+                        view.accept(record);
+                    }
+                });
+        follower.skipBefore(Topics.READINGS, Instant.now().minus(LatestReadings.WINDOW), LatestReadings.MAX_RECORDS);
+        follower.onRecordsLost(view::onRecordsLost);
+        return follower;
+    }
+
+    /** Like {@link #followPresent}, and keeps the recent readings too. */
+    public TopicFollower followPresent(FederationView view, LatestReadings readings, List<ViewTopic> parts) {
+        TopicFollower follower = followWithReadings(view, readings, parts);
+        try {
+            readCurrentState(follower);
+        } catch (RuntimeException failed) {
+            follower.close();
+            throw failed;
+        }
+        return follower;
     }
 }

@@ -6,6 +6,8 @@ import io.qonnect.cli.command.inspect.GetCommand.ResourceType;
 import io.qonnect.cli.command.options.ConnectionOptions.ViewTopic;
 import io.qonnect.cli.page.ResourceListing;
 import io.qonnect.cli.page.ResourceListings;
+import io.qonnect.client.source.LatestReadings;
+import io.qonnect.client.source.SourceStatus;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.TopicRecord;
 import io.qonnect.kb.application.Objective;
@@ -21,9 +23,12 @@ import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.kb.report.Report;
 import io.qonnect.kb.topic.Topics;
+import java.time.Clock;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -97,5 +102,30 @@ class GetCommandTest {
     @Test
     void readsNetworksOfClustersForApplications() {
         assertThat(GetCommand.ResourceType.apps.parts()).contains(ViewTopic.Clusters);
+    }
+
+    @Test
+    void listsASourceThatReachesNothingWithItsReason() {
+        LatestReadings readings = new LatestReadings();
+        readings.accept(new TopicRecord(
+                Topics.READINGS,
+                0,
+                0,
+                0,
+                null,
+                Json.bytes(Map.of(
+                        "selector",
+                        Map.of("region", "de"),
+                        "metric",
+                        "carbon.intensity",
+                        "source",
+                        "grid",
+                        "problem",
+                        "HTTP 401"))));
+        ResourceListing<SourceStatus> listing =
+                ResourceListings.sources(readings, Clock.fixed(Instant.ofEpochSecond(180), ZoneOffset.UTC));
+        assertThat(listing.table(listing.items().apply(new FederationView()), false)
+                        .rowsOnly())
+                .containsIgnoringWhitespaces("grid Failing nothing 3 min - Nothing matches region=de. HTTP 401");
     }
 }
