@@ -1,7 +1,7 @@
 # The exchange property QonnectRoute names the route of the calling source. The body is a Groovy closure that takes the
 # settings of that source and the tools below, and returns a map:
 #   metric, unit   of the readings
-#   kind           optional: of a carbon intensity; default: the setting kind
+#   kind           optional: of a carbon intensity, for the header qonnect-carbon-kind. Default: that of the readings, or the setting
 #   pause          optional: seconds between two polls of one service, by all sources of this process
 #   poll           a closure that returns readings, each a subject with value, values, problem or withdrawn. A reading may
 #                  have its own metric and unit. One with optional: true is withdrawn when a later poll does not return it
@@ -179,7 +179,7 @@ spec:
               def problem = known.any { it.from <= tools.now && tools.now < it.until } ? null
                   : known ? "There is no value for now; values run from ${Instant.ofEpochSecond(known*.from.min())} to ${Instant.ofEpochSecond(known*.until.max())}."
                   : 'The source has no values.'
-              (near ? near.collate(MAX_INTERVALS) : []).collect { reading + [values: it] } + (problem ? [reading.findAll { !(it.key in ['values', 'kind']) } + [problem: problem]] : [])
+              (near ? near.collate(MAX_INTERVALS) : []).collect { reading + [values: it] } + (problem ? [reading.findAll { it.key != 'values' } + [problem: problem]] : [])
             }
 
             // A source without a valid period or selector fails here, once a minute and without a request.
@@ -237,7 +237,8 @@ spec:
               if (withdrawals != null) state.putAll(withdrawn: withdrawals, pending: [] as Set)
               after(readings.any { it.problem && !it.optional } ? 300L : period)
             })
+            // The kind goes into a header, because a Streams that does not know the field would refuse the reading.
+            (source.kind ?: readings.findResult { it.kind } ?: settings.kind)?.with { exchange.message.setHeader('qonnect-carbon-kind', it) }
             readings.findAll { it.cluster || it.component || it.selector != null }.collect {
-              def common = [source: settings.source, metric: source.metric, unit: source.unit, kind: it.problem || it.withdrawn ? null : source.kind ?: settings.kind]
-              Jsoner.serialize((common + it).findAll { it.value != null && it.key != 'optional' })
+              Jsoner.serialize(([source: settings.source, metric: source.metric, unit: source.unit] + it).findAll { it.value != null && !(it.key in ['optional', 'kind']) })
             }

@@ -1,6 +1,7 @@
 package io.qonnect.kb.reading;
 
 import io.qonnect.kb.cluster.CarbonKind;
+import io.qonnect.kb.cluster.Metric;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +29,9 @@ public record Reading(
     /** The CloudEvents type of the records in the topic {@code readings}. */
     public static final String TYPE = "io.qonnect.reading.v1";
 
+    /** The record header that may state the {@link CarbonKind} instead of the field {@code kind}. Releases that refuse the field ignore the header. */
+    public static final String KIND_HEADER = "qonnect-carbon-kind";
+
     /** A value with the time range in which it is valid; {@code until} is exclusive. */
     public record Interval(Instant from, Instant until, double value) {}
 
@@ -53,5 +57,20 @@ public record Reading(
      */
     public boolean isWithdrawal() {
         return intervals.isEmpty() && problem == null;
+    }
+
+    /** Returns this reading with the kind of its {@link #KIND_HEADER}, unless it states one itself or is no carbon intensity. An unknown kind is ignored. */
+    public Reading withKindOfHeader(@Nullable String header) {
+        return header == null || kind != null || !metric.equals(Metric.CARBON.id())
+                ? this
+                : new Reading(
+                        subject,
+                        metric,
+                        unit,
+                        source,
+                        intervals,
+                        measured,
+                        problem,
+                        CarbonKind.byId(header).orElse(null));
     }
 }

@@ -134,9 +134,12 @@ class KameletTest {
                 new KafkaConsumer<>(client(), new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
             consumer.assign(List.of(new TopicPartition(Topics.READINGS, 0)));
             consumer.seekToBeginning(consumer.assignment());
-            byte[] first =
-                    consumer.poll(Duration.ofSeconds(90)).iterator().next().value();
-            Reading reading = ReadingParser.read(first, Instant.now()).orElseThrow();
+            ConsumerRecord<byte[], byte[]> first =
+                    consumer.poll(Duration.ofSeconds(90)).iterator().next();
+            assertThat(first.headers().lastHeader(Reading.KIND_HEADER).value())
+                    .asString(StandardCharsets.UTF_8)
+                    .isEqualTo("life-cycle");
+            Reading reading = ReadingParser.read(first.value(), Instant.now()).orElseThrow();
             assertThat(reading.problem()).isNull();
             assertThat(reading.subject().selector()).isEqualTo(Map.of("region", "de"));
             assertThat(reading.intervals()).extracting(Reading.Interval::value).containsExactly(302.0);

@@ -1,5 +1,6 @@
 package io.qonnect.signals.camel;
 
+import io.qonnect.kb.reading.Reading;
 import io.qonnect.signals.config.MetricSource;
 import java.io.IOException;
 import java.util.HashMap;
@@ -10,6 +11,7 @@ import org.apache.camel.CamelContext;
 import org.apache.camel.builder.RouteBuilder;
 import org.apache.camel.component.kamelet.KameletComponent;
 import org.apache.camel.impl.DefaultCamelContext;
+import org.jspecify.annotations.Nullable;
 
 /** Runs one Camel route for each metric source. The route passes the values of the source's Kamelet to a sink. */
 public final class MetricSourceRunner implements AutoCloseable {
@@ -20,7 +22,8 @@ public final class MetricSourceRunner implements AutoCloseable {
     @FunctionalInterface
     public interface Sink {
         /** Delivers a reading. Throws if the delivery fails; the source then polls again soon. */
-        void accept(String source, String reading) throws IOException, InterruptedException;
+        void accept(String source, String reading, @Nullable String carbonKind)
+                throws IOException, InterruptedException;
     }
 
     private final CamelContext camel = new DefaultCamelContext();
@@ -47,7 +50,9 @@ public final class MetricSourceRunner implements AutoCloseable {
                     properties.computeIfAbsent(id, key -> new Properties()).putAll(source.properties());
                     from("kamelet:" + source.kamelet() + "/" + id)
                             .process(exchange -> sink.accept(
-                                    source.name(), exchange.getMessage().getBody(String.class)));
+                                    source.name(),
+                                    exchange.getMessage().getBody(String.class),
+                                    exchange.getMessage().getHeader(Reading.KIND_HEADER, String.class)));
                 }
             }
         });

@@ -17,6 +17,7 @@ import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -63,11 +64,15 @@ public final class KafkaReadingPublisher implements AutoCloseable {
     }
 
     /** Writes one record of metric values, and blocks until Kafka has stored it. */
-    public void write(String source, String reading) throws IOException, InterruptedException {
+    public void write(String source, String reading, @Nullable String carbonKind)
+            throws IOException, InterruptedException {
         ProducerRecord<String, String> record = new ProducerRecord<>(Topics.READINGS, source, reading);
         RecordHeaders.addTo(
                 record.headers(),
                 RecordHeaders.of(Reading.TYPE, "signals", UUID.randomUUID().toString(), Instant.now(), null));
+        if (carbonKind != null) {
+            RecordHeaders.addTo(record.headers(), Map.of(Reading.KIND_HEADER, carbonKind));
+        }
         try {
             producer.send(record).get();
         } catch (ExecutionException | KafkaException failed) {

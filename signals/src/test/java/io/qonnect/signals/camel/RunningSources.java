@@ -60,11 +60,15 @@ final class RunningSources implements AutoCloseable {
         List<MetricSource> sources = MetricSourceFileReader.read(
                         Files.writeString(folder.resolve("sources.yaml"), "sources:\n" + entries))
                 .orElseThrow();
-        routes = MetricSourceRunner.start(sources, (source, reading) -> {
+        routes = MetricSourceRunner.start(sources, (source, reading, kind) -> {
+            // a Streams that does not know the field would refuse the reading
+            assertThat(reading).doesNotContain("\"kind\"");
             if (refused.remove(source)) {
                 throw new IOException("Kafka is away");
             }
-            of(source).add(ReadingParser.read(reading.getBytes(StandardCharsets.UTF_8), Instant.now()));
+            of(source)
+                    .add(ReadingParser.read(reading.getBytes(StandardCharsets.UTF_8), Instant.now())
+                            .then(read -> ReadResult.ok(read.withKindOfHeader(kind))));
         });
     }
 

@@ -106,4 +106,18 @@ public final class ReadingValidator {
                 read.value().orElse(null),
                 read.isOk() ? null : read.sentences().get(0)));
     }
+
+    /** Like {@link #check(long, Instant, byte[])}, for a record that may have the header {@value Reading#KIND_HEADER}. */
+    public Optional<CheckedReading> check(
+            long offset, Instant arrival, byte @Nullable [] value, @Nullable String kindHeader) {
+        return check(offset, arrival, value)
+                .map(checked -> checked.reading() == null
+                        ? checked
+                        : new CheckedReading(
+                                offset,
+                                arrival,
+                                checked.source(),
+                                checked.reading().withKindOfHeader(kindHeader),
+                                null));
+    }
 }

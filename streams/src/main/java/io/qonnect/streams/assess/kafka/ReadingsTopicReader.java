@@ -3,8 +3,10 @@ package io.qonnect.streams.assess.kafka;
 import io.qonnect.connections.LogThrottle;
 import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import io.qonnect.connections.kafka.topics.SizeLimitedConsumer;
+import io.qonnect.kb.reading.Reading;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.streams.assess.ReadingValidator;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -18,6 +20,8 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.InterruptException;
+import org.apache.kafka.common.header.Header;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -75,8 +79,11 @@ public final class ReadingsTopicReader implements ReadingsFeed {
             while (true) {
                 for (ConsumerRecord<byte[], byte[]> record : consumer.poll(PAUSE)) {
                     next = record.offset() + 1;
-                    Optional<ReadingValidator.CheckedReading> checked =
-                            validator.check(record.offset(), Instant.ofEpochMilli(record.timestamp()), record.value());
+                    Optional<ReadingValidator.CheckedReading> checked = validator.check(
+                            record.offset(),
+                            Instant.ofEpochMilli(record.timestamp()),
+                            record.value(),
+                            kindHeader(record));
                     if (checked.isPresent()) {
                         waiting.put(checked.get());
                     }
@@ -104,5 +111,12 @@ public final class ReadingsTopicReader implements ReadingsFeed {
     @Override
     public void close() {
         thread.interrupt();
+    }
+
+    private static @Nullable String kindHeader(ConsumerRecord<?, ?> record) {
+        return Optional.ofNullable(record.headers().lastHeader(Reading.KIND_HEADER))
+                .map(Header::value)
+                .map(value -> new String(value, StandardCharsets.US_ASCII))
+                .orElse(null);
     }
 }
