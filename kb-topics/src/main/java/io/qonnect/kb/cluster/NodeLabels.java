@@ -57,6 +57,12 @@ public final class NodeLabels {
             "kubernetes.azure.com",
             "azure");
 
+    private static final List<String> GPU_MARKS = List.of(
+            "cloud.google.com/gke-accelerator",
+            "karpenter.k8s.aws/instance-gpu-count",
+            "k8s.amazonaws.com/accelerator",
+            "kubernetes.azure.com/accelerator");
+
     private NodeLabels() {}
 
     /** Whether a label is one by which a provider names a pool or marks spot nodes. */
@@ -101,5 +107,11 @@ public final class NodeLabels {
 
     private static String before(String text, char end) {
         return text.substring(0, Math.max(0, text.indexOf(end)));
+    }
+
+    /** Whether a node's labels say that it has a GPU. They do so before its device plugin offers the GPU to pods. */
+    public static boolean marksGpu(Map<String, String> labels) {
+        return "true".equals(labels.get("nvidia.com/gpu.present"))
+                || GPU_MARKS.stream().anyMatch(labels::containsKey);
     }
 }

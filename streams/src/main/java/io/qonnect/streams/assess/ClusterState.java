@@ -26,6 +26,7 @@ final class ClusterState {
     private final DepartedNodeDetector departed = new DepartedNodeDetector();
     private final RetainedNodeValues<Fact> lastFacts = new RetainedNodeValues<>();
     private final RetainedNodeValues<String> lastLabels = new RetainedNodeValues<>();
+    private final NodePoolMemory poolMemory = new NodePoolMemory();
     private @Nullable ClusterRegistration registration;
 
     /** Whether the cluster has left: it was registered while this process ran, and has been unregistered since. */
@@ -266,6 +267,10 @@ final class ClusterState {
 
     boolean isSilent() {
         return silent;
+    }
+
+    NodePoolMemory poolMemory() {
+        return poolMemory;
     }
 
     RetainedNodeValues<Fact> lastFacts() {

@@ -1,32 +1,21 @@
 package io.qonnect.streams.assess;
 
 import io.qonnect.kb.cluster.ClusterProfile;
-import io.qonnect.kb.cluster.Fact;
 import io.qonnect.kb.cluster.NodeLabels;
 import io.qonnect.kb.cluster.NodePool;
-import io.qonnect.kb.cluster.NodePoolBuilder;
 import io.qonnect.kb.report.NodeReport;
 import io.qonnect.qos.reading.ReadingSeries;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/**
- * Adds its {@link NodePool}s to a {@link ClusterProfile}, with the readings that name their nodes.
- *
- * <p>A pool that an autoscaler has emptied is remembered. Otherwise a cluster would have one price while a component's pods keep the pool alive, and another price as soon as they leave.
- */
+/** Adds its {@link NodePool}s to a {@link ClusterProfile}, with the readings that name their nodes. */
 final class NodePoolAssembler {
-    /** How long an emptied pool is remembered. */
-    static final Duration REMEMBERED_FOR = Duration.ofDays(7);
 
     private NodePoolAssembler() {}
 
@@ -48,45 +37,17 @@ final class NodePoolAssembler {
         ClusterProfile last = Objects.requireNonNullElse(state.lastPublished(), profile);
         boolean elastic =
                 profile.hasElasticNodes() || nodes.stream().anyMatch(node -> node.label(NodeLabels.PROVIDER) != null);
-        // like the cluster's own values, the pools outlast a time in which no node is usable
+
         List<NodePool> earlier = elastic || nodes.isEmpty() ? last.pools() : List.of();
-        List<NodePool> pools = new ArrayList<>(new NodePoolGrouper(selectedLabels, elastic, state.measuredAreStale())
-                .group(nodes, !earlier.isEmpty()));
-        pools.addAll(emptied(earlier, pools, nodes.isEmpty(), now));
-        if (pools.isEmpty()
-                || (pools.size() == 1
-                        && series.isEmpty()
-                        && !nodes.isEmpty()
-                        && pools.get(0).gpus() == 0
-                        && pools.get(0).taints().isEmpty())) {
+        NodePoolGrouper grouper = new NodePoolGrouper(nodes, selectedLabels, elastic, state.measuredAreStale());
+        List<NodePool> pools = new ArrayList<>(
+                series.isEmpty() && earlier.isEmpty() && grouper.areOrdinaryAndAlike() ? List.of() : grouper.pools());
+        pools.addAll(state.poolMemory().emptied(earlier, pools, grouper.kindsByNode(), now));
+        if (pools.isEmpty() || (pools.size() == 1 && series.isEmpty() && grouper.areOrdinaryAndAlike())) {
             return profile;
         }
         List<NodePool> valued =
                 NodePoolLimiter.limit(NodePoolReadingMerger.merge(profile, pools, series, now), elastic);
         return NodePoolReadingMerger.withOrdinaryValues(profile.withPools(valued));
-    }
-
-    /** Returns the earlier pools of which no node is left, without the values that are merged into them anew. */
-    private static List<NodePool> emptied(
-            List<NodePool> earlier, List<NodePool> present, boolean keepAll, Instant now) {
-        Set<String> kinds = present.stream().map(NodePoolGrouper::kindOf).collect(Collectors.toSet());
-        return earlier.stream()
-                .filter(pool -> !kinds.contains(NodePoolGrouper.kindOf(pool)) && !NodePoolLimiter.isRemainder(pool))
-                .filter(pool -> keepAll || pool.facts().values().stream().anyMatch(Fact::isUsable))
-                .map(pool -> {
-                    Map<String, Fact> facts = new TreeMap<>(pool.facts());
-                    facts.values().removeIf(fact -> fact.isReading() || fact.isEstimate());
-                    return new NodePoolBuilder()
-                            .from(pool)
-                            .nodes(0)
-                            .facts(facts)
-                            .emptySince(Objects.requireNonNullElse(pool.emptySince(), now))
-                            .build();
-                })
-                .filter(pool -> keepAll
-                        || Objects.requireNonNull(pool.emptySince())
-                                .plus(REMEMBERED_FOR)
-                                .isAfter(now))
-                .toList();
     }
 }

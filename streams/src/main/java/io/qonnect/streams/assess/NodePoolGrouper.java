@@ -13,6 +13,7 @@ import io.qonnect.kb.report.NodeReading;
 import io.qonnect.kb.report.NodeReport;
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -93,43 +94,53 @@ final class NodePoolGrouper {
     private final Set<String> selectedLabels;
     private final boolean elastic;
     private final boolean stale;
+    private final Map<Key, List<NodeReport>> groups = new HashMap<>();
 
     /**
-     * Creates a grouper for one cluster.
+     * Groups the nodes of one cluster.
      *
      * @param selectedLabels the keys of the node labels by which readings for the cluster select nodes
      * @param elastic whether nodes come and go with the pods
      * @param stale whether the nodes' measurements are too old
      */
-    NodePoolGrouper(Set<String> selectedLabels, boolean elastic, boolean stale) {
+    NodePoolGrouper(List<NodeReport> nodes, Set<String> selectedLabels, boolean elastic, boolean stale) {
         this.selectedLabels = selectedLabels;
         this.elastic = elastic;
         this.stale = stale;
-    }
-
-    /** Returns the pools, in the order of their names; empty if the nodes are all alike, have no GPU or taint, and no reading selects nodes. */
-    List<NodePool> group(List<NodeReport> nodes, boolean evenIfAlike) {
-        Map<Key, List<NodeReport>> groups = new HashMap<>();
         nodes.forEach(node ->
                 groups.computeIfAbsent(key(node), key -> new ArrayList<>()).add(node));
-        if (!evenIfAlike
-                && groups.size() == 1
-                && selectedLabels.isEmpty()
-                && nodes.get(0).gpus() == 0
-                && nodes.get(0).taints().isEmpty()) {
-            return List.of();
-        }
+    }
+
+    /** Whether the nodes form one pool without GPUs and taints, which the cluster's own values describe. */
+    boolean areOrdinaryAndAlike() {
+        return groups.size() == 1
+                && groups.keySet().stream()
+                        .allMatch(key ->
+                                key.kind().gpus() == 0 && key.kind().taints().isEmpty());
+    }
+
+    /** Returns the kind of each node, as {@link #kindOf} gives it, by node name. */
+    Map<String, String> kindsByNode() {
+        Map<String, String> kinds = new HashMap<>();
+        groups.forEach((key, nodes) -> {
+            String kind = key.kind().name();
+            nodes.forEach(node -> kinds.put(node.name(), kind));
+        });
+        return kinds;
+    }
+
+    /** Returns the pools. Those of one kind are numbered in an order that does not depend on their nodes. */
+    List<NodePool> pools() {
         Map<String, Integer> uses = new HashMap<>();
-        return groups.entrySet().stream()
-                .map(group -> Map.entry(group.getKey().kind().name() + " " + group.getKey(), group))
-                .sorted(Map.Entry.comparingByKey())
-                .map(Map.Entry::getValue)
-                .map(group -> {
-                    String name = group.getKey().kind().name();
-                    int number = uses.merge(name, 1, Integer::sum);
-                    return pool(number == 1 ? name : name + NUMBER_MARK + number, group.getValue());
-                })
-                .toList();
+        List<NodePool> pools = new ArrayList<>();
+        for (Key key : groups.keySet().stream()
+                .sorted(Comparator.comparing(Key::toString))
+                .toList()) {
+            String kind = key.kind().name();
+            int number = uses.merge(kind, 1, Integer::sum);
+            pools.add(pool(number == 1 ? kind : kind + NUMBER_MARK + number, Objects.requireNonNull(groups.get(key))));
+        }
+        return pools;
     }
 
     /** Returns the part of a pool's name that says what kind of machines it has. */

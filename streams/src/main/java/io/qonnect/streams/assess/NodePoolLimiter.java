@@ -25,7 +25,11 @@ final class NodePoolLimiter {
     private static final String REMAINDER = "(others) ";
 
     /** What decides, apart from labels, whether a pool counts for a pod. */
-    private record Use(boolean gpus, boolean spot, List<NodeTaint> taints) {}
+    record Use(boolean gpus, boolean spot, List<NodeTaint> taints) {
+        static Use of(NodePool pool) {
+            return new Use(pool.gpus() > 0, pool.hasSpotNodes(), pool.taints());
+        }
+    }
 
     private NodePoolLimiter() {}
 
@@ -39,8 +43,7 @@ final class NodePoolLimiter {
         bySize.stream()
                 .skip(MAX_SINGLE)
                 .filter(pool -> pool.nodes() > 0)
-                .forEach(pool -> rest.computeIfAbsent(
-                                new Use(pool.gpus() > 0, pool.hasSpotNodes(), pool.taints()), use -> new ArrayList<>())
+                .forEach(pool -> rest.computeIfAbsent(Use.of(pool), use -> new ArrayList<>())
                         .add(pool));
         rest.values().stream()
                 .limit(MAX_MERGED)

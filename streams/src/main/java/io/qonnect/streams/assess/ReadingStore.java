@@ -274,7 +274,7 @@ final class ReadingStore {
             return;
         }
         droppedAt = now;
-        Instant limit = now.minus(NodePoolAssembler.REMEMBERED_FOR);
+        Instant limit = now.minus(NodePoolMemory.REMEMBERED_FOR);
         series.headMap(PREFIX).entrySet().stream()
                 .filter(one -> {
                     ValueTrend trend = one.getValue().fact(now).course();

@@ -151,7 +151,7 @@ class NodePoolPricesTest {
 
     @Test
     void emptiedPoolIsForgottenAfterAWeek() {
-        spotAndOnDemand().without("b").pass(NodePoolAssembler.REMEMBERED_FOR.minusHours(1));
+        spotAndOnDemand().without("b").pass(NodePoolMemory.REMEMBERED_FOR.minusHours(1));
         assertThat(cluster.poolNames()).containsExactly("m5", "m5/spot");
         cluster.pass(Duration.ofHours(2));
         assertThat(cluster.poolNames()).containsExactly("m5");
@@ -309,6 +309,31 @@ class NodePoolPricesTest {
         assertThat(cluster.cost(ON_SPOT)).isNaN();
         assertThat(cluster.cost(pod(GPU))).isNaN();
         assertThat(cluster.cost(PLAIN)).isEqualTo(0.1);
+    }
+
+    @Test
+    void poolThatNewerNodesHaveReplacedIsNotRemembered() {
+        cluster.with(priced("old", "16")).pass(Duration.ofMinutes(1));
+        spotAndOnDemand().without("old");
+        assertThat(cluster.poolNames()).containsExactly("m5", "m5/spot");
+        assertThat(cluster.cost(PLAIN)).isEqualTo(0.1);
+    }
+
+    @Test
+    void poolThatCameForABurstIsRemembered() {
+        spotAndOnDemand().pass(Duration.ofMinutes(1));
+        cluster.with(eks("c", "c6", "ON_DEMAND"))
+                .price("c6", "on-demand", "cost.node", "0.8 EUR/h")
+                .pass(Duration.ofMinutes(1));
+        assertThat(cluster.with(eks("d", "c7", "SPOT")).without("c").cost(PLAIN))
+                .isEqualTo(0.15);
+    }
+
+    @Test
+    void nodeWhoseGpusAppearLateLeavesNoPoolBehind() {
+        spotAndOnDemand().with(eks("g", "g5", "ON_DEMAND")).price("g5", "on-demand", "cost.node", "4 EUR/h");
+        assertThat(cluster.with(eks("g", "g5", "ON_DEMAND").withGpus(1)).cost(PLAIN))
+                .isEqualTo(0.1);
     }
 
     @Test

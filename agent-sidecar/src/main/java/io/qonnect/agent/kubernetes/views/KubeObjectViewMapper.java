@@ -199,7 +199,7 @@ public final class KubeObjectViewMapper {
                 PodResourceCalculator.amounts(allocatable),
                 NodeLabels.normalise(
                         labels, node.path("spec").path("providerID").asText()),
-                GpuResources.count(allocatable),
+                Math.max(GpuResources.count(allocatable), NodeLabels.marksGpu(labels) ? 1 : 0),
                 List.copyOf(taints));
     }
 

@@ -54,6 +54,16 @@ class NodeMapperTest {
     }
 
     @Test
+    void labelTellsAGpuNodeBeforeItsDevicePluginRuns() {
+        assertThat(view("{'metadata': {'labels': {'cloud.google.com/gke-accelerator': 'nvidia-l4'}}}")
+                        .gpus())
+                .isEqualTo(1);
+        assertThat(view("{'metadata': {'labels': {'nvidia.com/gpu.present': 'false'}}}")
+                        .gpus())
+                .isZero();
+    }
+
+    @Test
     void cordonIsATaint() {
         assertThat(view("{'spec': {'unschedulable': true}}").taints()).containsExactly(NodeTaint.CORDONED);
     }
