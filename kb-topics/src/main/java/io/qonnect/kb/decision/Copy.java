@@ -44,7 +44,7 @@ import org.jspecify.annotations.Nullable;
  * @param paused whether the agent is told not to revert changes by others
  * @param jobs hash of the Jobs in the copy's generation; null = it has none, or an earlier release decided the copy
  * @param scaled what the pods that really run request together, if an autoscaler has changed their number; null = the
- *     pods of {@code request} run
+ *     pods of the manifests run
  */
 @Value.Builder
 @RecordStyle

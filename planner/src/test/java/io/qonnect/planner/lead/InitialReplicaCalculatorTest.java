@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.Objective;
+import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.fixture.SpecBuilder;
 import io.qonnect.kb.record.Json;
+import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,5 +50,28 @@ class InitialReplicaCalculatorTest {
     void startsOtherComponentsAsWished() {
         movesWithTwoPods("Service");
         assertThat(lead.the("front", "b").replicas()).isEqualTo(1);
+    }
+
+    @Test
+    void chargesTheInheritedReplicasAfterTheMove() {
+        movesWithTwoPods("HorizontalPodAutoscaler");
+        lead.settle();
+        Copy copy = lead.the("front", "b");
+
+        lead.report(
+                "b",
+                new ComponentReport(
+                                LeadFixture.APP.component("front"),
+                                copy.stamp(),
+                                copy.generation(),
+                                CopyCondition.Available,
+                                true,
+                                2,
+                                2,
+                                null,
+                                null)
+                        .withRequests(copy.request()));
+
+        assertThat(lead.decision().scaled("front")).isEqualTo(copy.request());
     }
 }

@@ -258,8 +258,8 @@ public final class CopyDraft {
     }
 
     /** Records what the pods that run request. The copy needs no new command for that. */
-    public void setRunning(Resources pods) {
-        scaled = pods.pods() == request.pods() ? null : pods;
+    public void setRunning(Resources pods, Resources wished) {
+        scaled = pods.pods() == wished.pods() ? null : pods;
     }
 
     public void setPaused(boolean paused) {

@@ -1,5 +1,7 @@
 package io.qonnect.planner.copies.rules.lifecycle;
 
+import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
@@ -24,8 +26,18 @@ public final class RunningPodsRule {
                     && copy.is(CopyState.Serving)
                     && !copy.changed()
                     && !observed.stamp().isBelow(before.stamp())) {
-                copy.setRunning(requests);
+                copy.setRunning(requests, wished(draft, before));
             }
         }
+    }
+
+    /** Returns what the manifests of a copy request. The copy's own request differs if it began with the replicas of its predecessor. */
+    private static Resources wished(DecisionDraft draft, Copy copy) {
+        Wish wish = draft.input.wish();
+        return wish.wanted()
+                .filter(spec -> wish.generation() == copy.generation())
+                .flatMap(spec -> spec.component(copy.component()))
+                .map(ComponentSpec::totalRequest)
+                .orElse(copy.request());
     }
 }
