@@ -20,13 +20,22 @@ final class MeterSplitter {
     /** The share of a full node's power that work may have in a server: the idle server draws a third. */
     private static final double PLAUSIBLE_SHARE = 2.0 / 3;
 
+    /** The {@link #uncertainty} up to which a cluster's share of work is used for others. If all are less certain, the most certain one is used. */
+    private static final double CERTAIN_ENOUGH = 0.1;
+
     /** The median share of work in a full node's power; NaN = no cluster has one. */
     private final double usualWorkShare;
 
     MeterSplitter(List<ClusterProfile> candidates) {
-        double[] known = candidates.stream()
+        List<ClusterProfile> split = candidates.stream()
+                .filter(cluster -> Double.isFinite(workShare(cluster)))
+                .toList();
+        double lendsUpTo = Math.max(
+                CERTAIN_ENOUGH,
+                split.stream().mapToDouble(MeterSplitter::uncertainty).min().orElse(0));
+        double[] known = split.stream()
+                .filter(cluster -> uncertainty(cluster) <= lendsUpTo)
                 .mapToDouble(MeterSplitter::workShare)
-                .filter(Double::isFinite)
                 .sorted()
                 .toArray();
         usualWorkShare = known.length == 0 ? Double.NaN : Math.min(MAX_BORROWED_SHARE, known[known.length / 2]);
@@ -121,5 +130,13 @@ final class MeterSplitter {
 
     private static double valueOf(Fact fact) {
         return Objects.requireNonNullElse(fact.value(), Double.NaN);
+    }
+
+    /** Returns the width of the range of a cluster's watts per core, as a share of the range's upper end. */
+    private static double uncertainty(ClusterProfile cluster) {
+        ValueTrend trend = cluster.fact(Metric.CORE_POWER).course();
+        return trend == null || trend.recent().high() <= 0
+                ? 0
+                : 1 - trend.recent().low() / trend.recent().high();
     }
 }

@@ -4,8 +4,10 @@ import io.qonnect.kb.cluster.ValueTrend;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.OptionalDouble;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,8 +27,9 @@ public final class LoadStepFit {
     /** How many values at one load are averaged, and how many differences between them tell the meter's noise. */
     private static final int WINDOW = 8;
 
-    private static final int MIN_DIFFERENCES = 3;
-    /** Turns the median difference of successive values into about two standard errors of the difference of two means. */
+    /** The difference between successive values, as a share of the value, that stands in for those that were not seen yet. */
+    private static final double ASSUMED_NOISE = 0.02;
+    /** Turns the median difference of successive values into about three standard errors of the difference of two full windows. */
     private static final double NOISE_TO_ERROR = 1.5;
 
     /**
@@ -38,9 +41,10 @@ public final class LoadStepFit {
      */
     public record Sums(double nodeCores, double squares, double products) {
         /** Adds a step. Older steps fade once the sums weigh as much as one step from an empty to a full node. */
-        Sums plus(double cores, double watts) {
-            double fading = Math.min(1, nodeCores * nodeCores / (squares + cores * cores));
-            return new Sums(nodeCores, fading * (squares + cores * cores), fading * (products + cores * watts));
+        Sums plus(double cores, double watts, double weight) {
+            double allSquares = squares + weight * cores * cores;
+            double fading = Math.min(1, nodeCores * nodeCores / allSquares);
+            return new Sums(nodeCores, fading * allSquares, fading * (products + weight * cores * watts));
         }
     }
 
@@ -99,12 +103,14 @@ public final class LoadStepFit {
             return;
         }
         measuredAt = at;
+        lastWatts = present == null ? watts : lastWatts;
         measuredLoad = load;
         measuredLoads = ValueTrend.Range.of(load);
         changes.stream()
                 .filter(change -> change.at().plus(LAG).isAfter(at))
                 .forEach(change -> measuredLoads = measuredLoads.with(change.from()));
         if (steadySince.plus(LAG).isAfter(at)) {
+            measuredLoad = loadThatExplains(watts);
             return;
         }
         Level level = withValue(watts, at);
@@ -113,8 +119,24 @@ public final class LoadStepFit {
                 && !earlier.at().plus(MAX_GAP).isBefore(at)
                 && Math.abs(level.cores() - earlier.cores()) > MIN_STEP * sums.nodeCores()
                 && (level.count() == 1 || !steadySince.plus(STEP_LENGTH).isBefore(at))) {
-            sums = closed.plus(level.cores() - earlier.cores(), level.watts() - earlier.watts());
+            // a step between two single values is noisier than one between two full windows, whose weight is 1
+            double weight = 2.0 / WINDOW / (1.0 / earlier.count() + 1.0 / level.count());
+            sums = closed.plus(level.cores() - earlier.cores(), level.watts() - earlier.watts(), weight);
         }
+    }
+
+    /** Returns the load that a value shows which was measured just after a step: the old load, the new one, or one between. */
+    private double loadThatExplains(double watts) {
+        Level earlier = before;
+        if (earlier == null) {
+            return load;
+        }
+        double perCore = wattsPerCore().orElse(0);
+        double change = watts - earlier.watts();
+        double shown = perCore > 0
+                ? earlier.cores() + change / perCore
+                : Math.abs(change) <= 2 * noise() ? earlier.cores() : load;
+        return Math.max(measuredLoads.low(), Math.min(measuredLoads.high(), shown));
     }
 
     private Level withValue(double watts, Instant at) {
@@ -152,10 +174,13 @@ public final class LoadStepFit {
     /** Returns the range in which the true watts per core probably lie, given the meter's noise. */
     public ValueTrend.Range likelyWattsPerCore() {
         double value = wattsPerCore().orElseThrow();
-        double noise = differences.size() < MIN_DIFFERENCES
-                ? 0
-                : differences.stream().sorted().toList().get((differences.size() - 1) / 2);
-        double error = NOISE_TO_ERROR * noise / Math.sqrt(sums.squares());
+        double error = NOISE_TO_ERROR * noise() / Math.sqrt(sums.squares());
         return new ValueTrend.Range(Math.max(0, value - error), value + error);
+    }
+
+    /** Returns the median difference between successive values at one load. */
+    private double noise() {
+        Stream<Double> unseen = Collections.nCopies(WINDOW - differences.size(), ASSUMED_NOISE * lastWatts).stream();
+        return Stream.concat(differences.stream(), unseen).sorted().toList().get(WINDOW / 2);
     }
 }
