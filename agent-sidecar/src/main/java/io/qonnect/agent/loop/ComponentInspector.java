@@ -9,7 +9,6 @@ import io.qonnect.agent.observe.ObjectNoteFinder;
 import io.qonnect.agent.observe.ObjectOwner;
 import io.qonnect.agent.observe.ObservedCluster;
 import io.qonnect.agent.observe.PodView;
-import io.qonnect.agent.observe.RunningPodCounter;
 import io.qonnect.agent.observe.StabilityPeriod;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.agent.reconcile.command.CommandOutcome;

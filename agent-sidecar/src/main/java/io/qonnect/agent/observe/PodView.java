@@ -85,7 +85,7 @@ public record PodView(
     }
 
     /** Returns whether the pod counts towards the replicas of its workload. */
-    boolean live() {
+    public boolean live() {
         return !finished && !deleting;
     }
 

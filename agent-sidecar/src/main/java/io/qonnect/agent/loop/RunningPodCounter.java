@@ -1,7 +1,10 @@
-package io.qonnect.agent.observe;
+package io.qonnect.agent.loop;
 
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.kinds.OperatorManagedKinds;
+import io.qonnect.agent.observe.ComponentConditionEvaluator;
+import io.qonnect.agent.observe.ObservedCluster;
+import io.qonnect.agent.observe.PodView;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.report.ComponentReport;
@@ -11,7 +14,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Adds up what the pods of a component request, so that an autoscaled component is charged for the pods that it runs. */
-public final class RunningPodCounter {
+final class RunningPodCounter {
     private static final Set<String> AUTOSCALERS = Set.of("HorizontalPodAutoscaler", "ScaledObject");
     private static final Set<String> BATCH = Set.of("Job", "CronJob");
 
@@ -20,8 +23,7 @@ public final class RunningPodCounter {
     /**
      * Returns the report with the requests of the component's pods, if their number is steady. The pods of Jobs come and go, so a component with Jobs is counted only if it has an autoscaler, and then without them.
      */
-    public static ComponentReport withRequests(
-            ComponentReport report, List<ObjectRef> objects, ObservedCluster observed) {
+    static ComponentReport withRequests(ComponentReport report, List<ObjectRef> objects, ObservedCluster observed) {
         boolean hasJobs = has(objects, BATCH);
         if (report.condition() != CopyCondition.Available || (hasJobs && !has(objects, AUTOSCALERS))) {
             return report;

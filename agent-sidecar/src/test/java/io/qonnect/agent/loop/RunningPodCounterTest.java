@@ -1,8 +1,10 @@
-package io.qonnect.agent.observe;
+package io.qonnect.agent.loop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.agent.inventory.ObjectRef;
+import io.qonnect.agent.observe.ObservedCluster;
+import io.qonnect.agent.observe.PodView;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.name.ComponentKey;
