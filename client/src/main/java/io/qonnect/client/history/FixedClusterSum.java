@@ -35,8 +35,9 @@ final class FixedClusterSum {
     }
 
     FixedClusterSum(String group, String unit) {
-        this.group = group;
-        this.unit = unit;
+        // a gateway keeps hundreds of thousands of sums, which share few names
+        this.group = group.intern();
+        this.unit = unit.intern();
     }
 
     /** Adds a share of a period. */

@@ -2,6 +2,7 @@ package io.qonnect.kb.history;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
@@ -68,14 +69,15 @@ public record EstimatedConsumption(
 
     /** Whether any known amount differs from 0. */
     public boolean hasAmount() {
-        return byUnit().values().stream().anyMatch(amount -> amount != 0);
+        return (wattHours != null && wattHours != 0)
+                || (grams != null && grams != 0)
+                || money.values().stream().anyMatch(amount -> amount != 0);
     }
 
     /** Returns the sum of both estimates. Unknown amounts are left out of the sum. */
     public EstimatedConsumption plus(EstimatedConsumption other) {
-        Map<String, Double> sum = new TreeMap<>(money);
-        other.money.forEach((currency, amount) -> sum.merge(currency, amount, Double::sum));
-        return new EstimatedConsumption(sum, sum(wattHours, other.wattHours), sum(grams, other.grams));
+        return new EstimatedConsumption(
+                sum(money, other.money), sum(wattHours, other.wattHours), sum(grams, other.grams));
     }
 
     public EstimatedConsumption minus(EstimatedConsumption other) {
@@ -88,12 +90,34 @@ public record EstimatedConsumption(
 
     /** Returns this estimate with a function applied to every known amount. */
     public EstimatedConsumption map(DoubleUnaryOperator change) {
-        Map<String, Double> changed = new TreeMap<>(money);
-        changed.replaceAll((currency, amount) -> change.applyAsDouble(amount));
         return new EstimatedConsumption(
-                changed,
+                map(money, change),
                 wattHours == null ? null : change.applyAsDouble(wattHours),
                 grams == null ? null : change.applyAsDouble(grams));
+    }
+
+    /** Changes the amounts of money. Score does so thousands of times in each sample, so one currency takes a short cut. */
+    private static Map<String, Double> map(Map<String, Double> money, DoubleUnaryOperator change) {
+        if (money.size() == 1) {
+            Map.Entry<String, Double> only = money.entrySet().iterator().next();
+            return Map.of(only.getKey(), change.applyAsDouble(only.getValue()));
+        }
+        Map<String, Double> changed = new HashMap<>(money);
+        changed.replaceAll((currency, amount) -> change.applyAsDouble(amount));
+        return changed;
+    }
+
+    private static Map<String, Double> sum(Map<String, Double> one, Map<String, Double> other) {
+        if (one.size() == 1 && other.size() == 1) {
+            Map.Entry<String, Double> only = one.entrySet().iterator().next();
+            Double added = other.get(only.getKey());
+            if (added != null) {
+                return Map.of(only.getKey(), only.getValue() + added);
+            }
+        }
+        Map<String, Double> sum = new HashMap<>(one);
+        other.forEach((currency, amount) -> sum.merge(currency, amount, Double::sum));
+        return sum;
     }
 
     private static @Nullable Double sum(@Nullable Double one, @Nullable Double other) {

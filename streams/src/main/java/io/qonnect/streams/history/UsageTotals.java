@@ -66,7 +66,9 @@ final class UsageTotals {
         String chosen = where.chosen();
         if (chosen == null) {
             save(SavingPart.unclassified, stayed.minus(home.total()), hours);
-        } else if (!chosen.equals(where.home()) || !chosen.equals(where.first())) {
+        } else if (chosen.equals(where.home())) {
+            save(SavingPart.gain, stayed.minus(home.total()), hours);
+        } else {
             // where the chosen cluster has no value, moves for gain get no credit
             EstimatedConsumption known =
                     comparable(chargeIn.apply(chosen).total(), first.total(), EstimatedConsumption.NONE);
