@@ -324,6 +324,20 @@ abstract class WorkloadCases extends WatchCases {
     }
 
     @Test
+    void podThatRequestsAGpuWaitsForANodeWithOne() {
+        ObjectNode model = workload("Deployment", "model", 1, "a:1");
+        ((ObjectNode) model.at("/spec/template/spec/containers/0"))
+                .putObject("resources")
+                .putObject("limits")
+                .put("nvidia.com/gpu", "1");
+        create("deployments", model);
+        eventually(
+                "it is unschedulable",
+                () -> condition(items(pods()).path(0), "PodScheduled", "reason").equals("Unschedulable"));
+        assertThat(condition(items(pods()).path(0), "PodScheduled", "message")).contains("Insufficient", "gpu");
+    }
+
+    @Test
     void waitingPodGetsFreedResources() {
         create("deployments", requesting(workload("Deployment", "first", 1, "a:1"), "4"));
         eventually("the first runs", () -> rolledOut("first", 1));

@@ -134,15 +134,18 @@ public record ClusterProfile(
         return FactCompatibilitySplitter.select(facts, FactCompatibilitySplitter::has);
     }
 
-    /**
-     * Returns a copy whose metrics have the values scheduled for the given time, such as day-ahead electricity prices.
-     * Metrics without a published schedule are unchanged.
-     */
+    /** Returns a copy whose metrics have the values scheduled for the given time, such as day-ahead electricity prices. Returns this profile if no scheduled value is due. */
     public ClusterProfile at(Instant time) {
-        if (pools.isEmpty() && facts.values().stream().allMatch(fact -> fact.course() == null)) {
-            return this;
-        }
-        return withEachFacts(values -> values.replaceAll((metric, fact) -> fact.at(time)));
+        boolean due = hasStepBy(facts, time) || pools.stream().anyMatch(pool -> hasStepBy(pool.facts(), time));
+        return due ? withEachFacts(values -> values.replaceAll((metric, fact) -> fact.at(time))) : this;
+    }
+
+    private static boolean hasStepBy(Map<String, Fact> values, Instant time) {
+        return values.values().stream()
+                .map(Fact::course)
+                .anyMatch(trend -> trend != null
+                        && !trend.steps().isEmpty()
+                        && !trend.steps().get(0).from().isAfter(time));
     }
 
     /** Returns a copy in which {@code edit} has changed the values of the cluster, and those of each pool. */

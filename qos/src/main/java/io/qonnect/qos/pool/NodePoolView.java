@@ -19,6 +19,8 @@ public final class NodePoolView {
     private static final List<Metric> PER_NODE =
             List.of(Metric.COST, Metric.POWER, Metric.IDLE_POWER, Metric.SPARE_CPU);
 
+    private static final NodePoolViewCache CACHE = new NodePoolViewCache();
+
     private NodePoolView() {}
 
     /**
@@ -27,9 +29,10 @@ public final class NodePoolView {
      * <p>A value that holds for the whole cluster is that of its mean node. It is scaled to the cores of the pools' nodes, so that a core keeps its price.
      */
     public static ClusterProfile of(ClusterProfile cluster, NodeNeeds needs) {
-        if (cluster.pools().isEmpty()) {
-            return cluster;
-        }
+        return cluster.pools().isEmpty() ? cluster : CACHE.get(cluster, needs, NodePoolView::compute);
+    }
+
+    private static ClusterProfile compute(ClusterProfile cluster, NodeNeeds needs) {
         List<String> metrics = NodePool.METRICS.stream()
                 .filter(metric -> isByPool(cluster, metric))
                 .toList();

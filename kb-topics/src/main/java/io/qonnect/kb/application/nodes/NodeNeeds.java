@@ -42,6 +42,11 @@ public record NodeNeeds(List<PodNodeNeeds> workloads, Resources largestPod) {
         return pools.stream().filter(pool -> counted.contains(pool.name())).toList();
     }
 
+    /** Returns these needs without the size of the largest pod if every pool can hold that pod. Most components then have equal needs. */
+    public NodeNeeds simplifiedFor(List<NodePool> pools) {
+        return pools.stream().allMatch(this::isLargeEnough) ? new NodeNeeds(workloads, Resources.ZERO) : this;
+    }
+
     private boolean isLargeEnough(NodePool pool) {
         return largestPod.cpuMillis() <= pool.size().cpuMillis()
                 && largestPod.memoryBytes() <= pool.size().memoryBytes();
