@@ -1,12 +1,12 @@
 package io.qonnect.admission.application;
 
 import io.qonnect.kb.application.StatedTraffic;
-import io.qonnect.kb.application.TrafficDirection;
 import io.qonnect.kb.quantity.DataRateParser;
 import io.qonnect.kb.quantity.ParsedQuantity;
 import io.qonnect.kb.reader.ErrorCodes;
 import io.qonnect.kb.reader.LocatedValue;
 import io.qonnect.kb.reader.ValueChecks;
+import io.qonnect.kb.reading.TrafficDirection;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

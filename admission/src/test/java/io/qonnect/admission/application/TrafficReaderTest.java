@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.qonnect.kb.application.StatedTraffic;
-import io.qonnect.kb.application.TrafficDirection;
+import io.qonnect.kb.reading.TrafficDirection;
 import io.qonnect.kb.record.Json;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;

@@ -2,11 +2,11 @@ package io.qonnect.client.whatif;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.qonnect.kb.application.TrafficDirection;
 import io.qonnect.kb.decision.CopyBuilder;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.MeasuredTraffic;
 import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.reading.TrafficDirection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

@@ -1,5 +1,6 @@
 package io.qonnect.kb.application;
 
+import io.qonnect.kb.reading.TrafficDirection;
 import org.jspecify.annotations.Nullable;
 
 /**

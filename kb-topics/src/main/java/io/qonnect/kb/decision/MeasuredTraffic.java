@@ -1,6 +1,6 @@
 package io.qonnect.kb.decision;
 
-import io.qonnect.kb.application.TrafficDirection;
+import io.qonnect.kb.reading.TrafficDirection;
 
 /**
  * The measured traffic of one connection in one direction, as the lead counts it. The lead removes the entry from its decision when the reading expires.

@@ -1,6 +1,5 @@
 package io.qonnect.kb.reading;
 
-import io.qonnect.kb.application.TrafficDirection;
 import io.qonnect.kb.name.DnsLabel;
 import java.util.Arrays;
 import java.util.Optional;

@@ -1,7 +1,6 @@
 package io.qonnect.kb.score;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.qonnect.kb.cluster.EgressPrices;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;

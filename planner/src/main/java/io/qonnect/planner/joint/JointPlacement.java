@@ -122,11 +122,14 @@ public final class JointPlacement {
             return List.of();
         }
         List<String> why = new ArrayList<>();
+        boolean onlyTraffic = reaches.isEmpty() && !chatty.isEmpty();
         boolean onlyAddresses = !reaches.isEmpty()
                 && chatty.isEmpty()
                 && reaches.stream().allMatch(r -> members.get(r.other()).isAddress());
         why.add(component + " -> " + cluster
-                + (onlyAddresses ? ": placed by its distance to " : ": placed together with ")
+                + (onlyAddresses
+                        ? ": placed by its distance to "
+                        : onlyTraffic ? ": placed by its own cost and its traffic with " : ": placed together with ")
                 + partners(reaches, chatty)
                 + ", in one choice for the whole application.");
         reaches.stream().limit(MAX_NAMED).forEach(reach -> why.add(text(reach) + "."));

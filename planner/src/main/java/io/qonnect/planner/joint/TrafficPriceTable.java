@@ -1,7 +1,7 @@
 package io.qonnect.planner.joint;
 
-import io.qonnect.kb.cluster.EgressPrices;
 import io.qonnect.kb.score.CostSheet;
+import io.qonnect.kb.score.EgressPrices;
 import io.qonnect.qos.traffic.TrafficCharge;
 import io.qonnect.qos.traffic.TrafficFlow;
 import io.qonnect.qos.traffic.TrafficPriceCalculator;

@@ -2,13 +2,13 @@ package io.qonnect.planner.traffic;
 
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.Dependency;
-import io.qonnect.kb.application.TrafficDirection;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.MeasuredTraffic;
 import io.qonnect.kb.reading.ServiceReading;
+import io.qonnect.kb.reading.TrafficDirection;
 import io.qonnect.kb.reading.TrafficMetric;
 import java.time.Duration;
 import java.util.Comparator;

@@ -5,8 +5,8 @@ import static io.qonnect.planner.lead.TrafficFixture.calling;
 import static io.qonnect.planner.lead.TrafficFixture.component;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.qonnect.kb.application.TrafficDirection;
 import io.qonnect.kb.decision.MeasuredTraffic;
+import io.qonnect.kb.reading.TrafficDirection;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

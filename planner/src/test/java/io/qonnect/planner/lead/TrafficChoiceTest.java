@@ -65,7 +65,7 @@ class TrafficChoiceTest {
         shop.publish(byCost(web("48 GB/day"), DB_IN_A));
         assertThat(shop.why("web"))
                 .startsWith(
-                        "web -> a: placed together with db, in one choice for the whole application.",
+                        "web -> a: placed by its own cost and its traffic with db, in one choice for the whole application.",
                         "The traffic with db, 48.00 GB/day, stays within a and costs nothing.",
                         "Not b, which is better for web alone: its traffic would cost 0.2 EUR/h more, and its pods 0.1 EUR/h less.");
     }

@@ -1,13 +1,13 @@
 package io.qonnect.qos.traffic;
 
 import io.qonnect.kb.application.ApplicationSpec;
-import io.qonnect.kb.cluster.EgressPrices;
 import io.qonnect.kb.cluster.Metric;
 import io.qonnect.kb.decision.ClusterChoice;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.kb.score.CostSheet;
+import io.qonnect.kb.score.EgressPrices;
 import io.qonnect.kb.score.ScoreSheet;
 import io.qonnect.qos.objective.AmountFormatter;
 import java.util.Comparator;

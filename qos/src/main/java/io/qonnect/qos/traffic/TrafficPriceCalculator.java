@@ -1,8 +1,8 @@
 package io.qonnect.qos.traffic;
 
-import io.qonnect.kb.application.TrafficDirection;
 import io.qonnect.kb.cluster.ClusterProfile;
-import io.qonnect.kb.cluster.EgressPrices;
+import io.qonnect.kb.reading.TrafficDirection;
+import io.qonnect.kb.score.EgressPrices;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

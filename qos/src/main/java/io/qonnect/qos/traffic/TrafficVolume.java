@@ -2,8 +2,8 @@ package io.qonnect.qos.traffic;
 
 import io.qonnect.kb.application.Dependency;
 import io.qonnect.kb.application.StatedTraffic;
-import io.qonnect.kb.application.TrafficDirection;
 import io.qonnect.kb.decision.MeasuredTraffic;
+import io.qonnect.kb.reading.TrafficDirection;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 

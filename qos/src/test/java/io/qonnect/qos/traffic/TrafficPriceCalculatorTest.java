@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.qonnect.kb.application.Dependency;
 import io.qonnect.kb.application.StatedTraffic;
-import io.qonnect.kb.application.TrafficDirection;
-import io.qonnect.kb.cluster.EgressPrices;
 import io.qonnect.kb.decision.MeasuredTraffic;
+import io.qonnect.kb.reading.TrafficDirection;
+import io.qonnect.kb.score.EgressPrices;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

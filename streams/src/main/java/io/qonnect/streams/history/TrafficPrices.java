@@ -1,7 +1,7 @@
 package io.qonnect.streams.history;
 
 import io.qonnect.kb.cluster.ClusterProfile;
-import io.qonnect.kb.cluster.EgressPrices;
+import io.qonnect.kb.score.EgressPrices;
 import io.qonnect.qos.traffic.TrafficCharge;
 import io.qonnect.qos.traffic.TrafficPriceCalculator;
 import io.qonnect.qos.traffic.TrafficVolume;

@@ -74,7 +74,8 @@ public final class PublishReadingCommand extends BaseCommand {
     @Option(
             names = "--component",
             paramLabel = "APP/COMPONENT",
-            description = "The component, for service.latency.p95 and service.errors.")
+            description =
+                    "The component, for service.latency.p95, service.errors, traffic.requests.TARGET and traffic.responses.TARGET.")
     @Nullable
     String component;
 

@@ -1,4 +1,4 @@
-package io.qonnect.kb.application;
+package io.qonnect.kb.reading;
 
 /** The two ways in which data flows over a connection. They are told apart because the sending cluster pays. */
 public enum TrafficDirection {

@@ -1,5 +1,7 @@
-package io.qonnect.kb.cluster;
+package io.qonnect.kb.score;
 
+import io.qonnect.kb.cluster.ClusterProfile;
+import io.qonnect.kb.cluster.Metric;
 import io.qonnect.kb.quantity.PriceUnitParser;
 import java.util.Collections;
 import java.util.Map;
