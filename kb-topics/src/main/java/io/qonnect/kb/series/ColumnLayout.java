@@ -121,8 +121,11 @@ final class ColumnLayout {
     }
 
     private List<Integer> guessValueColumns() {
-        List<Integer> candidates =
-                numbers.stream().filter(column -> !column.equals(zone)).toList();
+        List<Integer> candidates = numbers.stream()
+                .filter(column -> !column.equals(zone))
+                // only where columns are zones can "ID" be Indonesia
+                .filter(column -> zone == null || !table.name(column).equals("ID"))
+                .toList();
         if (candidates.isEmpty()) {
             // a column of values may have a name such as "Price per hour", and only whole numbers
             candidates = labels.stream()

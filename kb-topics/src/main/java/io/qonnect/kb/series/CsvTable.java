@@ -100,7 +100,7 @@ record CsvTable(char separator, Row header, List<Row> rows) {
             first++; // skip a row of units below the header
         }
         int end = rows.size();
-        while (!isData(rows.get(end - 1))) {
+        while (!isData(rows.get(end - 1)) || isTotal(rows.get(end - 1))) {
             end--;
         }
         return splitAtHeaders(separator, header, rows.subList(first, end));
@@ -187,6 +187,10 @@ record CsvTable(char separator, Row header, List<Row> rows) {
 
     private static boolean isData(Row row) {
         return row.cells().stream().anyMatch(cell -> CellTimestamp.isTime(cell) || NumberCellParser.isNumber(cell));
+    }
+
+    private static boolean isTotal(Row row) {
+        return ColumnNames.SUMMARY.matcher(row.cell(0)).find() && !hasValues(row);
     }
 
     private static Optional<Row> last(List<Row> rows) {

@@ -34,6 +34,8 @@ class CsvSeriesReaderTest {
 
     static Stream<String> sameSeries() {
         return Stream.of(
+                LONG + "Total,,1212.75\n",
+                LONG.replace("time,zone,value", "time,zone,PRICE,ID").replaceAll("(?<=\\d)\n", ",7\n"),
                 LONG.replace("zone", "site"),
                 LONG.replace("zone", "what"),
                 "# the time, the place and a price\n" + LONG.replace("time", "when"),
@@ -140,7 +142,7 @@ class CsvSeriesReaderTest {
         7.25                    | "7.25     | f:4: A quotation mark is not closed
         00:00Z,south            | 00:00Z,   | f:5: The row has no zone
         00:00Z,south            | 00:00Z,north | f:5: "north" has two values for "2025-03-02T00:00Z", here and in line 4
-        2025-03-02T00:00Z,south | Total,south | f:5: "Total" is not a time
+        2025-03-02T00:00Z,south | Later,south | f:5: "Later" is not a time
         03-02T00:00Z,south      | 02-30T00:00Z,south | f:5: "2025-02-30T00:00Z" is not a time
         time,zone,value         | ``        | f:2: No row above these values names the columns
         """)

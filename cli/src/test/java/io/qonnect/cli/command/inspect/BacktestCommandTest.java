@@ -48,6 +48,16 @@ class BacktestCommandTest {
         assertThat(Files.readString(Path.of("../docs/backtest.md"))).contains(out.toString());
     }
 
+    @Test
+    void printsTheYearThatTheManualShows() throws IOException {
+        assertThat(backtest(EXAMPLE + PRICES + " --cores 100 --traffic 100kB/s"))
+                .isEqualTo(ExitCode.OK);
+        String text = out.toString();
+        assertThat(Files.readString(Path.of("../docs/backtest.md")))
+                .contains(text.substring(text.indexOf("PER YEAR"), text.indexOf("\nZONE ")))
+                .contains(err.toString().replace("../", ""));
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         --metric energy.price --unit EUR                  | --unit is "EUR"
