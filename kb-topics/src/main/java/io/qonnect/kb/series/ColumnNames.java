@@ -40,7 +40,7 @@ final class ColumnNames {
 
     /** Matches the words that say what is measured, and not where. */
     private static final Pattern QUANTITY = Pattern.compile(
-            "(spot)?(values?|prices?|preis|prix|precio|prezzo)|wert|cost|rate|tariff|spot|day|ahead|intraday|carbon|intensity|co2|emissions?|moer|lb?mp|import|export|buy|sell|forecast|actual|direct|lca|life|cycle|marginal|volume|load|demand|(in|ex)cl?|vat|net|gross|min|max|low|high|open|close|eur|usd|gbp|[km]wh");
+            "(spot)?(values?|prices?|preis|prix|precio|prezzo)|wert|cost|rate|tariff|spot|day|ahead|intraday|carbon|intensity|co2|emissions?|moer|lb?mp|import|export|buy|sell|forecast|actual|direct|lca|life|cycle|marginal|volume|load|demand|(in|ex)cl?|vat|net|gross|eur|usd|gbp|[km]wh");
 
     private ColumnNames() {}
 
@@ -66,7 +66,8 @@ final class ColumnNames {
         return names.stream().anyMatch(name -> {
             Set<String> own = words(name);
             own.removeAll(shared);
-            return isQuantity(own);
+            // spot nodes may be compared with others
+            return isQuantity(own) && !own.equals(Set.of("spot"));
         });
     }
 

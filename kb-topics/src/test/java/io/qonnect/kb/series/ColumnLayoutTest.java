@@ -103,7 +103,7 @@ class ColumnLayoutTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"DE price,FR price", "DE forecast,FR forecast", "ID,NO", "Low Countries,High Tatras"})
+    @ValueSource(strings = {"DE price,FR price", "DE forecast,FR forecast", "ID,NO", "low,high", "spot,reserved"})
     void takesPlacesAsZonesAndSaysSo(String columns) {
         assertThat(csv.read(table(columns, "1,2"))).contains(columns.split(",", -1));
         assertThat(csv.notes()).contains("each column is taken as a zone");
