@@ -180,9 +180,15 @@ spec:
                        : single(rows)
                    if (!parts.load) return [whole]
                    def queries = (load + [watts: watts]).collectEntries { name, promql -> [name, "avg${by()}(${nodes(promql)})"] }
-                   if (past == null) past = ask("(${tagged(queries)})[${240 * period}s:${period}s]").result
+                   // A server may refuse so large a query, which must not cost the whole its value.
+                   try {
+                     past ?= ask("(${tagged(queries)})[${240 * period}s:${period}s]")
+                   } catch (IOException failed) {
+                     past = [problem: "The past samples cannot be read: ${failed.message}"]
+                   }
+                   if (past.problem) return [whole] + ['idle', 'core'].collect { [metric: 'power.' + it, optional: true] + past }
                    def samples = new TreeMap()
-                   past.findAll { it.metric[settings.clusterLabel] == rows[0].metric[settings.clusterLabel] }.each { row ->
+                   past.result.findAll { it.metric[settings.clusterLabel] == rows[0].metric[settings.clusterLabel] }.each { row ->
                      row.values.each { point -> samples.get(point[0] as long, [:])[row.metric.qonnect_part] = number([value: point]) }
                    }
                    def found = split(samples.values().toList())

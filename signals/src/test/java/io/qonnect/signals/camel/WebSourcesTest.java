@@ -241,6 +241,14 @@ class WebSourcesTest {
                 costs("0.2"),
                 times,
                 costs("0.2"));
+        add(
+                "no-past",
+                query,
+                ok(
+                        "{'status':'success','data':{'resultType':'vector','result':[{'metric':{'cluster':'a'},'value':[1000,'5']},"
+                                + "{'metric':{'cluster':'a','qonnect_part':'load'},'value':[1000,'1']}]}}"),
+                times,
+                new Reply(422, "too many samples"));
         add("bearer", query + ", keyFile: key, tenant: team", times);
         add("basic", query + ", keyFile: key, user: me", new Reply(401, "Basic bWU6azN5LW9mLXRoZS10ZXN0 is wrong"));
         Service stopped = new Service();
@@ -497,5 +505,12 @@ class WebSourcesTest {
                         .map(reading ->
                                 reading.isWithdrawal() ? "withdrawn" : reading.problem() == null ? "value" : "problem"))
                 .containsExactly("value", "problem", "withdrawn");
+    }
+
+    @Test
+    void givesTheWattsOfANodeAlthoughItsPastCannotBeRead() {
+        List<Reading> readings = sources.first("no-past", 3);
+        assertThat(values(readings.get(0))).containsExactly(5.0);
+        assertThat(readings.get(2).problem()).contains("too many samples");
     }
 }
