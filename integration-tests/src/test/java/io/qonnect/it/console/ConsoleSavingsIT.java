@@ -1,0 +1,50 @@
+package io.qonnect.it.console;
+
+import io.qonnect.kb.record.Json;
+import java.io.IOException;
+import io.qonnect.kb.topic.Topics;
+import java.util.Map;
+import io.qonnect.gateway.fixture.RecordedGateway;
+import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The page Savings, against a gateway with recorded topics. */
+@Tag("slow")
+class ConsoleSavingsIT {
+    private static final String DAY = """
+            {"at": "%s", "totals": [
+             {"application": "shop/old", "seconds": 300, "used": {"money": {"EUR": 30}}, "baseline": {"money": {"EUR": 40}}},
+             {"application": "shop/web", "seconds": 86400,
+              "used": {"money": {"EUR": 3}, "grams": 210}, "baseline": {"money": {"EUR": 4}, "grams": 480},
+              "savedBy": {"gain": {"money": {"EUR": 1.5}, "grams": 270}, "forced": {"money": {"EUR": -0.5}},
+                          "attributed": {"money": {"EUR": 0.9}}},
+              "traffic": {"gigabytes": 3, "money": {"EUR": 0.06}},
+              "fixed": [{"group": "a", "unit": "EUR", "extra": {"north": 1, "<b>west": 0.2}},
+                        {"group": "a", "unit": "g", "extra": {"north": 270}, "others": 40}],
+              "notes": {"leftInelastic": ["north"], "stale": {"carbon": ["south"]}}}],
+             "move": {"component": "shop/web/ui", "from": "south", "to": "west", "seconds": 12, "reason": "", "cause": "Failover"}}
+            """;
+
+    @Test
+    void saysWhereTheSavingComesFromAndWhatItRestsOn() throws IOException {
+        try (RecordedGateway gateway = new RecordedGateway(); Browser browser = new Browser()) {
+            gateway.add(Topics.HISTORY, "totals", Json.mapper().readTree(DAY.formatted(gateway.now())));
+            
+        browser.driver().executeCdpCommand("Network.enable", Map.of());
+        browser.driver()
+                .executeCdpCommand(
+                        "Network.setExtraHTTPHeaders", Map.of("headers", Map.of("Authorization", "Bearer admin")));
+            browser.open("http://127.0.0.1:" + gateway.port() + "/savings");
+
+            browser.awaitText("[aria-label='By application']", "old 0 10 EUR ↓ 25 % less", "1 forced", "0.2 EUR against the best fixed cluster");
+            browser.awaitText("[aria-label='Where the saving comes from']", "By 1 forced move Failover 1 −0.5 EUR", "not elastic: north", "<b>west for money", "at least 40 g");
+            browser.awaitText("[aria-label='Per month']", "By moves for gain 45.6");
+            browser.awaitText("main", "3 GB for 0.06 EUR", "which were stale: south");
+            browser.assertAccessible();
+            browser.width(375);
+            browser.assertAccessible();
+            assertThat(browser.errors()).isEmpty();
+        }
+    }
+}
