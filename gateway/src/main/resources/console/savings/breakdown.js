@@ -60,8 +60,12 @@ export function Breakdown({ total, measures, notes }) {
   /** @type {Row[]} */
   const parts = [
     row('Against the first cluster', total.saved),
-    row(`By ${count(movesByCause.Gain ?? 0, 'move')} for gain`, savedBy.gain),
-    row(`By ${count(forcedMoves(total), 'forced move')}`, savedBy.forced, list(causes)),
+    row('By moves for gain', savedBy.gain, `${count(movesByCause.Gain ?? 0, 'move')} in this time`),
+    row(
+      'By forced moves',
+      savedBy.forced,
+      [`${count(forcedMoves(total), 'move')} in this time`, ...causes].join(' · '),
+    ),
     ...ifAny('unclassified', 'By moves of unknown cause', 'An earlier release did not record it.'),
     ...ifAny(
       'attributed',

@@ -29,17 +29,10 @@ final class SavingsBreakdownFormatter {
     static String tables(Savings.Line total, int width) {
         Table parts = new Table(List.of("SAVED", "MONEY", "ENERGY", "CARBON"));
         parts.row(cells("against the first cluster", total.saved()));
-        parts.row(cells(
-                "- by " + DisplayFormatter.count(total.moves(MoveCause.Gain::equals), "move") + " for gain",
-                total.savedBy(SavingPart.gain)));
-        parts.row(cells(
-                "- by " + DisplayFormatter.count(total.moves(MoveCause::isForced), "forced move"),
-                total.savedBy(SavingPart.forced)));
-        int unclassified = total.moves(MoveCause.UNKNOWN::equals);
-        if (unclassified > 0 || total.savedBy(SavingPart.unclassified).hasAmount()) {
-            parts.row(cells(
-                    "- by " + DisplayFormatter.count(unclassified, "move") + " of unknown cause",
-                    total.savedBy(SavingPart.unclassified)));
+        parts.row(cells("- by moves for gain", total.savedBy(SavingPart.gain)));
+        parts.row(cells("- by forced moves", total.savedBy(SavingPart.forced)));
+        if (total.savedBy(SavingPart.unclassified).hasAmount()) {
+            parts.row(cells("- by moves of unknown cause", total.savedBy(SavingPart.unclassified)));
         }
         if (total.savedBy(SavingPart.attributed).hasAmount()) {
             parts.row(cells("of that, only attributed", total.savedBy(SavingPart.attributed)));
@@ -109,10 +102,9 @@ final class SavingsBreakdownFormatter {
         Savings.Line total = savings.total();
         UsageNotes notes = savings.notes();
         List<String> lines = new ArrayList<>();
-        if (total.moves(MoveCause::isForced) > 0) {
-            lines.add("Forced moves: "
+        if (total.moves() > 0) {
+            lines.add("Moves in this time, by cause: "
                     + total.movesByCause().entrySet().stream()
-                            .filter(moved -> moved.getKey().isForced())
                             .map(moved -> name(moved.getKey()) + " " + moved.getValue())
                             .collect(Collectors.joining(", "))
                     + ".");

@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,14 +72,6 @@ public record Savings(
 
         public EstimatedConsumption savedBy(SavingPart part) {
             return savedBy.getOrDefault(part, EstimatedConsumption.NONE);
-        }
-
-        /** Returns the number of moves whose cause passes a test. */
-        public int moves(Predicate<MoveCause> counted) {
-            return movesByCause.entrySet().stream()
-                    .filter(moved -> counted.test(moved.getKey()))
-                    .mapToInt(Map.Entry::getValue)
-                    .sum();
         }
 
         /** Returns the sum of both lines, without a rate per month. */

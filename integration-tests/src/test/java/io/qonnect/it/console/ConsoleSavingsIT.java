@@ -1,11 +1,12 @@
 package io.qonnect.it.console;
 
-import io.qonnect.kb.record.Json;
-import java.io.IOException;
-import io.qonnect.kb.topic.Topics;
-import java.util.Map;
-import io.qonnect.gateway.fixture.RecordedGateway;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import io.qonnect.gateway.fixture.RecordedGateway;
+import io.qonnect.kb.record.Json;
+import io.qonnect.kb.topic.Topics;
+import java.io.IOException;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -28,17 +29,27 @@ class ConsoleSavingsIT {
 
     @Test
     void saysWhereTheSavingComesFromAndWhatItRestsOn() throws IOException {
-        try (RecordedGateway gateway = new RecordedGateway(); Browser browser = new Browser()) {
+        try (RecordedGateway gateway = new RecordedGateway();
+                Browser browser = new Browser()) {
             gateway.add(Topics.HISTORY, "totals", Json.mapper().readTree(DAY.formatted(gateway.now())));
-            
-        browser.driver().executeCdpCommand("Network.enable", Map.of());
-        browser.driver()
-                .executeCdpCommand(
-                        "Network.setExtraHTTPHeaders", Map.of("headers", Map.of("Authorization", "Bearer admin")));
+
+            browser.driver().executeCdpCommand("Network.enable", Map.of());
+            browser.driver()
+                    .executeCdpCommand(
+                            "Network.setExtraHTTPHeaders", Map.of("headers", Map.of("Authorization", "Bearer admin")));
             browser.open("http://127.0.0.1:" + gateway.port() + "/savings");
 
-            browser.awaitText("[aria-label='By application']", "old 0 10 EUR ↓ 25 % less", "1 forced", "0.2 EUR against the best fixed cluster");
-            browser.awaitText("[aria-label='Where the saving comes from']", "By 1 forced move Failover 1 −0.5 EUR", "not elastic: north", "<b>west for money", "at least 40 g");
+            browser.awaitText(
+                    "[aria-label='By application']",
+                    "old 0 10 EUR ↓ 25 % less",
+                    "1 forced",
+                    "0.2 EUR against the best fixed cluster");
+            browser.awaitText(
+                    "[aria-label='Where the saving comes from']",
+                    "By forced moves 1 move in this time · Failover 1 −0.5 EUR",
+                    "not elastic: north",
+                    "<b>west for money",
+                    "at least 40 g");
             browser.awaitText("[aria-label='Per month']", "By moves for gain 45.6");
             browser.awaitText("main", "3 GB for 0.06 EUR", "which were stale: south");
             browser.assertAccessible();
