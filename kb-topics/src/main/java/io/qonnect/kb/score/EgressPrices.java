@@ -5,10 +5,8 @@ import io.qonnect.kb.cluster.Metric;
 import io.qonnect.kb.quantity.PriceUnitParser;
 import java.util.Collections;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,14 +46,17 @@ public record EgressPrices(String cluster, @Nullable String region, Map<String, 
 
     /** Returns the price for a destination: that for its name, else that for its region, else the general one. */
     public Optional<Price> to(EgressPrices destination) {
-        return Stream.concat(
-                        Stream.of(destination.cluster(), destination.region())
-                                .filter(Objects::nonNull)
-                                .map(Metric.EGRESS::variant),
-                        Stream.of(METRIC))
-                .map(prices::get)
-                .filter(Objects::nonNull)
-                .findFirst();
+        Price general = prices.get(METRIC);
+        if (general != null && prices.size() == 1) {
+            return Optional.of(general);
+        }
+        return variant(destination.cluster())
+                .or(() -> variant(destination.region()))
+                .or(() -> Optional.ofNullable(general));
+    }
+
+    private Optional<Price> variant(@Nullable String destination) {
+        return Optional.ofNullable(destination).map(Metric.EGRESS::variant).map(prices::get);
     }
 
     /** Whether a cluster has any price of traffic. */

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
@@ -25,6 +26,8 @@ import java.util.stream.Stream;
 final class TrafficCostModel {
     /** The highest total of a placement, in scores. Violating a Preferred limit costs more. */
     private static final double MAX_TOTAL = 4000;
+
+    private static final long NOT_COMPUTED = Long.MIN_VALUE;
 
     private final List<JointPlacementComponent> members;
     private final RoundTripTimeTable table;
@@ -238,6 +241,9 @@ final class TrafficCostModel {
         private final TrafficPriceTable.Price present;
         private final boolean forGain;
 
+        /** The costs by calling and called cluster, which a search asks for very often. A row is made when first needed. */
+        private final Map<Integer, long[]> rows = new HashMap<>();
+
         TrafficLink(TrafficPriceTable prices, boolean forGain) {
             this.prices = prices;
             this.present = presentPrice(prices);
@@ -256,7 +262,21 @@ final class TrafficCostModel {
 
         @Override
         public long cost(PlacementOption caller, PlacementOption called) {
-            TrafficPriceTable.Price price = prices.between(caller.cluster(), called.cluster());
+            if (called.cluster() == PlacementOption.NOWHERE) {
+                return cost(TrafficPriceTable.Price.FREE);
+            }
+            long[] row = rows.computeIfAbsent(
+                    caller.cluster(),
+                    none -> LongStream.generate(() -> NOT_COMPUTED)
+                            .limit(table.clusters().size())
+                            .toArray());
+            if (row[called.cluster()] == NOT_COMPUTED) {
+                row[called.cluster()] = cost(prices.between(caller.cluster(), called.cluster()));
+            }
+            return row[called.cluster()];
+        }
+
+        private long cost(TrafficPriceTable.Price price) {
             double money =
                     Math.max(known(price.now()), known(present.now()) + known(price.peak()) - known(present.peak()));
             boolean isUnknown =

@@ -5,11 +5,9 @@ import io.qonnect.kb.score.EgressPrices;
 import io.qonnect.qos.traffic.TrafficCharge;
 import io.qonnect.qos.traffic.TrafficFlow;
 import io.qonnect.qos.traffic.TrafficPriceCalculator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 
-/** What one connection's traffic costs between the clusters of a joint placement. Prices are computed when first asked for. */
+/** What one connection's traffic costs between the clusters of a joint placement.  */
 final class TrafficPriceTable {
     /** The indexes of the calling and of the called component. */
     final int from;
@@ -19,7 +17,6 @@ final class TrafficPriceTable {
     private final TrafficFlow flow;
     private final CostSheet costs;
     private final List<String> clusters;
-    private final Map<Integer, Price> prices = new HashMap<>();
 
     /** The price at the present traffic, and at the highest recent traffic. */
     record Price(TrafficCharge now, TrafficCharge peak) {
@@ -39,13 +36,12 @@ final class TrafficPriceTable {
         if (caller == called || caller == PlacementOption.NOWHERE || called == PlacementOption.NOWHERE) {
             return Price.FREE;
         }
-        return prices.computeIfAbsent(caller * clusters.size() + called, pair -> {
-            EgressPrices one = costs.egressOf(clusters.get(caller));
-            EgressPrices other = costs.egressOf(clusters.get(called));
-            return new Price(
-                    TrafficPriceCalculator.perHour(flow.volume(), one, other),
-                    TrafficPriceCalculator.perHour(flow.peak(), one, other));
-        });
+
+        EgressPrices one = costs.egressOf(clusters.get(caller));
+        EgressPrices other = costs.egressOf(clusters.get(called));
+        TrafficCharge now = TrafficPriceCalculator.perHour(flow.volume(), one, other);
+        return new Price(
+                now, flow.peak().equals(flow.volume()) ? now : TrafficPriceCalculator.perHour(flow.peak(), one, other));
     }
 
     /** Returns an upper bound for the known part of any price. */

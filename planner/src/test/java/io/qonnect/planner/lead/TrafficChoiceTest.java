@@ -12,17 +12,22 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.application.RankingAlgorithm;
+import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.Fact;
 import io.qonnect.kb.cluster.FactState;
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.cluster.ValueTrend;
 import io.qonnect.kb.decision.ClusterChoice;
 import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.fixture.SpecBuilder;
+import io.qonnect.kb.score.ScoreSheet;
+import io.qonnect.qos.traffic.TrafficExplainer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -373,5 +378,54 @@ class TrafficChoiceTest {
 
         shop.lead.pass(Duration.ofMinutes(10));
         assertThat(shop.history()).containsExactly("db@a web@a", "db@a web@b", "db@a web@a");
+    }
+
+    @Test
+    void explainsWhyALaterPriceMovedNothing() {
+        SpecBuilder spec = byCost(web("48 GB/day"), DB_IN_A);
+        shop.cluster("b", "cost.node=2 EUR/h").publish(spec);
+        shop.cluster("b", "cost.node=0.6 EUR/h").settle();
+
+        ScoreSheet sheet = shop.sheet();
+        Decision decision = shop.lead.decision();
+        assertThat(TrafficExplainer.of(spec.build(), sheet, decision)
+                        .orElseThrow()
+                        .remarks(sheet.component("web").orElseThrow(), Objects.requireNonNull(decision.choice("web"))))
+                .containsExactly(
+                        "Now: Not b, which is better for web alone: its traffic would cost 0.2 EUR/h more, and its pods 0.1 EUR/h less.");
+    }
+
+    @Test
+    void aDrainMovesAPairToOneCluster() {
+        shop.cluster("c", "cost.node=0.7 EUR/h", EGRESS);
+        shop.publish(byCost(web("2 GB/h"), component("db", 1000, "a", "b")));
+
+        shop.lead.declare("b", ClusterRegistration::asDraining);
+        shop.settle();
+
+        assertThat(shop.history()).containsExactly("db@b web@b", "db@a web@a");
+    }
+
+    @Test
+    void anExclusivePairFollowsAPriceWithoutTurningBack() {
+        shop.lead.watch(3000, "a", "b");
+        shop.publish(byCost(web("100 GB/h"), DB).exclusive());
+
+        shop.cluster("a", "cost.node=0.4 EUR/h").settle();
+
+        assertThat(shop.history()).containsExactly("db@b web@b", "db@a web@a");
+        assertThat(shop.lead.states()).containsExactly("db@a:Serving", "web@a:Serving");
+    }
+
+    @Test
+    void aComponentReturnsToAPartnerThatCouldNotFollow() {
+        shop.publish(byCost(web("100 GB/h"), DB));
+        shop.cluster("a", "cost.node=0.4 EUR/h").rescore();
+
+        shop.lead.refuses("db", "a", "the quota is used up");
+        shop.lead.pass(Duration.ofSeconds(1));
+        shop.settle();
+
+        assertThat(shop.history()).contains("db@a web@a").endsWith("db@b web@b");
     }
 }

@@ -122,17 +122,26 @@ final class TrafficFixture {
     void settle() {
         for (int round = 0; round < 10; round++) {
             int decisions = lead.log.size();
-            score.advance(Instant.EPOCH.plusSeconds(++offset));
-            score.putDecision(LeadFixture.APP, lead.decision());
-            while (score.hasPendingWork()) {
-                score.scoreNext().ifPresent(this::deliver);
-            }
+            rescore();
             lead.settle();
             if (lead.log.size() == decisions) {
                 return;
             }
         }
         throw new AssertionError("the components keep moving: " + lead.states());
+    }
+
+    /** Gives the lead the sheets that Score publishes by now. */
+    void rescore() {
+        score.advance(Instant.EPOCH.plusSeconds(++offset));
+        score.putDecision(LeadFixture.APP, lead.decision());
+        while (score.hasPendingWork()) {
+            score.scoreNext().ifPresent(this::deliver);
+        }
+    }
+
+    ScoreSheet sheet() {
+        return score.sheetOf(LeadFixture.APP);
     }
 
     private void deliver(ScoreSheet sheet) {
