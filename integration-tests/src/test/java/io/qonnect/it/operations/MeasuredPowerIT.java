@@ -30,7 +30,9 @@ class MeasuredPowerIT {
     /** Long enough for a meter to be seen at one load. */
     private static final Duration SETTLE = Duration.ofSeconds(130);
 
+    /** The cores of the nodes that have a whole Kepler. */
     private static final int CORES = 6;
+
     private static final double IDLE_WATTS = 100;
     private static final double WATTS_PER_CORE = 20;
 
@@ -54,8 +56,7 @@ class MeasuredPowerIT {
              spec: {containers: [{name: web, image: "web:1", resources: {requests: {cpu: %3$d, memory: 64Mi}}}]}
    """;
 
-    /**
-     * Two clusters and their application.
+    /** Two clusters with equal nodes, and their application.
      *
      * @param wholeKepler whether the meter has all of Kepler's series, or only the watts
      * @param thrifty whether the second cluster needs 30 % less per core, and has a neighbour that shows it
@@ -77,10 +78,10 @@ class MeasuredPowerIT {
                     .map(cluster -> cluster.name())
                     .toList();
             List<Pair> pairs = List.of(
-                    new Pair("equal-kepler", names.get(0), names.get(1), true, false),
-                    new Pair("equal-watts", names.get(2), names.get(3), false, false),
-                    new Pair("thrifty-kepler", names.get(4), names.get(5), true, true),
-                    new Pair("thrifty-watts", names.get(6), names.get(7), false, true));
+                    new Pair("equal-kepler", "cloud-energy", "fog-energy", true, false),
+                    new Pair("equal-watts", "cloud-cost", "edge-energy", false, false),
+                    new Pair("thrifty-kepler", "fog-cost", "edge-cost", true, true),
+                    new Pair("thrifty-watts", "cloud-performance", "fog-performance", false, true));
             Future<?> measuring = meter.scheduleWithFixedDelay(
                     () -> pairs.forEach(pair -> measure(federation, gauges, pair)), 0, 3, TimeUnit.SECONDS);
             federation.startSignals(
@@ -148,13 +149,12 @@ class MeasuredPowerIT {
                 .atMost(time.plus(Operator.PATIENCE.multipliedBy(2)))
                 .pollInterval(Duration.ofSeconds(20))
                 .untilAsserted(() -> {
-                    List<String> started = operator.run("events", "--last", "1000")
-                            .lines()
-                            .filter(line -> line.contains("MoveStarted"))
-                            .toList();
-                    pairs.forEach(pair -> assertThat(started)
-                            .filteredOn(line -> line.contains("/" + pair.application() + " "))
-                            .hasSize(moves.applyAsInt(pair)));
+                    for (Pair pair : pairs) {
+                        assertThat(operator.run("events", pair.application()).lines())
+                                .filteredOn(line -> line.contains("MoveStarted"))
+                                .as(pair.application())
+                                .hasSize(moves.applyAsInt(pair));
+                    }
                 });
     }
 }
