@@ -29,8 +29,10 @@ public final class LoadStepFit {
 
     /** The difference between successive values, as a share of the value, that stands in for those that were not seen yet. */
     private static final double ASSUMED_NOISE = 0.02;
-    /** Turns the median difference of successive values into about three standard errors of the difference of two full windows. */
-    private static final double NOISE_TO_ERROR = 1.5;
+    /** The least noise, as a share of the value. Even an exact meter errs by changes of load that are too small to be steps. */
+    private static final double LEAST_NOISE = 0.003;
+    /** Turns the noise into about four standard errors of the difference of two full windows, because the noise is itself only estimated. */
+    private static final double NOISE_TO_ERROR = 2.5;
 
     /**
      * The sums of a least-squares line through the steps. This is all that must survive a restart.
@@ -86,6 +88,9 @@ public final class LoadStepFit {
         load = cores;
         if (Double.isNaN(steadyLoad)) {
             steadyLoad = cores;
+            // the load before a start of this process is not known, and the meter may still show it
+            changes.add(new LoadChange(now, 0));
+            changes.add(new LoadChange(now, sums.nodeCores()));
         } else if (Math.abs(cores - steadyLoad) > MIN_STEP * sums.nodeCores()) {
             changes.add(new LoadChange(now, steadyLoad));
             steadyLoad = cores;
@@ -178,9 +183,15 @@ public final class LoadStepFit {
         return new ValueTrend.Range(Math.max(0, value - error), value + error);
     }
 
-    /** Returns the median difference between successive values at one load. */
+    /** Returns the mean difference between successive values at one load. The largest is left out, since it may be a real change. */
     private double noise() {
         Stream<Double> unseen = Collections.nCopies(WINDOW - differences.size(), ASSUMED_NOISE * lastWatts).stream();
-        return Stream.concat(differences.stream(), unseen).sorted().toList().get(WINDOW / 2);
+        double mean = Stream.concat(differences.stream(), unseen)
+                .mapToDouble(Double::doubleValue)
+                .sorted()
+                .limit(WINDOW - 1)
+                .average()
+                .orElseThrow();
+        return Math.max(mean, LEAST_NOISE * lastWatts);
     }
 }

@@ -3,6 +3,7 @@ package io.qonnect.qos.reading;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.qonnect.kb.cluster.ValueTrend;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,9 +41,9 @@ class LoadStepFitTest {
     @Test
     void trustsAMeterThatHasShownNoNoise() {
         measure(1, 105, 105, 105, 105);
-        measure(2, 110, 110, 110);
+        measure(9, 145, 145, 145, 145, 145);
 
-        assertThat(fit.likelyWattsPerCore().low()).isCloseTo(5, within(1e-9));
+        assertThat(fit.likelyWattsPerCore().low()).isBetween(4.5, 4.99);
     }
 
     @ParameterizedTest
@@ -64,5 +65,14 @@ class LoadStepFitTest {
         measureJustAfterStep(10, watts);
 
         assertThat(fit.measuredLoad()).isEqualTo(load);
+    }
+
+    @Test
+    void doesNotKnowWhichLoadItsFirstValueShows() {
+        measureJustAfterStep(10, 110);
+
+        assertThat(fit.possibleLoads(now)).isEqualTo(new ValueTrend.Range(0, 16));
+        measure(10, 150);
+        assertThat(fit.possibleLoads(now)).isEqualTo(ValueTrend.Range.of(10));
     }
 }
