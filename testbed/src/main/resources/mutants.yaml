@@ -331,3 +331,29 @@
     - source: io/qonnect/planner/copies/facts/RecentState.java
       find: 'return downSince == null || downSince > blipStart(draft);'
       put: 'return downSince == null;'
+
+# What a component is charged
+
+- name: charged-the-present-watts
+  breaks: 'a component is charged its share of the watts that a meter shows now'
+  scenario: load
+  patches:
+    - source: io/qonnect/qos/charge/MeterSplitter.java
+      find: 'if (!meter.isReading() ||'
+      put: 'if (meter.isReading() ||'
+
+- name: charged-the-manifests-pods
+  breaks: 'an autoscaled component is charged for the pods of its manifests'
+  scenario: load
+  patches:
+    - source: io/qonnect/planner/copies/draft/CopyDraft.java
+      find: 'pods.pods() == wished.pods() ? null : pods'
+      put: 'null'
+
+- name: growing-pools-weigh-more
+  breaks: 'the nodes that are added for a component raise the mean price of its cluster'
+  scenario: load
+  patches:
+    - source: io/qonnect/qos/pool/PoolMix.java
+      find: 'elastic ? 1 : Math.max(1, pool.nodes())'
+      put: 'Math.max(1, pool.nodes())'

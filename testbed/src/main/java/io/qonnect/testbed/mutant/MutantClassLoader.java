@@ -11,7 +11,6 @@ import java.util.Map;
 final class MutantClassLoader extends ClassLoader {
     private static final String PROJECT = "io.qonnect.";
     private static final String SHARED = "io.qonnect.testbed.mutant.";
-    private static final String SIMULATION = "io.qonnect.testbed.simulation.SimulationSeeds";
 
     static {
         registerAsParallelCapable();
@@ -25,9 +24,10 @@ final class MutantClassLoader extends ClassLoader {
     }
 
     /** Returns a simulation that runs the changed classes. */
-    SeedRunner simulation() {
+    SeedRunner simulation(Detector scenario) {
         try {
-            return (SeedRunner) loadClass(SIMULATION).getDeclaredConstructor().newInstance();
+            return (SeedRunner)
+                    loadClass(scenario.runner()).getDeclaredConstructor().newInstance();
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("the simulation cannot be loaded", e);
         }

@@ -29,6 +29,9 @@ public final class MutantDefinitionReader {
         return new Mutant(
                 text(entry, "name"),
                 text(entry, "breaks"),
+                entry.field("scenario")
+                        .map(name -> Detector.valueOf(name.value().asText()))
+                        .orElse(Detector.faults),
                 field(entry, "patches").items().stream()
                         .map(MutantDefinitionReader::patch)
                         .toList());

@@ -1,9 +1,10 @@
 package io.qonnect.testbed.mutant;
 
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.stream.LongStream;
 
 /**
@@ -16,17 +17,19 @@ public final class MutantSearch {
 
     private final ProjectSources sources = ProjectSources.ofWorkingTree();
     private final MutantCompiler compiler = new MutantCompiler();
-    private final Function<Map<String, byte[]>, SeedRunner> simulations;
-    private final SeedRunner unchanged;
+    private final BiFunction<Detector, Map<String, byte[]>, SeedRunner> simulations;
+    private final Map<Detector, SeedRunner> unchanged = new EnumMap<>(Detector.class);
 
     /**
      * Caches for each seed whether the unchanged code passes. Only seeds that failed with a mutant are run on the
      * unchanged code.
      */
-    private final Map<Long, Boolean> unmutatedResults = new HashMap<>();
+    private final Map<Run, Boolean> unmutatedResults = new HashMap<>();
+
+    private record Run(Detector scenario, long seed) {}
 
     public MutantSearch() {
-        this(changed -> new MutantClassLoader(changed).simulation());
+        this((scenario, changed) -> new MutantClassLoader(changed).simulation(scenario));
     }
 
     /**
@@ -35,9 +38,8 @@ public final class MutantSearch {
      * @param simulations creates the simulation for changed classes; an empty map gives the simulation of the unchanged
      *     code
      */
-    MutantSearch(Function<Map<String, byte[]>, SeedRunner> simulations) {
+    MutantSearch(BiFunction<Detector, Map<String, byte[]>, SeedRunner> simulations) {
         this.simulations = simulations;
-        this.unchanged = simulations.apply(Map.of());
     }
 
     /**
@@ -50,12 +52,12 @@ public final class MutantSearch {
 
     /** Runs the simulation with the planted bug for each seed until a run exposes the bug; empty if none does. */
     public Optional<Detection> findDetectingSeed(Mutant mutant, LongStream seeds) {
-        SeedRunner simulation = simulations.apply(compile(mutant));
+        SeedRunner simulation = simulations.apply(mutant.scenario(), compile(mutant));
         int tried = 0;
         for (long seed : (Iterable<Long>) seeds::iterator) {
             tried++;
             Optional<SimulationFinding> found = simulation.run(seed);
-            if (found.isPresent() && passesUnmutated(seed)) {
+            if (found.isPresent() && passesUnmutated(mutant.scenario(), seed)) {
                 return Optional.of(new Detection(seed, tried, found.get()));
             }
         }
@@ -66,7 +68,9 @@ public final class MutantSearch {
      * Whether the unchanged code passes the seed. Called only after the seed has failed with a mutant, so few seeds run
      * twice.
      */
-    private boolean passesUnmutated(long seed) {
-        return unmutatedResults.computeIfAbsent(seed, s -> unchanged.run(s).isEmpty());
+    private boolean passesUnmutated(Detector scenario, long seed) {
+        SeedRunner simulation = unchanged.computeIfAbsent(scenario, absent -> simulations.apply(scenario, Map.of()));
+        return unmutatedResults.computeIfAbsent(
+                new Run(scenario, seed), run -> simulation.run(seed).isEmpty());
     }
 }

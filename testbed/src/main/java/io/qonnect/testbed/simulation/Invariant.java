@@ -77,5 +77,9 @@ public enum Invariant {
      * Calls between components keep working. A move ends only when calls work over the new routes. A Service does not
      * lose its only endpoints just because the agent of their cluster stops reporting.
      */
-    Calls
+    Calls,
+    /** A cluster's value for a component is what the component adds there. It does not depend on whether the component runs there. */
+    OwnLoad,
+    /** A component moves for a better value only if its true value gets better, and passes over no clear and lasting gain. */
+    Gain
 }

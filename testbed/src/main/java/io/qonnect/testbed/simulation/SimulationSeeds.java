@@ -6,18 +6,20 @@ import java.util.Optional;
 
 /** Runs simulation seeds for the mutation tests, which load this class by name. */
 public final class SimulationSeeds implements SeedRunner {
+
     @Override
     public Optional<SimulationFinding> run(long seed) {
         SimulationOutcome outcome = Simulation.run(seed);
-        InvariantViolation violation = outcome.violation();
-        if (violation != null) {
-            return Optional.of(
-                    new SimulationFinding(violation.invariant().name(), String.valueOf(violation.getMessage())));
-        }
-        RuntimeException defect = outcome.defect();
-        return defect == null
-                ? Optional.empty()
-                : Optional.of(new SimulationFinding(SimulationFinding.DEFECT, text(defect)));
+        return Optional.<RuntimeException>ofNullable(outcome.violation())
+                .or(() -> Optional.ofNullable(outcome.defect()))
+                .map(SimulationSeeds::findingOf);
+    }
+
+    /** Describes the exception that has ended a run. */
+    public static SimulationFinding findingOf(RuntimeException failure) {
+        return failure instanceof InvariantViolation violation
+                ? new SimulationFinding(violation.invariant().name(), String.valueOf(violation.getMessage()))
+                : new SimulationFinding(SimulationFinding.DEFECT, text(failure));
     }
 
     private static String text(RuntimeException defect) {

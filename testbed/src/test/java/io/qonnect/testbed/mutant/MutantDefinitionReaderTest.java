@@ -42,6 +42,7 @@ class MutantDefinitionReaderTest {
         Mutant none = new Mutant(
                 "none",
                 "nothing",
+                Detector.faults,
                 List.of(new Patch(
                         "io/qonnect/kb/decision/DecisionLogReducer.java",
                         "public final class DecisionLogReducer",

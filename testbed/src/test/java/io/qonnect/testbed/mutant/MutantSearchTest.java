@@ -13,13 +13,14 @@ class MutantSearchTest {
     private static final Mutant MUTANT = new Mutant(
             "any",
             "anything",
+            Detector.faults,
             List.of(new Patch(
                     "io/qonnect/kb/decision/DecisionLogReducer.java",
                     "public final class DecisionLogReducer",
                     "public final  class DecisionLogReducer")));
 
     /** Returns a fake simulation: seed 2 fails with any code, and seed 4 fails only with the mutant. */
-    private static SeedRunner simulation(Map<String, byte[]> changed) {
+    private static SeedRunner simulation(Detector scenario, Map<String, byte[]> changed) {
         Set<Long> failing = changed.isEmpty() ? Set.of(2L) : Set.of(2L, 4L);
         return seed ->
                 failing.contains(seed) ? Optional.of(new SimulationFinding("S1", "seed " + seed)) : Optional.empty();

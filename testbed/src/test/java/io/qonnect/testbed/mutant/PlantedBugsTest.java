@@ -20,7 +20,10 @@ class PlantedBugsTest {
         "job-not-awaited, Once",
         "cron-job-never-suspended, Once",
         "pause-holds-nothing, Held",
-        "blip-ends-a-wait, Blip"
+        "blip-ends-a-wait, Blip",
+        "charged-the-present-watts, OwnLoad",
+        "charged-the-manifests-pods, OwnLoad",
+        "growing-pools-weigh-more, OwnLoad"
     })
     void isFoundByItsInvariant(String name, String invariant) {
         Mutant mutant = MutantDefinitionReader.read().stream()

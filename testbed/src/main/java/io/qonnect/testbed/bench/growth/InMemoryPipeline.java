@@ -12,6 +12,7 @@ import io.qonnect.kb.report.Report;
 import io.qonnect.kb.score.ScoreSheet;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.planner.lead.InputArrival;
+import io.qonnect.planner.lead.LeadCoreSettings;
 import io.qonnect.planner.lead.LeadInput;
 import io.qonnect.planner.output.ComponentOutputRecord;
 import io.qonnect.streams.assess.AssessCore;
@@ -22,6 +23,7 @@ import io.qonnect.streams.core.StreamEffect;
 import io.qonnect.streams.intake.IntakeCore;
 import io.qonnect.streams.score.ScoreTask;
 import io.qonnect.testbed.bench.growth.StageCpuMeter.Core;
+import io.qonnect.testbed.simulation.controlplane.ModelledLead;
 import io.qonnect.testbed.simulation.model.ClusterFactory;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -46,7 +48,8 @@ final class InMemoryPipeline {
     private final ScoreTask score = new ScoreTask();
     private final Map<String, ModelledAgent> agents = new TreeMap<>();
     private Instant now = Instant.now();
-    private final ModelledLead lead = new ModelledLead(() -> new InputArrival(0, now));
+    private final ModelledLead lead = new ModelledLead(
+            LeadCoreSettings.defaults("qonnect", "lead-1"), () -> new InputArrival(0, now), effect -> {});
     private long offset;
 
     InMemoryPipeline(List<ClusterProfile> clusters, StageCpuMeter meter) {
@@ -62,7 +65,7 @@ final class InMemoryPipeline {
             report(name, agent.node(now));
             report(name, agent.heartbeat());
         }
-        lead.lead(agents.keySet());
+        lead.lead(1, agents.keySet());
         settle();
     }
 
@@ -176,7 +179,7 @@ final class InMemoryPipeline {
         return new IncomingRecord(topic, 0, offset++, key.getBytes(StandardCharsets.UTF_8), value);
     }
 
-    static <T> T parse(byte[] json, Class<T> type) {
+    private static <T> T parse(byte[] json, Class<T> type) {
         return Json.tryRead(json, type).orElseThrow();
     }
 }

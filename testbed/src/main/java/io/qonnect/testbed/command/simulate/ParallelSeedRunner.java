@@ -1,6 +1,5 @@
 package io.qonnect.testbed.command.simulate;
 
-import io.qonnect.testbed.simulation.SimulationOutcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
@@ -15,15 +14,15 @@ import java.util.function.LongFunction;
  * Runs the simulation for many seeds in parallel. Each thread takes the next seed when it has finished its previous
  * one. Outcomes are passed to the observer and are not stored here.
  */
-final class ParallelSeedRunner {
+final class ParallelSeedRunner<T> {
     /** Receives the outcomes, one at a time, in the order in which the runs end. */
-    interface Observer {
+    interface Observer<T> {
         /** Called when a run has ended. Returns true to go on with the next seed, or false to start no further runs. */
-        boolean ended(SimulationOutcome outcome);
+        boolean ended(T outcome);
     }
 
-    private final LongFunction<SimulationOutcome> run;
-    private final Observer observer;
+    private final LongFunction<T> run;
+    private final Observer<T> observer;
     private final AtomicLong next;
     private final long last;
     private final AtomicBoolean stopped = new AtomicBoolean();
@@ -35,7 +34,7 @@ final class ParallelSeedRunner {
      * @param to last seed
      * @param run runs one seed; must be thread safe
      */
-    ParallelSeedRunner(long from, long to, LongFunction<SimulationOutcome> run, Observer observer) {
+    ParallelSeedRunner(long from, long to, LongFunction<T> run, Observer<T> observer) {
         this.next = new AtomicLong(from);
         this.last = to;
         this.run = run;
@@ -67,7 +66,7 @@ final class ParallelSeedRunner {
 
     private void work() {
         for (long seed = next.getAndIncrement(); seed <= last && !stopped.get(); seed = next.getAndIncrement()) {
-            SimulationOutcome outcome = run.apply(seed);
+            T outcome = run.apply(seed);
             synchronized (observer) {
                 if (!observer.ended(outcome)) {
                     stopped.set(true);

@@ -22,11 +22,28 @@ import picocli.CommandLine.Option;
             "  qonnect simulate --seeds 1..100000 --stop-on-first --report seeds.jsonl",
             "  qonnect simulate --seeds random:1000",
             "  qonnect simulate --replay 26",
-            "  qonnect simulate --mutants"
+            "  qonnect simulate --mutants",
+            "  qonnect simulate --scenario load --seeds random:1000",
+            "  qonnect simulate --scenario week"
         })
 public final class SimulateCommand extends TestbedCommand.Simulate {
     private static final int MAX_THREADS = 256;
     private static final int MUTANT_SEEDS = 500;
+
+    enum Kind {
+        faults,
+        load,
+        week
+    }
+
+    @Option(
+            names = "--scenario",
+            paramLabel = "NAME",
+            defaultValue = "faults",
+            description =
+                    "What to simulate. faults (the default): processes and networks fail. load: power and prices respond to load."
+                            + " week: report is compared with an independent ledger, for the seeds 1..20 by default.")
+    Kind scenario = Kind.faults;
 
     @Option(
             names = "--seeds",
@@ -83,8 +100,16 @@ public final class SimulateCommand extends TestbedCommand.Simulate {
         Console console = console();
         SimulationRequest request = wanted();
         ReportFileWriter.check(report);
+        if (scenario != Kind.faults && (mutants != null || report != null || size != SimulationSize.small)) {
+            throw RequestFailed.usage("--scenario " + scenario
+                    + " takes no --mutants, --report or --size. A planted bug names its own scenario.");
+        }
         if (mutants == null) {
-            return SimulationBatchRunner.simulate(request, console);
+            return switch (scenario) {
+                case faults -> SimulationBatchRunner.simulate(request, console);
+                case load -> LoadBatchRunner.simulate(request, console);
+                case week -> WeekBatchRunner.simulate(request, console);
+            };
         }
         if (replay != null || report != null) {
             throw RequestFailed.usage("--mutants prints a table; leave out --replay and --report.");
@@ -100,7 +125,12 @@ public final class SimulateCommand extends TestbedCommand.Simulate {
         }
         if (replay == null) {
             return new SimulationRequest(
-                    seeds == null ? new SeedRange(1, 100) : seeds, size, false, parallelism, report, stopOnFirst);
+                    seeds == null ? new SeedRange(1, scenario == Kind.week ? 20 : 100) : seeds,
+                    size,
+                    false,
+                    parallelism,
+                    report,
+                    stopOnFirst);
         }
         if (seeds != null) {
             throw RequestFailed.usage("--replay runs one seed alone; leave out --seeds.");

@@ -42,7 +42,7 @@ final class SimulationBatchRunner {
             }
             console.message("Running the seeds " + request.seeds() + ".");
             SimulationBatchObserver run = new SimulationBatchObserver(request, profile, console, report);
-            new ParallelSeedRunner(
+            new ParallelSeedRunner<>(
                             request.seeds().from(),
                             request.seeds().to(),
                             seed -> Simulation.run(SimulationOptions.draw(seed, profile)),
@@ -62,8 +62,14 @@ final class SimulationBatchRunner {
         return code(outcome.violation() != null, outcome.defect() != null);
     }
 
-    private static int code(boolean violated, boolean defective) {
+    static int code(boolean violated, boolean defective) {
         return violated ? ExitCode.REFUSED : defective ? ExitCode.INTERNAL : ExitCode.OK;
+    }
+
+    static String describeDefect(RuntimeException defect) {
+        StringWriter where = new StringWriter();
+        defect.printStackTrace(new PrintWriter(where));
+        return "The simulation itself failed: " + where;
     }
 
     /** Describes how a run ended. */
@@ -73,9 +79,7 @@ final class SimulationBatchRunner {
                     + DisplayFormatter.plain(String.valueOf(outcome.violation().getMessage()));
         }
         if (outcome.defect() != null) {
-            StringWriter where = new StringWriter();
-            outcome.defect().printStackTrace(new PrintWriter(where));
-            return "The simulation itself failed: " + where;
+            return describeDefect(outcome.defect());
         }
         return "Every invariant holds; all components were placed "
                 + (outcome.converged() == null
@@ -85,7 +89,7 @@ final class SimulationBatchRunner {
     }
 
     /** Observes a series of simulation runs: collects totals, prints progress and failures. */
-    private static final class SimulationBatchObserver implements ParallelSeedRunner.Observer {
+    private static final class SimulationBatchObserver implements ParallelSeedRunner.Observer<SimulationOutcome> {
         private final SimulationRequest request;
         private final SimulationSizeLimits profile;
         private final Console console;

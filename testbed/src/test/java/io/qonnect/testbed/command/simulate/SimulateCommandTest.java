@@ -28,7 +28,8 @@ class SimulateCommandTest {
             --seeds 1 --replay 7     | --replay runs one seed alone; leave out --seeds.
             --replay -1              | --replay is -1; a seed is 0 or above.
             --threads 0              | --threads is 0; it must be from 1 to 256.
-            --size huge              | expected one of [small, large]
+            --scenario load --mutants | --scenario load takes no --mutants, --report or --size.
+                    --size huge               | expected one of [small, large]
             --report /no/such/file   | --report is "/no/such/file"; it must be a file in a folder that can be written.
             """)
     void explainsInvalidOptions(String options, String expected) {

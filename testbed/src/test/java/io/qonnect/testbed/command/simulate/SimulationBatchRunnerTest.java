@@ -68,7 +68,7 @@ class SimulationBatchRunnerTest {
     @Test
     void startsNoSeedAfterFailure() throws InterruptedException {
         List<Long> ended = new ArrayList<>();
-        new ParallelSeedRunner(1, 1_000, SimulationBatchRunnerTest::failsAtTen, outcome -> {
+        new ParallelSeedRunner<>(1, 1_000, SimulationBatchRunnerTest::failsAtTen, outcome -> {
                     ended.add(outcome.options().seed());
                     return outcome.holds();
                 })
@@ -92,5 +92,11 @@ class SimulationBatchRunnerTest {
                 violation,
                 null,
                 List.of());
+    }
+
+    @Test
+    void replaysASeedUnderLoad() {
+        assertThat(run("simulate", "--scenario", "load", "--replay", "16")).isEqualTo(ExitCode.OK);
+        assertThat(out.toString()).contains("PlacementDecided", "1 of 1 seeds: 0 violated, 0 failed.");
     }
 }

@@ -1,4 +1,4 @@
-package io.qonnect.testbed.bench.growth;
+package io.qonnect.testbed.simulation.controlplane;
 
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
@@ -16,21 +16,26 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** A {@link LeadCore} that holds the lease for ever, with its {@link OutputReconciler} and a log in memory. */
-final class ModelledLead {
-    private final LeadCore core = new LeadCore(LeadCoreSettings.defaults("qonnect", "lead-1"));
+public final class ModelledLead {
+    private final LeadCore core;
     private final OutputReconciler output = new OutputReconciler();
     private final Supplier<InputArrival> clock;
+    private final Consumer<LeadEffect> observer;
 
-    ModelledLead(Supplier<InputArrival> clock) {
+    /** Creates a lead that passes each of its effects to {@code observer}, and answers those that concern Kafka by itself. */
+    public ModelledLead(LeadCoreSettings settings, Supplier<InputArrival> clock, Consumer<LeadEffect> observer) {
+        this.core = new LeadCore(settings);
         this.clock = clock;
+        this.observer = observer;
     }
 
     /** Makes this replica the leader. It must have read the reports of the given clusters. */
-    void lead(Collection<String> clusters) {
-        handle(new LeadInput.TermGranted(1, "term"));
+    public void lead(long epoch, Collection<String> clusters) {
+        handle(new LeadInput.TermGranted(epoch, "term"));
         handle(new LeadInput.LeaseRenewed(Long.MAX_VALUE));
         handle(new LeadInput.SharedCaughtUp());
         handle(new LeadInput.PartitionCaughtUp(0));
@@ -38,31 +43,36 @@ final class ModelledLead {
     }
 
     /**
-     * Passes an input to the {@link LeadCore}. Each resulting decision is acknowledged and fed back at once, in place
-     * of a round trip through Kafka. It is still written and parsed as JSON, so that this CPU time is measured.
+     * Passes an input to the {@link LeadCore}. Each resulting decision is acknowledged and fed back at once, in place of a round trip through Kafka. It is still written and parsed as JSON, so that this CPU time is measured.
      */
-    void handle(LeadInput input) {
+    public void handle(LeadInput input) {
         if (input instanceof LeadInput.WishRead read) {
             output.onWish(read.wish());
         }
+        if (input instanceof LeadInput.DecisionRead read && read.decision().application() != null) {
+            output.onDecision(read.decision(), null);
+        }
         for (LeadEffect effect : core.handle(clock.get(), input)) {
+            observer.accept(effect);
             if (effect instanceof LeadEffect.Append append) {
-                readBack(InMemoryPipeline.parse(Json.bytes(append.decision()), Decision.class));
+                long offset = core.decisionLog().nextOffset();
+                handle(new LeadInput.AppendAcked(append.decision().stamp(), offset));
+                handle(new LeadInput.DecisionRead(
+                        offset,
+                        Json.tryRead(Json.bytes(append.decision()), Decision.class)
+                                .orElseThrow()));
+            } else if (effect instanceof LeadEffect.ReadReports read) {
+                handle(new LeadInput.ReportsReadTo(read.cluster(), read.askedNanos()));
+            } else if (effect instanceof LeadEffect.Trim trim) {
+                handle(new LeadInput.LogStart(trim.before()));
             }
         }
     }
 
-    private void readBack(Decision decision) {
-        long offset = core.decisionLog().nextOffset();
-        handle(new LeadInput.AppendAcked(decision.stamp(), offset));
-        handle(new LeadInput.DecisionRead(offset, decision));
-        if (decision.application() != null) {
-            output.onDecision(decision, null);
-        }
-    }
-
     /** Lets the lead decide, and returns its records for the command topics and the {@code placements} topic. */
-    List<ComponentOutputRecord> decide() {
+    public List<ComponentOutputRecord> decide() {
+        long end = core.decisionLog().nextOffset();
+        handle(new LeadInput.LogEnd(end, end));
         handle(new LeadInput.EndOfBatch());
         List<ComponentOutputRecord> sent = new ArrayList<>();
         while (output.hasPendingWork()) {
@@ -80,13 +90,13 @@ final class ModelledLead {
     }
 
     /** Returns the {@link Copy} of a component in a cluster according to the newest decision; empty = there is none. */
-    Optional<Copy> copy(ComponentKey component, String cluster) {
+    public Optional<Copy> copy(ComponentKey component, String cluster) {
         return core.decisionLog()
                 .decision(component.application())
                 .map(decision -> decision.copy(component.component(), cluster));
     }
 
-    long servingCopies() {
+    public long servingCopies() {
         return core.decisionLog().decisions().values().stream()
                 .flatMap(decision -> decision.copies().stream())
                 .filter(copy -> copy.state() == CopyState.Serving)

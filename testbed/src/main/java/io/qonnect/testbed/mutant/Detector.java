@@ -1,0 +1,18 @@
+package io.qonnect.testbed.mutant;
+
+/** The simulations that can look for a planted bug. */
+public enum Detector {
+    faults("io.qonnect.testbed.simulation.SimulationSeeds"),
+    load("io.qonnect.testbed.simulation.load.LoadSeeds");
+
+    private final String runner;
+
+    Detector(String runner) {
+        this.runner = runner;
+    }
+
+    /** Returns the class name of the simulation's {@link SeedRunner}. */
+    String runner() {
+        return runner;
+    }
+}

@@ -1,0 +1,191 @@
+package io.qonnect.testbed.simulation.controlplane;
+
+import io.qonnect.client.view.TopicRecord;
+import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.cluster.ClusterProfile;
+import io.qonnect.kb.cluster.ClusterRegistration;
+import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.history.HistoryRecord;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.name.ComponentKey;
+import io.qonnect.kb.placement.Placement;
+import io.qonnect.kb.reading.ServiceReading;
+import io.qonnect.kb.record.Json;
+import io.qonnect.kb.report.Report;
+import io.qonnect.kb.score.ScoreSheet;
+import io.qonnect.kb.topic.Topics;
+import io.qonnect.planner.lead.InputArrival;
+import io.qonnect.planner.lead.LeadCoreSettings;
+import io.qonnect.planner.lead.LeadEffect;
+import io.qonnect.planner.lead.LeadInput;
+import io.qonnect.planner.liveness.LivenessTimeouts;
+import io.qonnect.planner.output.ComponentOutputRecord;
+import io.qonnect.streams.assess.AssessSettings;
+import io.qonnect.streams.core.StreamEffect;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Queue;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Connects {@link ModelledStreams} and a {@link ModelledLead}, and moves their clock in ticks. Agents send a heartbeat for each tick, so the timeouts for heartbeats are counted in ticks. All other settings are the defaults.
+ */
+public final class ModelledControlPlane {
+    /** Receives what leaves the control plane. */
+    public interface Listener {
+        /** Takes the command for a copy. */
+        void command(ComponentKey component, Copy copy);
+
+        void placement(Placement placement);
+
+        /** Takes an event of Streams or of the lead. */
+        void event(String reason, String message);
+    }
+
+    private final Duration tick;
+    private final Listener listener;
+    private final StoredState state;
+    private final ModelledLead lead;
+    private final Set<String> clusters = new TreeSet<>();
+    private final Queue<Object> published = new ArrayDeque<>();
+    private final List<TopicRecord> history = new ArrayList<>();
+    private InputArrival now;
+    private ModelledStreams streams;
+
+    public ModelledControlPlane(Instant start, Duration tick, StoredState state, Listener listener) {
+        this.tick = tick;
+        this.listener = listener;
+        this.state = state;
+        this.now = new InputArrival(0, start);
+        LeadCoreSettings settings = LeadCoreSettings.defaults("qonnect", "lead-1");
+        LivenessTimeouts liveness = LivenessTimeouts.of(
+                tick.multipliedBy(2),
+                tick.multipliedBy(3),
+                tick,
+                settings.liveness().massShare());
+        lead = new ModelledLead(settings.withLiveness(liveness), () -> now, this::observe);
+        streams = startStreams();
+    }
+
+    public Instant now() {
+        return now.at();
+    }
+
+    public ModelledLead lead() {
+        return lead;
+    }
+
+    public ModelledStreams streams() {
+        return streams;
+    }
+
+    /** Returns the records of the topic {@code history}. */
+    public List<TopicRecord> history() {
+        return Collections.unmodifiableList(history);
+    }
+
+    /** Lets the lead begin its term, once the clusters are registered. */
+    public void elect(long epoch) {
+        lead.lead(epoch, clusters);
+    }
+
+    /** Replaces Streams with a process that has only the stored state. */
+    public void restartStreams() {
+        streams = startStreams();
+    }
+
+    private ModelledStreams startStreams() {
+        AssessSettings defaults = AssessSettings.defaults();
+        return new ModelledStreams(
+                new AssessSettings(tick.multipliedBy(3), defaults.staleAfter(), defaults.band()),
+                state,
+                () -> now,
+                published::add);
+    }
+
+    public void register(ClusterRegistration registration) {
+        clusters.add(registration.name());
+        lead.handle(new LeadInput.RegistrationRead(registration.name(), registration));
+        streams.registration(registration.name(), Json.bytes(registration));
+    }
+
+    public void publish(AppKey application, byte[] document) {
+        streams.spec(application, document);
+    }
+
+    public void reading(Instant arrival, byte[] document) {
+        streams.reading(arrival, document);
+    }
+
+    public void report(String cluster, String key, Report report) {
+        streams.report(cluster, key, Json.bytes(report));
+        lead.handle(new LeadInput.ReportRead(cluster, report));
+    }
+
+    /** Advances the clock by one tick. */
+    public void advance() {
+        now = new InputArrival(now.nanos() + tick.toNanos(), now.at().plus(tick));
+        streams.sample();
+    }
+
+    /** Runs all stages until none has more to do at the present time. */
+    public void settle() {
+        deliver();
+        streams.work();
+        List<ComponentOutputRecord> sent;
+        do {
+            deliver();
+            streams.scoreWaiting();
+            deliver();
+            sent = lead.decide();
+            sent.forEach(this::send);
+        } while (!sent.isEmpty() || !published.isEmpty());
+    }
+
+    private void deliver() {
+        for (Object record = published.poll(); record != null; record = published.poll()) {
+            if (record instanceof Wish wish) {
+                lead.handle(new LeadInput.WishRead(0, wish));
+            } else if (record instanceof ClusterProfile profile) {
+                lead.handle(new LeadInput.ProfileRead(profile));
+            } else if (record instanceof ScoreSheet sheet) {
+                lead.handle(new LeadInput.SheetRead(sheet));
+            } else if (record instanceof ServiceReading reading) {
+                lead.handle(new LeadInput.ServiceLevelRead(reading));
+            } else if (record instanceof StreamEffect.EmitEvent event) {
+                listener.event(event.reason(), event.message());
+            } else if (record instanceof HistoryRecord) {
+                history.add(new TopicRecord(
+                        Topics.HISTORY, 0, history.size(), now().toEpochMilli(), null, Json.bytes(record)));
+            }
+            streams.score(record);
+        }
+    }
+
+    private void send(ComponentOutputRecord record) {
+        String cluster = record.cluster();
+        byte[] value = record.value();
+        if (cluster != null) {
+            lead.copy(record.key(), cluster).ifPresent(copy -> listener.command(record.key(), copy));
+        } else if (value != null) {
+            Placement placement = Json.tryRead(value, Placement.class).orElseThrow();
+            listener.placement(placement);
+            published.add(placement);
+        }
+    }
+
+    private void observe(LeadEffect effect) {
+        if (effect instanceof LeadEffect.RequestRescore request) {
+            published.add(request.rescore());
+        } else if (effect instanceof LeadEffect.EmitEvent emitted) {
+            listener.event(emitted.event().reason(), emitted.event().message());
+        } else if (effect instanceof LeadEffect.EndTerm end) {
+            throw new IllegalStateException("the only lead has ended its term: " + end.detail());
+        }
+    }
+}
