@@ -117,6 +117,11 @@ final class SignalFixture {
 
     /** Publishes the application with these fields under {@code qos}. */
     void wish(String qos) {
+        wish(qos, "", "");
+    }
+
+    /** Publishes the application with a further field of its component, and further resources of its container. */
+    void wish(String qos, String componentField, String resources) {
         String yaml = """
                 apiVersion: qonnect.io/v1alpha1
                 kind: Application
@@ -125,6 +130,7 @@ final class SignalFixture {
                   qos: {%s}
                   components:
                   - name: web
+                    %s
                     manifests:
                     - apiVersion: apps/v1
                       kind: Deployment
@@ -133,8 +139,8 @@ final class SignalFixture {
                         selector: {matchLabels: {app: web}}
                         template:
                           metadata: {labels: {app: web}}
-                          spec: {containers: [{name: web, image: "web:1", resources: {requests: {cpu: 1, memory: 1Gi}}}]}
-                """.formatted(qos);
+                          spec: {containers: [{name: web, image: "web:1", resources: {%srequests: {cpu: 1, memory: 1Gi}}}]}
+                """.formatted(qos, componentField, resources);
         ApplicationSpec spec =
                 ApplicationReader.read(yaml.getBytes(UTF_8)).orElseThrow().spec();
         scored(score.onWish(
@@ -298,5 +304,16 @@ final class SignalFixture {
     Charge charge(String cluster) {
         return new ChargeCalculator(profiles.values())
                 .perHour(score.core().demand(APP.component("web")), Objects.requireNonNull(profiles.get(cluster)));
+    }
+
+    /** Reports a further node of a cluster. */
+    void node(String cluster, NodeReport node) {
+        assessed(assess.report(
+                cluster,
+                record(
+                        Topics.reports(cluster),
+                        Report.NODE_KEY + node.name(),
+                        Json.bytes(Report.of("agent", ++offset, node))),
+                0));
     }
 }
