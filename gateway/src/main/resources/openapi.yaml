@@ -1099,12 +1099,14 @@ components:
     MonthlyRate:
       description: The amounts of the counted time, scaled to 730 hours.
       type: object
-      required: [used, saved, savedByGain, savedAgainstBestFixed]
+      required: [used, saved, savedByGain, savedAgainstBestFixed, countedSeconds, rough]
       properties:
         used: {$ref: "#/components/schemas/Consumption"}
         saved: {$ref: "#/components/schemas/Consumption"}
         savedByGain: {$ref: "#/components/schemas/Consumption"}
         savedAgainstBestFixed: {$ref: "#/components/schemas/Consumption"}
+        countedSeconds: {type: integer, description: the time from which the rate is projected}
+        rough: {type: boolean, description: whether that is less than 23 hours}
     Move:
       description: A component was placed in a cluster.
       type: object
@@ -1386,7 +1388,7 @@ components:
         traffic: {$ref: "#/components/schemas/TrafficUse", description: "its price is in `used`"}
         baselineTraffic: {$ref: "#/components/schemas/TrafficUse", description: "its price is in `baseline`"}
         bestFixed: {$ref: "#/components/schemas/BestFixed"}
-        perMonth: {$ref: "#/components/schemas/MonthlyRate", description: "absent = less than 23 hours are counted"}
+        perMonth: {$ref: "#/components/schemas/MonthlyRate", description: "absent = less than a minute is counted"}
     SavingsLinePage:
       type: object
       required: [items, total]

@@ -52,7 +52,14 @@ interface SavingsLine extends Sums {
   traffic: TrafficUse;
   baselineTraffic: TrafficUse;
   bestFixed: { saved: Consumption; clusters: Record<string, string[]>; atLeast: string[] };
-  perMonth?: { used: Consumption; saved: Consumption; savedByGain: Consumption; savedAgainstBestFixed: Consumption };
+  perMonth?: {
+    used: Consumption;
+    saved: Consumption;
+    savedByGain: Consumption;
+    savedAgainstBestFixed: Consumption;
+    countedSeconds: number;
+    rough: boolean;
+  };
 }
 interface TrafficUse {
   gigabytes: number;

@@ -1,4 +1,4 @@
-import { count, number, quantity, words } from '../lib/format.js';
+import { count, number, quantity, span, words } from '../lib/format.js';
 import { html } from '../lib/html.js';
 import { Card, Notice } from '../parts/layout.js';
 import { NONE } from '../parts/links.js';
@@ -22,7 +22,7 @@ function amountText(amounts, { unit, of }) {
 
 /**
  * Returns the saving against the best fixed cluster as text, or nothing if it is not known.
- * @param {SavingsLine} line
+ * @param {Pick<SavingsLine, 'bestFixed'>} line
  * @param {Measure} measure
  */
 export function againstBestFixed({ bestFixed }, measure) {
@@ -45,6 +45,10 @@ const amountColumn = (measure) => [measure.name, ({ text }) => text(measure) ?? 
 
 /** @type {(names?: string[]) => string} */
 const list = (names = []) => names.join(', ');
+
+/** @param {NonNullable<SavingsLine['perMonth']>} rate */
+const projection = ({ countedSeconds, rough }) =>
+  `Projected from ${span(countedSeconds)}.${rough ? ' That is a rough guess, because prices and carbon change over a day.' : ''}`;
 
 /**
  * Shows where the saving comes from, and the rates per month.
@@ -87,13 +91,17 @@ export function Breakdown({ total, measures, notes }) {
     row('Used', perMonth.used),
     row('Saved against the first cluster', perMonth.saved),
     row('By moves for gain', perMonth.savedByGain),
-    row('Saved against the best fixed cluster', perMonth.savedAgainstBestFixed),
+    {
+      name: 'Saved against the best fixed cluster',
+      text: (/** @type {Measure} */ measure) =>
+        againstBestFixed({ bestFixed: { ...bestFixed, saved: perMonth.savedAgainstBestFixed } }, measure),
+    },
   ];
   return html`
-    <${Card} title="Where the saving comes from" note=${!rates && 'A rate per month needs 23 hours of totals.'}>
+    <${Card} title="Where the saving comes from" note=${!rates && 'A rate per month needs a minute of totals.'}>
       <${Table} columns=${columnsOf('Saved', measures)} rows=${parts} />
     <//>
-    ${rates && html`<${Card} title="Per month" note="The counted time, scaled to 730 hours."><${Table} columns=${columnsOf('Amount', measures)} rows=${rates} /><//>`}`;
+    ${rates && html`<${Card} title="Per month" note=${projection(perMonth)}><${Table} columns=${columnsOf('Amount', measures)} rows=${rates} /><//>`}`;
 }
 
 /** @param {TrafficUse} traffic */

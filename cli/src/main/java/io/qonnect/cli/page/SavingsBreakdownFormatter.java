@@ -11,6 +11,7 @@ import io.qonnect.kb.history.EstimatedConsumption;
 import io.qonnect.kb.history.SavingPart;
 import io.qonnect.kb.history.TrafficUse;
 import io.qonnect.kb.history.UsageNotes;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -125,9 +126,7 @@ final class SavingsBreakdownFormatter {
             lines.add("Traffic between clusters, included in the money: " + traffic(total.traffic())
                     + "; in the first clusters " + traffic(total.baselineTraffic()) + ".");
         }
-        if (total.perMonth() == null) {
-            lines.add("A rate per month needs " + MonthlyRate.MIN_COUNTED.toHours() + " hours of totals.");
-        }
+        lines.add(projection(total.perMonth()));
         notes.estimated()
                 .forEach((quantity, clusters) ->
                         lines.add("From estimated values: " + quantity + " in " + names(clusters) + "."));
@@ -136,6 +135,14 @@ final class SavingsBreakdownFormatter {
                         lines.add("Stale, at least for a time, and counted at the last known value: " + quantity
                                 + " in " + names(clusters) + "."));
         return lines.stream().map(line -> DisplayFormatter.plain(line) + "\n").collect(Collectors.joining());
+    }
+
+    private static String projection(@Nullable MonthlyRate rate) {
+        if (rate == null) {
+            return "A rate per month needs a minute of totals.";
+        }
+        return "Per month: projected from " + DisplayFormatter.span(Duration.ofSeconds(rate.countedSeconds()))
+                + (rate.rough() ? ". That is a rough guess, because prices and carbon change over a day." : ".");
     }
 
     private static List<String> bestFixedRemarks(BestFixed best, UsageNotes notes) {

@@ -50,6 +50,12 @@ class SavingsReportFormatterTest {
     }
 
     @Test
+    void keepsEveryAmountInANarrowTerminal() {
+        String text = SavingsReportFormatter.text(savings(), true, 60);
+        assertThat(text).contains("0.2 EUR (4.9 %)", "40 g (16.0 %)", "118.6 EUR", "-1.521 kWh", "1.217 kg");
+    }
+
+    @Test
     void listsMoves() throws IOException {
         assertThat(SavingsReportFormatter.text(savings(), true))
                 .containsPattern("2026-05-04T06:00:21Z +ui +north +south +21.4 s +gain");
@@ -70,9 +76,12 @@ class SavingsReportFormatterTest {
               "notes": {"stale": {"carbon": ["north"]}}}]}
             """)), false);
         assertThat(text)
-                .doesNotContain("PER MONTH", "Best fixed cluster in hindsight")
+                .doesNotContain("Best fixed cluster in hindsight")
                 .contains(
-                        "A rate per month needs 23 hours",
+                        "PER MONTH",
+                        "87.6 kg",
+                        "at least -17.52 kg",
+                        "That is a rough guess",
                         "at least -2 g",
                         "last known value: carbon in north",
                         "at least in part: energy")

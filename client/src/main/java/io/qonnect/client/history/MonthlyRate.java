@@ -5,14 +5,23 @@ import io.qonnect.kb.history.SavingPart;
 import java.time.Duration;
 import java.util.Optional;
 
-/** The amounts of a period, scaled to a month of 730 hours. */
+/** The amounts of a period, scaled to a month of 730 hours.
+ *
+ * @param countedSeconds the time from which the rate is projected
+ * @param rough whether that time is too short to cover the course of prices and carbon over a day
+ */
 public record MonthlyRate(
         EstimatedConsumption used,
         EstimatedConsumption saved,
         EstimatedConsumption savedByGain,
-        EstimatedConsumption savedAgainstBestFixed) {
-    /** The shortest time that gives a rate. Prices and carbon follow the day, and a report on one day lacks its last minutes. */
-    public static final Duration MIN_COUNTED = Duration.ofHours(23);
+        EstimatedConsumption savedAgainstBestFixed,
+        long countedSeconds,
+        boolean rough) {
+
+    private static final Duration MIN_COUNTED = Duration.ofMinutes(1);
+
+    /** The time that counts as a whole day. A report on 24 hours lacks the last minutes, whose totals are not written yet. */
+    private static final Duration NEARLY_A_DAY = Duration.ofHours(23);
 
     private static final Duration MONTH = Duration.ofHours(730);
 
@@ -26,6 +35,8 @@ public record MonthlyRate(
                 line.used().times(factor),
                 line.saved().times(factor),
                 line.savedBy(SavingPart.gain).times(factor),
-                line.bestFixed().saved().times(factor)));
+                line.bestFixed().saved().times(factor),
+                counted.toSeconds(),
+                counted.compareTo(NEARLY_A_DAY) < 0));
     }
 }

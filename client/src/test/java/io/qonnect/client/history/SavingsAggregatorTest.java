@@ -86,15 +86,19 @@ class SavingsAggregatorTest {
     }
 
     @Test
-    void ratePerMonthNeedsNearlyADayAndLeavesOutGaps() {
-        total("shop/web", 22 * 3600, 22 * 3600, 22, 44);
+    void ratePerMonthNeedsAMinuteIsRoughUnderADayAndLeavesOutGaps() {
+        total("shop/web", 36, 36, 0.01, 0.02);
         assertThat(fold.savings().total().perMonth()).isNull();
 
-        total("shop/web", 100 * 3600, 3600, 1, 2);
-        assertThat(Objects.requireNonNull(fold.savings().total().perMonth())
-                        .saved()
-                        .grams())
-                .isCloseTo(730, within(1e-6));
+        total("shop/web", 3600, 3564, 0.99, 1.98);
+        assertThat(fold.savings().total().perMonth())
+                .extracting("countedSeconds", "rough")
+                .containsExactly(3600L, true);
+
+        total("shop/web", 100 * 3600, 22 * 3600, 22, 44);
+        MonthlyRate rate = Objects.requireNonNull(fold.savings().total().perMonth());
+        assertThat(rate.saved().grams()).isCloseTo(730, within(1e-6));
+        assertThat(rate.rough()).isFalse();
     }
 
     @Test
@@ -105,7 +109,7 @@ class SavingsAggregatorTest {
         Savings savings = fold.savings();
         assertThat(Objects.requireNonNull(savings.total().perMonth()).used().grams())
                 .isCloseTo(730, within(1e-6));
-        assertThat(savings.applications().get(0).perMonth()).as("brief").isNull();
+        assertThat(savings.applications().get(0).perMonth()).as("brief").hasFieldOrPropertyWithValue("rough", true);
     }
 
     /** The JSON is a record in its stored format, which later versions must still be able to read. */

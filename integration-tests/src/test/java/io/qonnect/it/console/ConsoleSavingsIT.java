@@ -50,7 +50,8 @@ class ConsoleSavingsIT {
                     "not elastic: north",
                     "<b>west for money",
                     "at least 40 g");
-            browser.awaitText("[aria-label='Per month']", "By moves for gain 45.6");
+            browser.awaitText(
+                    "[aria-label='Per month']", "Projected from", "By moves for gain 45.6", "at least 1.22 kg");
             browser.awaitText("main", "3 GB for 0.06 EUR", "which were stale: south");
             browser.assertAccessible();
             browser.width(375);
