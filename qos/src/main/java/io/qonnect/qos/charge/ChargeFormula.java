@@ -4,6 +4,7 @@ import io.qonnect.kb.cluster.Fact;
 import io.qonnect.kb.cluster.Metric;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.DoubleUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,9 +29,16 @@ public record ChargeFormula(
     /**
      * A meter whose value has not been split into idle power and power at work, so that it counts the component's own load against the cluster that runs the component.
      *
-     * @param leastShare the smallest share of the meter's value that may remain without the component
+     * @param load the requested share of the cluster's cores
+     * @param loadWithout the same without the component
+     * @param shareAt the smallest share of the meter's value that may remain at a lower load
      */
-    public record OwnLoad(Fact meter, double leastShare) {}
+    public record OwnLoad(Fact meter, double load, double loadWithout, DoubleUnaryOperator shareAt) {
+        /** Returns the smallest share of the meter's value that may remain without the component, and with no more load than the other cluster has if that meter is not split either. */
+        public double leastShare(@Nullable OwnLoad other) {
+            return shareAt.applyAsDouble(other == null ? loadWithout : Math.min(loadWithout, other.load));
+        }
+    }
 
     /** Returns the formula of a quantity that is not known, because {@code missing} is not. */
     static ChargeFormula unknown(String metric, Fact missing) {

@@ -17,8 +17,8 @@ import java.util.Optional;
 final class MeterSplitter {
     /** The largest share of a full node's power that is taken for work when the meter's own share is not known. */
     private static final double MAX_BORROWED_SHARE = 0.99;
-    /** The share of a full node's power that work may have in a server: the idle server draws a third. */
-    private static final double PLAUSIBLE_SHARE = 2.0 / 3;
+    /** The share of a full node's power that work may have in a server: the idle server draws a fifth. */
+    private static final double PLAUSIBLE_SHARE = 0.8;
 
     /** The {@link #uncertainty} up to which a cluster's share of work is used for others. If all are less certain, the most certain one is used. */
     private static final double CERTAIN_ENOUGH = 0.1;
@@ -99,9 +99,16 @@ final class MeterSplitter {
         double workShare = changing ? MAX_BORROWED_SHARE : PLAUSIBLE_SHARE;
         double load = busyCores / use.nodeCores();
         double without = Math.max(0, load - use.clusterShare());
-        double least = drawn(workShare, without) / drawn(workShare, load);
         return new ChargeFormula.OwnLoad(
-                meter, Math.min(1, least * drawn(countedShare, load) / drawn(countedShare, without)));
+                meter,
+                load,
+                without,
+                lower -> Math.min(
+                        1,
+                        drawn(workShare, lower)
+                                / drawn(workShare, load)
+                                * drawn(countedShare, load)
+                                / drawn(countedShare, lower)));
     }
 
     /** Returns the share of its full power that a node draws at a load from 0 to 1. */

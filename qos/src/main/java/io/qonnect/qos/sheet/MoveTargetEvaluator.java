@@ -174,8 +174,8 @@ final class MoveTargetEvaluator {
             return RelativeGainCalculator.advantage(offer.term(), current.term());
         }
         boolean higher = offer.model().higherIsBetter();
-        double offerValue = recent(offer.raw(), !higher, time, false);
-        double now = recent(current.raw(), higher, time, true);
+        double offerValue = recent(offer.raw(), !higher, time, null);
+        double now = recent(current.raw(), higher, time, offer.raw());
         if (Double.isNaN(offerValue) || Double.isNaN(now)) {
             return 0;
         }
@@ -193,9 +193,10 @@ final class MoveTargetEvaluator {
      *
      * @param highest true to use the maximum of each input, false to use the minimum
      * @param time a future time whose announced values replace the recent ones; null = now
-     * @param runsThere whether the component runs in the cluster. What it may add to a meter is then taken off, so that it never flees its own load
+     * @param target the value where the component would move; null = the component does not run in the cluster of {@code raw}. What its load and that of its neighbours may add to a meter is otherwise taken off, so that it never flees its own load
      */
-    static double recent(RawObjectiveValue raw, boolean highest, @Nullable Instant time, boolean runsThere) {
+    static double recent(
+            RawObjectiveValue raw, boolean highest, @Nullable Instant time, @Nullable RawObjectiveValue target) {
         RawObjectiveValue.LiveInputs readings = raw.live();
         return readings == null
                 ? raw.comparable()
@@ -210,7 +211,11 @@ final class MoveTargetEvaluator {
                             ? trend.valueAt(time, recent)
                             : recent;
                     ChargeFormula.OwnLoad own = readings.ownLoad();
-                    return runsThere && own != null && own.meter().equals(fact) ? value * own.leastShare() : value;
+                    if (target == null || own == null || !own.meter().equals(fact)) {
+                        return value;
+                    }
+                    RawObjectiveValue.LiveInputs there = target.live();
+                    return value * own.leastShare(there == null ? null : there.ownLoad());
                 });
     }
 }

@@ -65,8 +65,8 @@ final class SureGainCalculator {
 
     private static double differenceAt(ObjectiveScore offer, ObjectiveScore current, @Nullable Instant time) {
         boolean higher = offer.model().higherIsBetter();
-        double more = MoveTargetEvaluator.recent(offer.raw(), !higher, time, false)
-                - MoveTargetEvaluator.recent(current.raw(), higher, time, true);
+        double more = MoveTargetEvaluator.recent(offer.raw(), !higher, time, null)
+                - MoveTargetEvaluator.recent(current.raw(), higher, time, offer.raw());
         return higher ? more : -more;
     }
 
