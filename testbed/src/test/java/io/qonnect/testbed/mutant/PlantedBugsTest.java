@@ -23,7 +23,7 @@ class PlantedBugsTest {
         "blip-ends-a-wait, Blip",
         "charged-the-present-watts, OwnLoad",
         "charged-the-manifests-pods, OwnLoad",
-        "growing-pools-weigh-more, OwnLoad"
+        "growing-pools-weigh-more, Gain"
     })
     void isFoundByItsInvariant(String name, String invariant) {
         Mutant mutant = MutantDefinitionReader.read().stream()

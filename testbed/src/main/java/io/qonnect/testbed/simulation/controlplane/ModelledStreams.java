@@ -49,6 +49,7 @@ public final class ModelledStreams {
         this.output = output;
         state.assess.restoreInto((key, value) -> assess.restore(key, value, nanos()));
         state.score.restoreInto(score::restore);
+        execute(state.assess, assess.readings(List.of(), now()));
         readingOffset = assess.nextReading();
         offset = score.core().profileOffset() + 1;
         republishAt = now().plus(REPUBLISH_EVERY);

@@ -33,6 +33,10 @@ final class MeterExposure {
 
     void observe() {
         for (TrueCluster cluster : world.scenario().clusters()) {
+            if (world.second() == world.scenario().restartSecond() && !revealsParts(cluster)) {
+                // Assess stores what it has fitted, but not the values at a single load
+                clusters.remove(cluster.name());
+            }
             Loads loads = loadsOf(cluster);
             Hardware node = cluster.node();
             double load = (world.wattsPerNode(cluster) - node.idleWatts()) / node.coreWatts() / node.cores();
