@@ -53,7 +53,7 @@ import picocli.CommandLine.Parameters;
             "  qonnect get claims                      # also deleted ones that are kept",
             "  qonnect get clusters -o wide",
             "  qonnect get clusters -o name            # one kind/name per line, for scripts",
-            "  qonnect get sources                     # their last results, and the clusters that they reach",
+            "  qonnect get sources                     # results, and clusters reached",
             "  qonnect get leads --etcd http://etcd.example.org:2379"
         })
 public final class GetCommand extends BaseCommand {
