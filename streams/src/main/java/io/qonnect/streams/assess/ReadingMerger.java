@@ -22,7 +22,8 @@ import java.util.function.BinaryOperator;
  */
 final class ReadingMerger {
 
-    private record Match(ReadingSeries series, Fact fact) {}
+    /** The value of a series, and whether its source gave one at all. An impossible value was given, but is unknown. */
+    private record Match(ReadingSeries series, Fact fact, boolean given) {}
 
     private static final Comparator<Match> BEST_FIRST = Comparator.comparing((Match match) -> match.fact.state())
             .thenComparing(match -> -match.series.subject().specificity())
@@ -33,22 +34,28 @@ final class ReadingMerger {
     static ClusterProfile of(ClusterProfile profile, Collection<ReadingSeries> all, Instant now) {
         Map<String, Match> best = new TreeMap<>();
         all.stream().filter(series -> series.subject().matches(profile)).forEach(series -> {
-            Fact fact = FactConverter.ifPossible(series.metric(), series.fact(now));
-            best.merge(slot(series.metric(), fact), new Match(series, fact), BinaryOperator.minBy(BEST_FIRST));
+            Fact said = series.fact(now);
+            Fact fact = FactConverter.ifPossible(series.metric(), said);
+            best.merge(
+                    slot(series.metric(), fact),
+                    new Match(series, fact, said.value() != null),
+                    BinaryOperator.minBy(BEST_FIRST));
         });
         Map<String, Fact> facts = new TreeMap<>();
         profile.facts()
                 .forEach((metric, fact) -> facts.put(
                         slot(metric, fact),
                         FactConverter.ifPossible(metric, fact).withOverriddenReading(null)));
-        best.forEach((metric, match) -> facts.merge(metric, match.fact, ReadingMerger::winner));
+        best.forEach((metric, match) ->
+                facts.merge(metric, match.fact, (own, reading) -> winner(own, reading, match.given)));
         nameFirstRate(facts);
         FactConverter.convert(facts);
         return profile.withFacts(facts);
     }
 
-    private static Fact winner(Fact own, Fact reading) {
-        if (!own.source().equals(FactConverter.DECLARED) && reading.value() != null) {
+    /** Returns the value that counts. A broken meter hides a label too, because the label would be compared with the other clusters' meters. */
+    private static Fact winner(Fact own, Fact reading, boolean given) {
+        if (!own.source().equals(FactConverter.DECLARED) && given) {
             return reading;
         }
         return own.withOverriddenReading(new Fact(

@@ -141,6 +141,18 @@ class ChargeTest {
     }
 
     @Test
+    void meterAtZeroDoesNotHandOverToALabel() {
+        world.cluster("a", "carbon.intensity: 40 g/kWh");
+        world.labelledCluster("b", "carbon.intensity: 900 g/kWh", "0.002");
+        run(
+                "algorithm: Proportional, weights: {carbon: 1}",
+                "{cluster: a, metric: power.node, value: 100 W, source: plug}",
+                "{cluster: b, metric: power.node, value: 0 W, source: plug}");
+        assertThat(world.ranking()).containsExactly("a", "b");
+        assertThat(world.fact("b", "power.node").state()).isEqualTo(FactState.Unknown);
+    }
+
+    @Test
     void anyNumberOfCurrenciesMeet() {
         world.cluster("a", "cost.node: 0.4 USD/h, power.node: 400 W, energy.price: 0.2 GBP/kWh");
         world.cluster("b", "cost.node: 4 SEK/h");

@@ -17,6 +17,7 @@ import io.qonnect.kb.placement.Placement;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.record.UnreadableRecordException;
 import io.qonnect.kb.report.Heartbeat;
+import io.qonnect.kb.report.NodeReading;
 import io.qonnect.kb.report.NodeReport;
 import io.qonnect.kb.report.Report;
 import io.qonnect.kb.score.CandidateCluster;
@@ -63,6 +64,7 @@ final class SignalFixture {
     private final Map<String, byte[]> scoreState = new TreeMap<>();
     private final ReadingValidator gate = new ReadingValidator();
     private final List<ReadingValidator.CheckedReading> unread = new ArrayList<>();
+    private final Map<String, Map<String, NodeReading>> nodeReadings = new TreeMap<>();
     private final Map<String, Long> nodeCores = new TreeMap<>();
     private final Map<String, String> labels = new TreeMap<>();
     private ScoreTask score = new ScoreTask();
@@ -97,7 +99,7 @@ final class SignalFixture {
                 new Resources(cores * 1000, cores << 32, 1L << 36, 100),
                 new Resources(Math.round(requestedCores * 1000), 0, 0, 0),
                 Map.of(),
-                Map.of());
+                nodeReadings.getOrDefault(name, Map.of()));
         for (Report report : List.of(
                 Report.of("agent", ++offset, new Heartbeat(1000, true, false)), Report.of("agent", ++offset, node))) {
             assessed(assess.report(
@@ -315,5 +317,11 @@ final class SignalFixture {
                         Report.NODE_KEY + node.name(),
                         Json.bytes(Report.of("agent", ++offset, node))),
                 0));
+    }
+
+    /** Registers a cluster with one node of 4 cores, whose label states its power in kWh per hour. */
+    void labelledCluster(String name, String facts, String power) {
+        nodeReadings.put(name, Map.of("power.node", new NodeReading(power, "kWh/h", now, "label")));
+        cluster(name, facts);
     }
 }

@@ -37,9 +37,7 @@ import picocli.CommandLine.Option;
             "",
             "Examples:",
             "  qonnect backtest -f prices.csv --metric energy.price --unit EUR/MWh",
-            "  qonnect backtest -f de.csv -f fr.csv --metric carbon --unit g/kWh --cores 16",
-            "  qonnect backtest -f spot.csv --metric cost.node --unit USD/h \\",
-            "    --cores 16 --node-cores 4 --traffic 50kB/s"
+            "  qonnect backtest -f de.csv -f fr.csv --metric carbon --unit g/kWh --cores 16"
         })
 public final class BacktestCommand extends BaseCommand {
 
