@@ -28,9 +28,9 @@ public record SourceStatus(
         @Nullable String problem) {
     /** The states of a source, from best to worst. */
     public enum State {
-        /** All its values are valid. */
+        /** All values of the source are valid. */
         Working,
-        /** Its values are valid, but reach no cluster or component. */
+        /** The source's values are valid, but reach no cluster or component. */
         Unmatched,
         /** A value has ended, and the source has not said why. */
         Silent,

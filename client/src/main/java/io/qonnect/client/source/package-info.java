@@ -1,4 +1,4 @@
-/** What the sources of readings last published, and which clusters that reaches. */
+/** The last result of each source of readings, and the clusters that the source reaches. */
 @NullMarked
 package io.qonnect.client.source;
 

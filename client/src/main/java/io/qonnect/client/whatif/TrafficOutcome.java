@@ -12,7 +12,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What the traffic of one connection costs per hour without a hypothetical change, and with it. */
+/** The hourly cost of one connection's traffic without a hypothetical change, and with it. */
 record TrafficOutcome(TrafficCharge before, TrafficCharge after) {
     EstimatedConsumption moneyBefore() {
         return money(before);

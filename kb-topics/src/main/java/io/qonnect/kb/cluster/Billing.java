@@ -6,7 +6,7 @@ public enum Billing {
     Rented,
     /** The owner pays for electricity, and the nodes need no price. */
     Owned,
-    /** Nothing says which: the price of electricity is added to the node price. */
+    /** The billing is not declared, so the price of electricity is added to the node price. */
     Unstated;
 
     public static final String LABEL = "qonnect.io/billing";

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What a carbon intensity counts. The same grid has a different figure for each kind. */
+/** The emissions that a carbon intensity counts. The same grid has a different figure for each kind. */
 public enum CarbonKind {
     /** The grid's average, including the fuel supply and the building of its power plants. */
     LifeCycle("life-cycle"),

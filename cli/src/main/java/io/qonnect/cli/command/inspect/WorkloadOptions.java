@@ -16,7 +16,7 @@ import picocli.CommandLine.Option;
 
 /** The flags of {@code backtest} that describe a workload, so that the answer is in money or kilograms per year. */
 final class WorkloadOptions {
-    /** What clouds commonly charge for a GB between two regions, in each of {@link #CURRENCIES_OF_DEFAULT}. */
+    /** The usual price of a GB between two cloud regions, in each of {@link #CURRENCIES_OF_DEFAULT}. */
     private static final double DEFAULT_EGRESS_PRICE = 0.02;
 
     private static final Set<String> CURRENCIES_OF_DEFAULT = Set.of("USD", "EUR", "GBP", "CHF");

@@ -1,4 +1,4 @@
-/** What the pods of a component need of nodes, and on which node pools they can run. */
+/** The requirements of a component's pods for nodes, and the node pools that meet them. */
 @NullMarked
 package io.qonnect.kb.application.nodes;
 
