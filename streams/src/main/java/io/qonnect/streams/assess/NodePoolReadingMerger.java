@@ -84,7 +84,9 @@ final class NodePoolReadingMerger {
             Fact own = readings.get(metric);
             if (own != null) {
                 facts.merge(metric, own, (label, reading) -> reading.value() == null ? label : reading);
-            } else if (ofAll.isReading() && ofAll.value() != null) {
+            } else if (ofAll.isReading()) {
+                // a reading that is unknown here has hidden the labels of the cluster, as a broken meter does
+
                 if (!readByPool.contains(metric)) {
                     facts.remove(metric);
                 } else if (pool.gpus() == 0 || !metric.equals(Metric.COST.id())) {

@@ -304,4 +304,19 @@ class CloudEstimatesTest {
                 .total()
                 .now();
     }
+
+    @Test
+    void meterAtZeroLeavesTheMarkedEstimate() {
+        PooledCluster cluster = cluster(m5());
+        double estimated = watts(cluster, POD);
+
+        cluster.read("metric: power.node, value: 0 W");
+
+        assertThat(watts(cluster, POD)).isEqualTo(estimated);
+        assertThat(new ChargeCalculator(List.of(cluster.profile()))
+                        .watts(POD, cluster.profile())
+                        .isEstimated())
+                .isTrue();
+        assertThat(cluster.profile().fact(Metric.POWER).problem()).contains("0 W");
+    }
 }

@@ -17,6 +17,7 @@ import io.qonnect.kb.cluster.NodePool;
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.record.UnreadableRecordException;
+import io.qonnect.kb.report.NodeReading;
 import io.qonnect.kb.report.NodeReport;
 import io.qonnect.qos.charge.ChargeCalculator;
 import io.qonnect.qos.charge.Demand;
@@ -356,5 +357,21 @@ class NodePoolPricesTest {
 
     private static Fact estimate(double value, String unit) {
         return new Fact(value, unit, FactState.Fresh, Fact.ESTIMATE, null, null);
+    }
+
+    @Test
+    void meterAtZeroDoesNotHandOverToTheLabelOfAPool() {
+        cluster.with(withPowerLabel(node("a"), "0.002"), tainted(withPowerLabel(node("b"), "0.009"), "ml"));
+        assertThat(PLAIN.viewOf(cluster.profile()).fact(Metric.POWER).value()).isEqualTo(2);
+
+        cluster.read("metric: power.node, value: 0 W");
+
+        Fact power = PLAIN.viewOf(cluster.profile()).fact(Metric.POWER);
+        assertThat(power.value()).isNull();
+        assertThat(power.problem()).contains("0 W");
+    }
+
+    private static NodeReport withPowerLabel(NodeReport node, String kilowatts) {
+        return node.withReadings(Map.of("power.node", new NodeReading(kilowatts, "kWh/h", Instant.EPOCH, "label")));
     }
 }
