@@ -33,6 +33,7 @@ public final class TenantCheck {
     public static List<Problem> problems(Tenant tenant, ApplicationSpec spec, QuotaUsage others, QuotaUsage before) {
         TenantCheck check = new TenantCheck(tenant);
         spec.components().forEach(check::checkComponent);
+        TenantObjectCheck.violations(tenant, spec).forEach(violation -> check.problems.add(violation.problem()));
         check.checkQuota(others.plus(QuotaUsage.of(spec)), others.plus(before));
         return check.problems.stream()
                 .distinct()
@@ -61,7 +62,6 @@ public final class TenantCheck {
             requireRequest(path, "CPU", tenant.quota().cpuMillis(), request.cpuMillis());
             requireRequest(path, "memory", tenant.quota().memoryBytes(), request.memoryBytes());
         }
-        component.manifests().forEach(manifest -> problems.addAll(TrafficDiversionCheck.problems(tenant, manifest)));
     }
 
     private void requireRequest(String path, String what, @Nullable Long limit, long requested) {
