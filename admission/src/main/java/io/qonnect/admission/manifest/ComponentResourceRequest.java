@@ -2,6 +2,7 @@ package io.qonnect.admission.manifest;
 
 import io.qonnect.kb.application.manifest.ManifestKind;
 import io.qonnect.kb.cluster.Resources;
+import io.qonnect.kb.demand.PodRequestCalculator;
 import io.qonnect.kb.reader.LocatedValue;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,7 @@
 package io.qonnect.admission.manifest;
 
 import io.qonnect.kb.application.ClusterAffinity;
+import io.qonnect.kb.demand.PodRequestCalculator;
 import io.qonnect.kb.reader.ErrorCodes;
 import io.qonnect.kb.reader.LocatedValue;
 import io.qonnect.kb.reader.ValueChecks;

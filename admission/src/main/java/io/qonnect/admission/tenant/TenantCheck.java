@@ -2,7 +2,9 @@ package io.qonnect.admission.tenant;
 
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSpec;
-import io.qonnect.kb.cluster.Resources;
+import io.qonnect.kb.demand.ApplicationDemand;
+import io.qonnect.kb.demand.Demand;
+import io.qonnect.kb.demand.ObjectDemand;
 import io.qonnect.kb.reader.ErrorCodes;
 import io.qonnect.kb.reader.Problem;
 import io.qonnect.kb.reader.ProblemCollector;
@@ -32,7 +34,8 @@ public final class TenantCheck {
      */
     public static List<Problem> problems(Tenant tenant, ApplicationSpec spec, QuotaUsage others, QuotaUsage before) {
         TenantCheck check = new TenantCheck(tenant);
-        spec.components().forEach(check::checkComponent);
+        ApplicationDemand demand = ApplicationDemand.of(spec);
+        spec.components().forEach(component -> check.checkComponent(component, demand));
         TenantObjectCheck.violations(tenant, spec).forEach(violation -> check.problems.add(violation.problem()));
         check.checkQuota(others.plus(QuotaUsage.of(spec)), others.plus(before));
         return check.problems.stream()
@@ -41,7 +44,7 @@ public final class TenantCheck {
                 .toList();
     }
 
-    private void checkComponent(ComponentSpec component) {
+    private void checkComponent(ComponentSpec component, ApplicationDemand demand) {
         String path = "component " + component.name();
         if (!tenant.clusters().isEmpty()
                 && new ClusterLimit(tenant.clusters())
@@ -57,7 +60,9 @@ public final class TenantCheck {
                     "the tenant " + tenant.namespace() + " may use only " + String.join(", ", tenant.clusters()),
                     "Name one of those, or none"));
         }
-        Resources request = component.request().plus(QuotaUsage.daemonSetRequest(component));
+        Demand request = demand.objectsOf(component.name()).stream()
+                .map(ObjectDemand::pod)
+                .reduce(Demand.NONE, Demand::plus);
         if (request.pods() > 0) {
             requireRequest(path, "CPU", tenant.quota().cpuMillis(), request.cpuMillis());
             requireRequest(path, "memory", tenant.quota().memoryBytes(), request.memoryBytes());

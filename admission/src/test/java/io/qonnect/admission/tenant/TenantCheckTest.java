@@ -158,7 +158,7 @@ class TenantCheckTest {
         String nextComponent = "]}, {name: scaler, manifests: [";
         String manifests = WEB.formatted("cpu: 100m") + nextComponent + scaledObject("a", "web", 10);
 
-        assertThat(usage(manifests)).isEqualTo(new QuotaUsage(2, 1000, 0));
+        assertThat(usage(manifests)).isEqualTo(new QuotaUsage(2, 1000, 0, 0));
     }
 
     @Test
@@ -202,7 +202,7 @@ class TenantCheckTest {
     void letsATenantAboveItsQuotaRequestNoMoreThanItDoes() {
         ApplicationSpec spec =
                 application("", WEB.formatted("cpu: 100m, memory: 1Mi")).spec();
-        QuotaUsage others = new QuotaUsage(2, 0, 0);
+        QuotaUsage others = new QuotaUsage(2, 0, 0, 0);
 
         assertThat(TenantCheck.problems(SHOP, spec, others, QuotaUsage.NONE))
                 .singleElement()

@@ -1,8 +1,7 @@
-package io.qonnect.admission.manifest;
+package io.qonnect.kb.demand;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.qonnect.admission.camel.CamelTraitReader;
-import io.qonnect.kb.application.manifest.ManifestKind;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.quantity.KubernetesQuantityParser;
 import io.qonnect.kb.quantity.ParsedQuantity;
@@ -11,6 +10,7 @@ import io.qonnect.kb.reader.ErrorCodes;
 import io.qonnect.kb.reader.LocatedValue;
 import io.qonnect.kb.reader.ProblemCollector;
 import io.qonnect.kb.reader.ValueChecks;
+import io.qonnect.kb.record.Json;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -38,17 +38,22 @@ public final class PodRequestCalculator {
         this.checks = checks;
     }
 
-    /** Returns the request of one pod of an object that has already been checked; zero if it describes no pod. */
-    public static Resources ofAccepted(ManifestKind kind, JsonNode manifest) {
-        PodRequestCalculator calculator = new PodRequestCalculator(new ValueChecks(new ProblemCollector()));
-        LocatedValue object = LocatedValue.withoutPosition(manifest);
-        if (kind.isIntegration()) {
-            return calculator.ofTrait(CamelTraitReader.container(object));
-        }
-        return kind.template(object)
-                .flatMap(template -> template.field("spec"))
-                .map(calculator::of)
-                .orElse(Resources.ZERO);
+    /** Returns the request of a pod whose spec has already been checked. */
+    static Resources ofAccepted(JsonNode pod) {
+        return unchecked().of(LocatedValue.withoutPosition(pod));
+    }
+
+    /** Returns the request of a Camel K container, from a trait as {@link io.qonnect.kb.camel.CamelTraitEditor#of} returns it. */
+    static Resources ofAcceptedTrait(JsonNode trait) {
+        ObjectNode properties = Json.mapper().createObjectNode();
+        trait.properties()
+                .forEach(
+                        property -> properties.set(property.getKey().replaceFirst("Cpu$", "CPU"), property.getValue()));
+        return unchecked().ofTrait(Optional.of(LocatedValue.withoutPosition(properties)));
+    }
+
+    private static PodRequestCalculator unchecked() {
+        return new PodRequestCalculator(new ValueChecks(new ProblemCollector()));
     }
 
     /** The request of a pod with this spec. */
@@ -134,10 +139,9 @@ public final class PodRequestCalculator {
 
     private Resources amounts(LocatedValue map) {
         for (LocatedValue amount : map.fields()) {
-            if (checks.problems().isFull()) {
-                return Resources.ZERO;
+            if (!checks.problems().isFull()) {
+                checkOther(amount);
             }
-            checkOther(amount);
         }
         return new Resources(
                 map.field("cpu").map(at -> amount(at, true)).orElse(0L),
@@ -147,7 +151,7 @@ public final class PodRequestCalculator {
     }
 
     /** Whether a text is a valid resource name. */
-    static boolean isResource(String name) {
+    public static boolean isResource(String name) {
         return OWN.contains(name) || name.contains("/") || name.startsWith("hugepages-");
     }
 
@@ -192,7 +196,8 @@ public final class PodRequestCalculator {
                 0);
     }
 
-    static Resources sum(Resources a, Resources b) {
+    /** Adds two requests, up to the largest amount that a pod may request. */
+    public static Resources sum(Resources a, Resources b) {
         Resources sum = a.plus(b);
         return new Resources(
                 Math.min(MAX_AMOUNT, sum.cpuMillis()),

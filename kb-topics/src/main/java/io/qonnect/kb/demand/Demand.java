@@ -1,0 +1,51 @@
+package io.qonnect.kb.demand;
+
+import java.util.Collection;
+
+/**
+ * An amount of what a quota limits. Sums and products stop at {@link Long#MAX_VALUE}, so that a huge request cannot
+ * overflow to a small one.
+ *
+ * @param cpuMillis requested CPU in thousandths of a core
+ * @param storageBytes the size of the persistent volume claims
+ * @param claims the number of persistent volume claims
+ */
+public record Demand(long pods, long cpuMillis, long memoryBytes, long storageBytes, long claims) {
+    public static final Demand NONE = new Demand(0, 0, 0, 0, 0);
+
+    /** Returns the most that these objects ask for together. */
+    public static Demand of(Collection<ObjectDemand> objects) {
+        return objects.stream().map(ObjectDemand::total).reduce(NONE, Demand::plus);
+    }
+
+    /** Returns the demand of one claim. */
+    static Demand ofClaim(long bytes) {
+        return new Demand(0, 0, 0, bytes, 1);
+    }
+
+    public Demand plus(Demand other) {
+        return new Demand(
+                sum(pods, other.pods),
+                sum(cpuMillis, other.cpuMillis),
+                sum(memoryBytes, other.memoryBytes),
+                sum(storageBytes, other.storageBytes),
+                sum(claims, other.claims));
+    }
+
+    public Demand times(long count) {
+        return new Demand(
+                product(pods, count),
+                product(cpuMillis, count),
+                product(memoryBytes, count),
+                product(storageBytes, count),
+                product(claims, count));
+    }
+
+    private static long sum(long one, long other) {
+        return one > Long.MAX_VALUE - other ? Long.MAX_VALUE : one + other;
+    }
+
+    static long product(long amount, long count) {
+        return count > 0 && amount > Long.MAX_VALUE / count ? Long.MAX_VALUE : amount * count;
+    }
+}
