@@ -12,12 +12,16 @@ import io.qonnect.kb.reader.ProblemCollector;
 import io.qonnect.kb.reader.ReadResult;
 import io.qonnect.kb.reader.ValueChecks;
 import io.qonnect.kb.record.Json;
+import io.qonnect.kb.tenant.Allowance;
 import io.qonnect.kb.tenant.Tenant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Reads and writes the record of the topic {@code specs} that sets the limits of a namespace. Limits share the topic
@@ -29,6 +33,10 @@ public final class TenantDocumentCodec {
     private static final int MAX_NAME_LENGTH = 253;
     private static final Pattern HOST = Pattern.compile("(\\*\\.)?" + LABEL + "(\\." + LABEL + ")*");
     private static final Pattern CUSTOM_KIND = Pattern.compile("[A-Z][A-Za-z0-9]*(\\." + LABEL + ")+");
+
+    private static final Pattern ALLOWED_NAME = Pattern.compile("\\*|[!-~&&[^*,]]+\\*?");
+    private static final Pattern PERCENT = Pattern.compile("([0-9]{1,4})%");
+    private static final int MAX_ROLLOUT_PERCENT = 1000;
 
     private final ValueChecks checks = new ValueChecks(new ProblemCollector());
 
@@ -66,6 +74,17 @@ public final class TenantDocumentCodec {
         Optional.ofNullable(tenant.quota().cpuMillis()).ifPresent(millis -> quota.put("cpu", QuotaUsage.cpu(millis)));
         Optional.ofNullable(tenant.quota().memoryBytes())
                 .ifPresent(bytes -> quota.put("memory", QuotaUsage.memory(bytes)));
+        // fields that are not used are left out, because earlier releases refuse a document with unknown fields
+        Optional.ofNullable(tenant.quota().storageBytes())
+                .ifPresent(bytes -> quota.put("storage", QuotaUsage.memory(bytes)));
+        if (tenant.quota().enforced()) {
+            quota.put("enforce", true);
+        }
+        Optional.ofNullable(tenant.quota().rolloutPercent())
+                .ifPresent(percent -> quota.put("rolloutRoom", percent + "%"));
+        tenant.allow()
+                .forEach((field, names) ->
+                        names.forEach(spec.withObjectProperty("allow").putArray(field)::add));
         return document;
     }
 
@@ -94,9 +113,10 @@ public final class TenantDocumentCodec {
         Optional<String> name = checks.required(root, "metadata", "Write metadata: {name: NAMESPACE}")
                 .filter(checks::isObject)
                 .flatMap(metadata -> checks.required(metadata, "name", "Name the namespace"))
-                .flatMap(checks::dnsLabel);
+                .flatMap(at ->
+                        at.value().asText().equals(Tenant.DEFAULT) ? Optional.of(Tenant.DEFAULT) : checks.dnsLabel(at));
         Optional<LocatedValue> spec = root.field("spec").filter(checks::isObject);
-        spec.ifPresent(at -> checks.fields(at, List.of("clusters", "hosts", "kinds", "quota"), List.of()));
+        spec.ifPresent(at -> checks.fields(at, List.of("clusters", "hosts", "kinds", "quota", "allow"), List.of()));
         List<String> clusters = list(spec, "clusters", checks::dnsLabel);
         List<String> hosts = list(spec, "hosts", at -> matching(at, HOST, "shop.example.org or *.shop.example.org"));
         List<String> kinds = list(spec, "kinds", at -> matching(at, CUSTOM_KIND, "Cluster.postgresql.cnpg.io"));
@@ -104,7 +124,24 @@ public final class TenantDocumentCodec {
                 .filter(checks::isObject)
                 .map(this::quota)
                 .orElse(Tenant.Quota.NONE);
-        return name.map(namespace -> new Tenant(namespace, generation, deleted, clusters, hosts, kinds, quota));
+        Map<String, List<String>> allow =
+                allowances(spec.flatMap(at -> at.field("allow")).filter(checks::isObject));
+        return name.map(namespace ->
+                new Tenant(namespace, generation, deleted, clusters, hosts, kinds, quota, allow, null, false));
+    }
+
+    private Map<String, List<String>> allowances(Optional<LocatedValue> allow) {
+        allow.ifPresent(at -> checks.fields(at, Allowance.fields(), List.of()));
+        return Allowance.fields().stream()
+                .collect(Collectors.toMap(
+                        field -> field,
+                        field -> list(
+                                allow,
+                                field,
+                                at -> matching(
+                                        at,
+                                        ALLOWED_NAME,
+                                        "high, or high-* for all that start with high-, or * for all"))));
     }
 
     private List<String> list(
@@ -127,7 +164,7 @@ public final class TenantDocumentCodec {
     }
 
     private Tenant.Quota quota(LocatedValue at) {
-        checks.fields(at, List.of("components", "cpu", "memory"), List.of());
+        checks.fields(at, List.of("components", "cpu", "memory", "storage", "enforce", "rolloutRoom"), List.of());
         return new Tenant.Quota(
                 at.field("components")
                         .map(count -> checks.wholeNumber(count, 0, 1_000_000).orElse(0))
@@ -137,7 +174,29 @@ public final class TenantDocumentCodec {
                         .orElse(null),
                 at.field("memory")
                         .flatMap(memory -> amount(memory, KubernetesQuantityParser::units))
-                        .orElse(null));
+                        .orElse(null),
+                at.field("storage")
+                        .flatMap(storage -> amount(storage, KubernetesQuantityParser::units))
+                        .orElse(null),
+                at.field("enforce").map(this::isTrue).orElse(false),
+                at.field("rolloutRoom").flatMap(this::percent).orElse(null));
+    }
+
+    private boolean isTrue(LocatedValue at) {
+        if (!at.value().isBoolean()) {
+            checks.add(at.wrong(ErrorCodes.TYPE, "it must be true or false", ""));
+        }
+        return at.value().booleanValue();
+    }
+
+    private Optional<Integer> percent(LocatedValue at) {
+        Matcher written = PERCENT.matcher(at.value().asText());
+        if (written.matches() && Integer.parseInt(written.group(1)) <= MAX_ROLLOUT_PERCENT) {
+            return Optional.of(Integer.parseInt(written.group(1)));
+        }
+        checks.add(at.wrong(
+                ErrorCodes.VALUE, "it must be a percentage from 0% to " + MAX_ROLLOUT_PERCENT + "%, such as 25%", ""));
+        return Optional.empty();
     }
 
     private Optional<Long> amount(LocatedValue at, Function<String, ParsedQuantity<Long>> parser) {

@@ -15,11 +15,11 @@ import io.qonnect.kb.reader.ReadResult;
 import io.qonnect.kb.record.ChangeHeaders;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.tenant.Tenant;
+import io.qonnect.kb.tenant.TenantResolver;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -92,7 +92,7 @@ public record RestorePlan(
                         ChangeRequest.publishing(read.orElseThrow(), headers),
                         NamespaceState.of(known.values().stream()
                                 .filter(wish -> wish.application().namespace().equals(namespace))),
-                        Optional.ofNullable(tenants.get(namespace)).filter(tenant -> !tenant.deleted()),
+                        TenantResolver.of(tenants, namespace),
                         Long.MAX_VALUE,
                         null)
                 .problems()

@@ -4,6 +4,7 @@ import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.ApplicationSpecHasher;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.tenant.Tenant;
+import io.qonnect.kb.tenant.TenantResolver;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -13,7 +14,7 @@ public final class TenantLimitPredictor {
 
     /** Returns the limits of a namespace; empty = it has none. */
     public static Optional<Tenant> tenant(FederationView view, String namespace) {
-        return Optional.ofNullable(view.tenants().get(namespace)).filter(tenant -> !tenant.deleted());
+        return TenantResolver.of(view.tenants(), namespace);
     }
 
     /**

@@ -15,7 +15,7 @@ import io.qonnect.kb.reader.Problem;
 import io.qonnect.kb.reader.SafeText;
 import io.qonnect.kb.record.AuthorNameSanitizer;
 import io.qonnect.kb.record.DeadLetter;
-import io.qonnect.kb.tenant.Tenant;
+import io.qonnect.kb.tenant.TenantResolver;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -163,8 +163,7 @@ record PublicationState(
      * {@code specs} topic. A refused spec is then worth sending again, for example because quota was freed.
      */
     private static boolean hasChangedSince(FederationView view, String namespace, long offset) {
-        Tenant tenant = view.tenants().get(namespace);
-        return (tenant != null && tenant.generation() > offset)
+        return TenantResolver.lastChange(view.tenants(), namespace) > offset
                 || TenantLimitPredictor.wishesOf(view, namespace).anyMatch(wish -> wish.generation() > offset);
     }
 

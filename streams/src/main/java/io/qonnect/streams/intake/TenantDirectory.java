@@ -4,6 +4,7 @@ import io.qonnect.kb.event.Event.Severity;
 import io.qonnect.kb.event.EventReasons;
 import io.qonnect.kb.record.AuthorNameSanitizer;
 import io.qonnect.kb.tenant.Tenant;
+import io.qonnect.kb.tenant.TenantResolver;
 import io.qonnect.streams.core.StreamEffect;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,7 +44,7 @@ final class TenantDirectory {
 
     /** Returns the limits of a namespace; empty = it has none. */
     Optional<Tenant> of(String namespace) {
-        return Optional.ofNullable(tenants.get(namespace)).filter(tenant -> !tenant.deleted());
+        return TenantResolver.of(tenants, namespace);
     }
 
     /**
@@ -51,8 +52,7 @@ final class TenantDirectory {
      * record at that offset has been processed before.
      */
     boolean isSetSince(String namespace, long offset) {
-        Tenant tenant = tenants.get(namespace);
-        return tenant != null && tenant.generation() >= offset;
+        return TenantResolver.lastChange(tenants, namespace) >= offset;
     }
 
     /** Returns the offset in the topic {@code specs} of the newest accepted tenant; -1 = there is none. */
@@ -61,7 +61,7 @@ final class TenantDirectory {
     }
 
     List<StreamEffect> accept(Tenant tenant, @Nullable String author) {
-        if (isSetSince(tenant.namespace(), tenant.generation())) {
+        if (TenantResolver.generation(tenants, tenant.namespace()) >= tenant.generation()) {
             return List.of(); // the record is being reprocessed after a restart, and was already handled
         }
         List<StreamEffect> effects = new ArrayList<>(

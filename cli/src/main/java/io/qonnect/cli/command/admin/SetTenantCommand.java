@@ -5,8 +5,12 @@ import io.qonnect.admission.tenant.TenantDocumentCodec;
 import io.qonnect.cli.command.base.BaseCommand;
 import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.console.ExitCode;
+import io.qonnect.client.RequestFailed;
 import io.qonnect.client.view.TenantLimitPredictor;
+import io.qonnect.kb.reader.SafeText;
+import io.qonnect.kb.tenant.Allowance;
 import io.qonnect.kb.tenant.Tenant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +25,10 @@ import picocli.CommandLine.Parameters;
                 "Limits what the applications of a namespace may use. Limits that are not named stay; an empty value removes one.",
         footer = {"", "Example:", "  qonnect set tenant shop --clusters fog-cost,edge-cost --cpu 8"})
 public final class SetTenantCommand extends BaseCommand {
-    @Parameters(index = "0", paramLabel = "NAMESPACE", description = "The namespace.")
+    @Parameters(
+            index = "0",
+            paramLabel = "NAMESPACE",
+            description = "The namespace, or " + Tenant.DEFAULT + " for every namespace without a tenant.")
     String namespace = "";
 
     @Option(
@@ -63,6 +70,34 @@ public final class SetTenantCommand extends BaseCommand {
     @Nullable
     String memory;
 
+    @Option(
+            names = "--storage",
+            paramLabel = "QUANTITY",
+            description = "The most storage that its claims request, such as 100Gi.")
+    @Nullable
+    String storage;
+
+    @Option(
+            names = "--enforce",
+            paramLabel = "true|false",
+            description = "Whether the clusters also enforce the quota where pods start. Default: false.")
+    @Nullable
+    String enforce;
+
+    @Option(
+            names = "--rollout-room",
+            paramLabel = "PERCENT",
+            description = "The room for roll-outs that an enforced quota leaves, such as 25%%.")
+    @Nullable
+    String rolloutRoom;
+
+    @Option(
+            names = "--allow",
+            paramLabel = "LIST=NAMES",
+            description =
+                    "Further names that it may use, such as priorityClasses=high,batch. Replaces the tenant's names in that list. Repeatable.")
+    List<String> allow = new ArrayList<>();
+
     @Mixin
     ConnectionOptions connection = new ConnectionOptions();
 
@@ -79,6 +114,18 @@ public final class SetTenantCommand extends BaseCommand {
         setAmount(quota, "components", components);
         setAmount(quota, "cpu", cpu);
         setAmount(quota, "memory", memory);
+        setAmount(quota, "storage", storage);
+        setAmount(quota, "enforce", enforce);
+        setAmount(quota, "rolloutRoom", rolloutRoom);
+        for (String option : allow) {
+            String[] listAndNames = option.split("=", 2);
+            if (listAndNames.length < 2) {
+                throw RequestFailed.refused("--allow " + SafeText.quoted(option)
+                        + " names no list. Write LIST=NAMES, such as priorityClasses=high,batch. The lists are "
+                        + String.join(", ", Allowance.fields()) + ".");
+            }
+            setList(limits.withObjectProperty("allow"), listAndNames[0].strip(), listAndNames[1]);
+        }
         new TenantPublisher(connection, console()).set(namespace, document);
         console().suggestNext("get tenants");
         return ExitCode.OK;
@@ -101,6 +148,8 @@ public final class SetTenantCommand extends BaseCommand {
             quota.remove(field);
         } else if (optionValue.matches("[0-9]{1,18}")) {
             quota.put(field, Long.parseLong(optionValue));
+        } else if (optionValue.matches("true|false")) {
+            quota.put(field, Boolean.parseBoolean(optionValue));
         } else {
             quota.put(field, optionValue);
         }

@@ -9,12 +9,12 @@ import io.qonnect.client.RequestFailed;
 import io.qonnect.client.kafka.RecordSender;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.OperationProgress;
-import io.qonnect.client.view.TenantLimitPredictor;
 import io.qonnect.kb.reader.ReadResult;
 import io.qonnect.kb.reader.SafeText;
 import io.qonnect.kb.reader.StrictDocumentParser;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.tenant.Tenant;
+import io.qonnect.kb.tenant.TenantResolver;
 import io.qonnect.kb.topic.Topics;
 import java.time.Duration;
 import java.util.List;
@@ -40,7 +40,7 @@ public record TenantPublisher(ConnectionOptions connection, Console console) {
     public void delete(List<String> namespaces) {
         FederationView view = connection.view(ConnectionOptions.ViewTopic.Applications);
         for (String namespace : namespaces) {
-            if (TenantLimitPredictor.tenant(view, namespace).isEmpty()) {
+            if (TenantResolver.declared(view.tenants(), namespace).isEmpty()) {
                 throw RequestFailed.notAccepted("There is no tenant " + SafeText.quoted(namespace) + ".");
             }
         }
