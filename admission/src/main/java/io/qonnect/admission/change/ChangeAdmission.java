@@ -1,7 +1,6 @@
 package io.qonnect.admission.change;
 
-import io.qonnect.admission.tenant.QuotaUsage;
-import io.qonnect.admission.tenant.TenantCheck;
+import io.qonnect.admission.tenant.KeptVersions;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ApplicationSpecHasher;
@@ -28,27 +27,32 @@ import org.jspecify.annotations.Nullable;
 public final class ChangeAdmission {
     private final ChangeRequest request;
     private final AppKey key;
-    private final NamespaceState namespace;
-    private final Optional<Tenant> tenant;
+
     private final Optional<CurrentVersion> current;
     private final ObjectHandover handover;
+    private final Optional<TenantAdmission> limits;
+    private final KeptVersions kept;
     private final Wish wish;
 
     private ChangeAdmission(
             ChangeRequest request,
             NamespaceState namespace,
             Optional<Tenant> tenant,
+            KeptVersions kept,
             long offset,
             @Nullable Instant at) {
         this.request = request;
         this.key = request.key();
-        this.namespace = namespace;
-        this.tenant = tenant;
+
+        this.kept = kept;
         this.current = namespace.version(key.name());
         Wish asked = wish(request, tenant, current, offset)
                 .published(request.headers().author(), at);
         this.handover = new ObjectHandover(asked, request, namespace);
-        this.wish = asked.withTransfers(handover.transfers());
+        this.limits = tenant.filter(any -> request.spec() != null)
+                .map(own -> new TenantAdmission(own, request, namespace, handover));
+        this.wish = asked.withTransfers(handover.transfers())
+                .withWithinQuota(limits.map(TenantAdmission::limitsKept).orElse(asked.withinQuota()));
     }
 
     /**
@@ -62,9 +66,20 @@ public final class ChangeAdmission {
             ChangeRequest request,
             NamespaceState namespace,
             Optional<Tenant> tenant,
+            KeptVersions kept,
             long offset,
             @Nullable Instant at) {
-        return new ChangeAdmission(request, namespace, tenant, offset, at).decide();
+        return new ChangeAdmission(request, namespace, tenant, kept, offset, at).decide();
+    }
+
+    /** Decides on a change for which kept versions do not matter: that of a new application, a restore, or one without a tenant. */
+    public static AdmissionResult decide(
+            ChangeRequest request,
+            NamespaceState namespace,
+            Optional<Tenant> tenant,
+            long offset,
+            @Nullable Instant at) {
+        return decide(request, namespace, tenant, KeptVersions.NONE, offset, at);
     }
 
     private static Wish wish(
@@ -82,7 +97,7 @@ public final class ChangeAdmission {
         }
         if (request.kind() == ChangeRequest.Kind.Release && current.isPresent()) {
             Wish kept = current.get().wish().get();
-            return new Wish(key, offset, kept.hash(), kept.deleted(), kept.spec());
+            return new Wish(key, offset, kept.hash(), kept.deleted(), kept.spec()).withWithinQuota(kept.withinQuota());
         }
         return new Wish(
                         key,
@@ -126,7 +141,8 @@ public final class ChangeAdmission {
                         .orElse(List.of());
             case ObjectOwners -> handover.problems();
             case TenantLimits ->
-                spec.flatMap(written -> tenant.map(limits -> tenantProblems(limits, written)))
+                limits.filter(any -> !hasPassedLimits())
+                        .map(own -> own.problems(wish, kept))
                         .orElse(List.of());
             case ApplicationOwner ->
                 ApplicationOwnershipCheck.conflict(
@@ -165,23 +181,10 @@ public final class ChangeAdmission {
                 : Optional.of(key + " stays, because it does not belong to its deleted resource in " + writer + ".");
     }
 
-    /**
-     * Checks the limits of a tenant. What a giver loses is freed in the same step, so a renamed application counts
-     * once.
-     */
-    private List<Problem> tenantProblems(Tenant limits, ApplicationSpec written) {
-        if (handover.hasBegun()
-                || current.filter(version -> version.hash().equals(wish.hash())).isPresent()) {
-            return List.of();
-        }
-        QuotaUsage all = namespace.versions().stream()
-                .map(version -> version.usage().get())
-                .reduce(QuotaUsage.NONE, QuotaUsage::plus);
-        QuotaUsage others = namespace.versions().stream()
-                .filter(version -> !version.key().equals(key))
-                .map(handover::usageAfter)
-                .reduce(QuotaUsage.NONE, QuotaUsage::plus);
-        return TenantCheck.problems(limits, written, others, all.minus(others));
+    /** Whether the content is in force already, or its hand-over has begun. */
+    private boolean hasPassedLimits() {
+        return handover.hasBegun()
+                || current.filter(version -> version.hash().equals(wish.hash())).isPresent();
     }
 
     /**

@@ -1,6 +1,6 @@
 package io.qonnect.admission.change;
 
-import io.qonnect.admission.tenant.QuotaUsage;
+import io.qonnect.admission.tenant.ApplicationUsage;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ApplicationSpecHasher;
 import io.qonnect.kb.application.ObjectIds;
@@ -10,7 +10,6 @@ import io.qonnect.kb.name.AppKey;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,20 +26,20 @@ public record CurrentVersion(
         @Nullable String owner,
         Set<String> objects,
         ObjectTransfers transfers,
-        Supplier<QuotaUsage> usage,
+        Supplier<ApplicationUsage> usage,
         Supplier<Wish> wish) {
     /** Returns the summary of a wish that stays in memory anyway. */
     public static CurrentVersion of(Wish wish) {
-        return of(wish, () -> QuotaUsage.of(Stream.of(wish)), () -> wish);
+        return of(wish, () -> ApplicationUsage.of(wish), () -> wish);
     }
 
     /** Returns a summary that keeps no reference to the wish, and gets it from {@code source} when needed. */
     public static CurrentVersion detached(Wish wish, Supplier<Wish> source) {
-        QuotaUsage usage = QuotaUsage.of(Stream.of(wish));
+        ApplicationUsage usage = ApplicationUsage.of(wish);
         return of(wish, () -> usage, source);
     }
 
-    private static CurrentVersion of(Wish wish, Supplier<QuotaUsage> usage, Supplier<Wish> source) {
+    private static CurrentVersion of(Wish wish, Supplier<ApplicationUsage> usage, Supplier<Wish> source) {
         return new CurrentVersion(
                 wish.application(),
                 wish.generation(),

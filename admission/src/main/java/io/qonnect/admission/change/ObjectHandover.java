@@ -1,7 +1,7 @@
 package io.qonnect.admission.change;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.qonnect.admission.tenant.QuotaUsage;
+import io.qonnect.admission.tenant.ApplicationUsage;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ApplicationSpecHasher;
@@ -21,7 +21,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /**
  * Decides which objects a change takes from other applications of its namespace, and what remains of those
@@ -168,6 +167,7 @@ final class ObjectHandover {
                 key.name(),
                 next.published(AuthorNameSanitizer.of(author), taker.at())
                         .ownedBy(giver.owner())
+                        .withWithinQuota(giver.withinQuota())
                         .withTransfers(new ObjectTransfers(from, to)));
     }
 
@@ -215,13 +215,13 @@ final class ObjectHandover {
     }
 
     /** Returns how much quota another application needs after the hand-over. */
-    QuotaUsage usageAfter(CurrentVersion other) {
+    ApplicationUsage usageAfter(CurrentVersion other) {
         Wish giver = givers.get(other.key().name());
         if (giver == null) {
             return other.usage().get();
         }
         return isOffered(other.key().name(), headers.offers().leaving())
-                ? QuotaUsage.NONE
-                : QuotaUsage.of(Stream.of(giver));
+                ? ApplicationUsage.NONE
+                : ApplicationUsage.of(giver);
     }
 }

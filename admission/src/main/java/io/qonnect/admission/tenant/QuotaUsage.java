@@ -37,21 +37,17 @@ public record QuotaUsage(int components, long cpuMillis, long memoryBytes, long 
         return new QuotaUsage(components, total.cpuMillis(), total.memoryBytes(), total.storageBytes());
     }
 
+    /** Returns the usage of pods and claims, which belong to no further component. */
+    static QuotaUsage of(Demand demand) {
+        return new QuotaUsage(0, demand.cpuMillis(), demand.memoryBytes(), demand.storageBytes());
+    }
+
     public QuotaUsage plus(QuotaUsage other) {
         return new QuotaUsage(
                 components + other.components,
                 sum(cpuMillis, other.cpuMillis),
                 sum(memoryBytes, other.memoryBytes),
                 sum(storageBytes, other.storageBytes));
-    }
-
-    /** Returns what this usage has above another, for each resource. */
-    public QuotaUsage minus(QuotaUsage other) {
-        return new QuotaUsage(
-                Math.max(0, components - other.components),
-                Math.max(0, cpuMillis - other.cpuMillis),
-                Math.max(0, memoryBytes - other.memoryBytes),
-                Math.max(0, storageBytes - other.storageBytes));
     }
 
     /** Adds with saturation, so that huge requests cannot overflow to a small sum. */

@@ -3,102 +3,108 @@ package io.qonnect.admission.tenant;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.demand.ApplicationDemand;
-import io.qonnect.kb.demand.Demand;
 import io.qonnect.kb.demand.ObjectDemand;
 import io.qonnect.kb.reader.ErrorCodes;
 import io.qonnect.kb.reader.Problem;
-import io.qonnect.kb.reader.ProblemCollector;
+import io.qonnect.kb.reader.SafeText;
 import io.qonnect.kb.tenant.ClusterLimit;
 import io.qonnect.kb.tenant.Tenant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.LongFunction;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 
-/** Checks an application against the limits of its namespace. */
+/** Checks one version of an application against the limits of its namespace, without a look at other versions. */
 public final class TenantCheck {
+    /** The rule of a {@link TenantViolation.Use} for pods that request nothing of a limited resource. */
+    private static final String WITHOUT_REQUEST = "podsWithoutRequest";
 
-    private final Tenant tenant;
-    private final List<Problem> problems = new ArrayList<>();
+    /** The rule of a {@link TenantViolation.Use} for a workload whose number of pods has no maximum. */
+    private static final String WITHOUT_MAXIMUM = "podsWithoutMaximum";
 
-    private TenantCheck(Tenant tenant) {
-        this.tenant = tenant;
-    }
+    private TenantCheck() {}
 
-    /**
-     * Returns why a tenant must not publish a spec; empty = the spec is allowed.
-     *
-     * @param others requests of the tenant's other applications
-     * @param before requests of the application's current version. A tenant above its quota may still publish a version
-     *     that does not request more
-     */
-    public static List<Problem> problems(Tenant tenant, ApplicationSpec spec, QuotaUsage others, QuotaUsage before) {
-        TenantCheck check = new TenantCheck(tenant);
-        ApplicationDemand demand = ApplicationDemand.of(spec);
-        spec.components().forEach(component -> check.checkComponent(component, demand));
-        TenantObjectCheck.violations(tenant, spec).forEach(violation -> check.problems.add(violation.problem()));
-        check.checkQuota(others.plus(QuotaUsage.of(spec)), others.plus(before));
-        return check.problems.stream()
-                .distinct()
-                .limit(ProblemCollector.MAX_PROBLEMS)
+    /** Returns a problem for each component that may run in none of the tenant's clusters. */
+    public static List<Problem> clusterProblems(Tenant tenant, ApplicationSpec spec) {
+        ClusterLimit limit = new ClusterLimit(tenant.clusters());
+        return spec.components().stream()
+                .filter(component -> !tenant.clusters().isEmpty()
+                        && limit.clustersFor(component.affinity()).isEmpty())
+                .map(component -> new Problem(
+                        ErrorCodes.TENANT_CLUSTER,
+                        "component " + component.name(),
+                        0,
+                        0,
+                        "is limited to "
+                                + String.join(
+                                        ", ", component.affinity().asWritten().clusterNames()),
+                        "the tenant " + tenant.namespace() + " may use only " + String.join(", ", tenant.clusters()),
+                        "Name one of those, or none"))
                 .toList();
     }
 
-    private void checkComponent(ComponentSpec component, ApplicationDemand demand) {
-        String path = "component " + component.name();
-        if (!tenant.clusters().isEmpty()
-                && new ClusterLimit(tenant.clusters())
-                        .clustersFor(component.affinity())
-                        .isEmpty()) {
-            problems.add(new Problem(
-                    ErrorCodes.TENANT_CLUSTER,
-                    path,
-                    0,
-                    0,
-                    "is limited to "
-                            + String.join(", ", component.affinity().asWritten().clusterNames()),
-                    "the tenant " + tenant.namespace() + " may use only " + String.join(", ", tenant.clusters()),
-                    "Name one of those, or none"));
+    /** Returns everything that a version uses and the tenant does not allow, apart from clusters and totals. */
+    public static List<TenantViolation> violations(Tenant tenant, ApplicationSpec spec) {
+        List<TenantViolation> violations = new ArrayList<>();
+        ApplicationDemand demand = ApplicationDemand.of(spec);
+        for (ComponentSpec component : spec.components()) {
+            List<ObjectDemand> workloads = demand.objectsOf(component.name()).stream()
+                    .filter(object -> object.pod().pods() > 0)
+                    .toList();
+            Stream.of(QuotaResource.Cpu, QuotaResource.Memory)
+                    .filter(resource -> resource.limit(tenant).isPresent())
+                    .forEach(resource -> violations.addAll(withoutRequest(tenant, resource, component, workloads)));
+            workloads.stream()
+                    .filter(workload -> workload.scaling() == ObjectDemand.Scaling.Unbounded && limitsPods(tenant))
+                    .forEach(workload -> violations.add(withoutMaximum(tenant, workload)));
         }
-        Demand request = demand.objectsOf(component.name()).stream()
-                .map(ObjectDemand::pod)
-                .reduce(Demand.NONE, Demand::plus);
-        if (request.pods() > 0) {
-            requireRequest(path, "CPU", tenant.quota().cpuMillis(), request.cpuMillis());
-            requireRequest(path, "memory", tenant.quota().memoryBytes(), request.memoryBytes());
-        }
+        violations.addAll(TenantObjectCheck.violations(tenant, spec));
+        return violations;
     }
 
-    private void requireRequest(String path, String what, @Nullable Long limit, long requested) {
-        if (limit != null && requested == 0) {
-            problems.add(new Problem(
-                    ErrorCodes.TENANT_QUOTA,
-                    path,
-                    0,
-                    0,
-                    "requests no " + what,
-                    "the tenant " + tenant.namespace() + " has a quota of " + what,
-                    "Write resources.requests"));
-        }
+    private static boolean limitsPods(Tenant tenant) {
+        return tenant.quota().cpuMillis() != null || tenant.quota().memoryBytes() != null;
     }
 
-    private void checkQuota(QuotaUsage after, QuotaUsage before) {
-        Tenant.Quota quota = tenant.quota();
-        limit("components", quota.components(), after.components(), before.components(), Long::toString);
-        limit("of CPU", quota.cpuMillis(), after.cpuMillis(), before.cpuMillis(), QuotaUsage::cpu);
-        limit("of memory", quota.memoryBytes(), after.memoryBytes(), before.memoryBytes(), QuotaUsage::memory);
+    private static List<TenantViolation> withoutRequest(
+            Tenant tenant, QuotaResource resource, ComponentSpec component, List<ObjectDemand> workloads) {
+        String what = resource == QuotaResource.Cpu ? "CPU" : "memory";
+        List<ObjectDemand> without = workloads.stream()
+                .filter(workload -> resource.amount(QuotaUsage.of(workload.pod())) == 0)
+                .toList();
+        boolean whole = without.size() == workloads.size();
+        return without.stream()
+                .map(workload -> new TenantViolation(
+                        new Problem(
+                                ErrorCodes.TENANT_QUOTA,
+                                whole ? "component " + component.name() : title(workload),
+                                0,
+                                0,
+                                "requests no " + what,
+                                "the tenant " + tenant.namespace() + " has a quota of " + what,
+                                "Write resources.requests"),
+                        new TenantViolation.Use(WITHOUT_REQUEST, resource.field()),
+                        whole && component.request().pods() > 0,
+                        Math.max(1, workload.pods())))
+                .toList();
     }
 
-    private void limit(String what, @Nullable Number limit, long after, long before, LongFunction<String> text) {
-        if (limit != null && after > limit.longValue() && after > before) {
-            problems.add(new Problem(
-                    ErrorCodes.TENANT_QUOTA,
-                    "spec.components",
-                    0,
-                    0,
-                    "brings the tenant " + tenant.namespace() + " to " + text.apply(after) + " " + what,
-                    "its quota is " + text.apply(limit.longValue()),
-                    "Request less, or ask an operator for more"));
-        }
+    private static TenantViolation withoutMaximum(Tenant tenant, ObjectDemand workload) {
+        return new TenantViolation(
+                new Problem(
+                        ErrorCodes.TENANT_QUOTA,
+                        title(workload),
+                        0,
+                        0,
+                        "lets Knative start any number of pods",
+                        "the tenant " + tenant.namespace() + " has a quota",
+                        workload.kind().equals("Integration") || workload.kind().equals("Pipe")
+                                ? "Write maxScale in the trait knative-service"
+                                : "Give its template the annotation autoscaling.knative.dev/max-scale"),
+                new TenantViolation.Use(WITHOUT_MAXIMUM, "knative"),
+                false);
+    }
+
+    static String title(ObjectDemand object) {
+        return SafeText.plain(object.kind() + " " + object.name(), 200);
     }
 }

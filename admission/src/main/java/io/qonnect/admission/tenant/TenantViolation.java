@@ -8,8 +8,14 @@ import io.qonnect.kb.reader.Problem;
  *
  * @param refusedByEveryRelease true = the first release with tenants refused this too; false = a version that an
  *     earlier release accepted for this tenant may contain it
+ * @param amount how many uses this place counts for, such as its number of pods
  */
-public record TenantViolation(Problem problem, Use use, boolean refusedByEveryRelease) {
+public record TenantViolation(Problem problem, Use use, boolean refusedByEveryRelease, long amount) {
+    /** Creates a violation that counts as one use. */
+    public TenantViolation(Problem problem, Use use, boolean refusedByEveryRelease) {
+        this(problem, use, refusedByEveryRelease, 1);
+    }
+
     /**
      * The identity of what is used. Two uses are equal only if whoever has the one gains nothing by the other. An
      * identity never contains a message's wording, an image, a number of replicas or the name of the object.

@@ -3,16 +3,21 @@ package io.qonnect.admission.tenant;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.admission.application.ApplicationReader;
+import io.qonnect.admission.change.ChangeAdmission;
+import io.qonnect.admission.change.ChangeRequest;
+import io.qonnect.admission.change.NamespaceState;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.reader.Problem;
 import io.qonnect.kb.reader.ReadResult;
 import io.qonnect.kb.reader.StrictDocumentParser;
+import io.qonnect.kb.record.ChangeHeaders;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.tenant.Tenant;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -48,7 +53,13 @@ class TenantCheckTest {
     }
 
     private static List<Problem> problems(String fields, String manifests) {
-        return TenantCheck.problems(SHOP, application(fields, manifests).spec(), QuotaUsage.NONE, QuotaUsage.NONE);
+        return ChangeAdmission.decide(
+                        ChangeRequest.publishing(application(fields, manifests), ChangeHeaders.NONE),
+                        new NamespaceState(),
+                        Optional.of(SHOP),
+                        0,
+                        null)
+                .problems();
     }
 
     @ParameterizedTest
@@ -196,20 +207,6 @@ class TenantCheckTest {
         assertThat(QuotaUsage.of(spec).cpuMillis()).isEqualTo(130);
         assertThat(spec.components().get(0).totalRequest().cpuMillis()).isEqualTo(30);
         assertThat(problems("", daemonSet)).extracting(Problem::found).containsExactly("requests no memory");
-    }
-
-    @Test
-    void letsATenantAboveItsQuotaRequestNoMoreThanItDoes() {
-        ApplicationSpec spec =
-                application("", WEB.formatted("cpu: 100m, memory: 1Mi")).spec();
-        QuotaUsage others = new QuotaUsage(2, 0, 0, 0);
-
-        assertThat(TenantCheck.problems(SHOP, spec, others, QuotaUsage.NONE))
-                .singleElement()
-                .extracting(Problem::found)
-                .isEqualTo("brings the tenant shop to 3 components");
-        assertThat(TenantCheck.problems(SHOP, spec, others, QuotaUsage.of(spec)))
-                .isEmpty();
     }
 
     @Test

@@ -41,6 +41,11 @@ public final class ApplicationChangeService {
             return Optional.empty();
         }
 
+        /** Returns the kept versions of an application; empty = the caller does not read them. */
+        default List<Wish> keptVersions(AppKey application) {
+            return List.of();
+        }
+
         /** Writes a record to {@code specs}, and returns its offset. */
         long send(AppKey application, byte @Nullable [] value, ChangeHeaders headers);
     }
@@ -104,7 +109,8 @@ public final class ApplicationChangeService {
                         .max()
                         .orElse(-1)
                 + 1;
-        return ChangeAdmission.decide(request, namespace, limits.tenant(), offset, clock.instant());
+        return ChangeAdmission.decide(
+                request, namespace, limits.tenant(), federation::keptVersions, offset, clock.instant());
     }
 
     /**

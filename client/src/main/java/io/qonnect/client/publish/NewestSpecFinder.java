@@ -5,6 +5,7 @@ import io.qonnect.admission.change.ChangeAdmission;
 import io.qonnect.admission.change.ChangeRequest;
 import io.qonnect.admission.change.CurrentVersion;
 import io.qonnect.admission.change.NamespaceState;
+import io.qonnect.admission.tenant.KeptVersions;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.TenantLimitPredictor;
 import io.qonnect.client.view.TopicRecord;
@@ -75,7 +76,7 @@ public final class NewestSpecFinder {
      * @param view contains the accepted wishes, the tenants and the refused records
      * @param records records of the {@code specs} topic from {@link #firstPendingOffset} on, oldest first
      */
-    public static NewestSpec newest(FederationView view, AppKey key, List<TopicRecord> records) {
+    public static NewestSpec newest(FederationView view, AppKey key, List<TopicRecord> records, KeptVersions kept) {
         NamespaceState namespace = NamespaceState.of(TenantLimitPredictor.wishesOf(view, key.namespace()));
         Optional<Tenant> tenant = TenantLimitPredictor.tenant(view, key.namespace());
         long answered = processedOffset(view);
@@ -96,7 +97,7 @@ public final class NewestSpecFinder {
                             .version(request.key().name())
                             .filter(version -> version.generation() >= entry.offset())
                             .isEmpty())
-                    .ifPresent(request -> ChangeAdmission.decide(request, namespace, tenant, entry.offset(), null)
+                    .ifPresent(request -> ChangeAdmission.decide(request, namespace, tenant, kept, entry.offset(), null)
                             .newVersions()
                             .forEach(wish -> namespace.put(CurrentVersion.of(wish))));
         }

@@ -104,4 +104,9 @@ public final class ApplicationVersionCollector {
                         (one, other) -> one.version().at() == null ? other : one));
         return byGeneration.values().stream().limit(VersionTopicKeys.COUNT);
     }
+
+    /** Returns the kept versions of an application with their content, newest first. */
+    public List<Wish> wishes(AppKey application) {
+        return kept(application).map(CompressedApplicationVersion::unpack).toList();
+    }
 }

@@ -8,6 +8,7 @@ import io.qonnect.admission.change.ChangeAdmission;
 import io.qonnect.admission.change.ChangeRequest;
 import io.qonnect.admission.change.CurrentVersion;
 import io.qonnect.admission.change.NamespaceState;
+import io.qonnect.admission.tenant.KeptVersions;
 import io.qonnect.client.backup.Backup;
 import io.qonnect.client.publish.ApplicationExporter;
 import io.qonnect.client.publish.NewestSpecFinder;
@@ -64,8 +65,8 @@ class ApplicationChangeServiceTest {
 
                 @Override
                 public Optional<NamespaceState> afterPendingRecords(AppKey application) {
-                    return Optional.of(
-                            NewestSpecFinder.newest(view, application, pending).namespace());
+                    return Optional.of(NewestSpecFinder.newest(view, application, pending, KeptVersions.NONE)
+                            .namespace());
                 }
 
                 @Override

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.admission.application.ApplicationReader;
 import io.qonnect.admission.application.OrphanDeletionFormat;
+import io.qonnect.admission.tenant.KeptVersions;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.TopicRecord;
 import io.qonnect.kb.application.Application;
@@ -85,14 +86,18 @@ class NewestSpecFinderTest {
     @Test
     void expectsTheGenerationThatIntakeWillHave() {
         publish("shop", "web:1");
-        assertThat(NewestSpecFinder.newest(view, SHOP, inbox).expected()).isEqualTo(ExpectedGeneration.of(7));
+        assertThat(NewestSpecFinder.newest(view, SHOP, inbox, KeptVersions.NONE).expected())
+                .isEqualTo(ExpectedGeneration.of(7));
         publish("shop", "web:2");
         publish("shop", "web:2");
-        assertThat(NewestSpecFinder.newest(view, SHOP, inbox).expected()).isEqualTo(ExpectedGeneration.of(9));
+        assertThat(NewestSpecFinder.newest(view, SHOP, inbox, KeptVersions.NONE).expected())
+                .isEqualTo(ExpectedGeneration.of(9));
         inbox.add(new TopicRecord(Topics.SPECS, 0, 11, 0, "shop", OrphanDeletionFormat.orphan()));
-        assertThat(NewestSpecFinder.newest(view, SHOP, inbox).expected()).isEqualTo(ExpectedGeneration.of(11));
+        assertThat(NewestSpecFinder.newest(view, SHOP, inbox, KeptVersions.NONE).expected())
+                .isEqualTo(ExpectedGeneration.of(11));
         assertThat(newest()).isEmpty();
-        assertThat(NewestSpecFinder.newest(view, AppKey.parse("bank"), inbox).expected())
+        assertThat(NewestSpecFinder.newest(view, AppKey.parse("bank"), inbox, KeptVersions.NONE)
+                        .expected())
                 .isEqualTo(ExpectedGeneration.NONE);
     }
 
@@ -113,9 +118,10 @@ class NewestSpecFinderTest {
         view.accept(new TopicRecord(Topics.APPLICATIONS, 0, 1, 0, "shop/shop", Json.bytes(stored)));
 
         publish("shop", "web:1");
-        assertThat(NewestSpecFinder.newest(view, SHOP, inbox).expected()).isEqualTo(ExpectedGeneration.of(7));
+        assertThat(NewestSpecFinder.newest(view, SHOP, inbox, KeptVersions.NONE).expected())
+                .isEqualTo(ExpectedGeneration.of(7));
         publish("shop", "web:2");
-        assertThat(NewestSpecFinder.newest(view, SHOP, inbox).wish())
+        assertThat(NewestSpecFinder.newest(view, SHOP, inbox, KeptVersions.NONE).wish())
                 .isEqualTo(tenant.restrictToClusters(shop("web:2")).wish(9));
     }
 
@@ -124,7 +130,9 @@ class NewestSpecFinderTest {
     }
 
     private Optional<String> newest() {
-        return NewestSpecFinder.newest(view, SHOP, inbox).spec().map(NewestSpecFinderTest::image);
+        return NewestSpecFinder.newest(view, SHOP, inbox, KeptVersions.NONE)
+                .spec()
+                .map(NewestSpecFinderTest::image);
     }
 
     private static String image(ApplicationSpec spec) {

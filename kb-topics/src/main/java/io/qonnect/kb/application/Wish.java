@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.qonnect.kb.builder.RecordStyle;
 import io.qonnect.kb.name.AppKey;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import org.immutables.value.Value;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  * @param at when Kafka appended the record in {@code specs}; null = not known
  * @param owner the only writer that may replace the wish without an explicit takeover; null = any writer may replace it
  * @param transfers the objects that pass between this application and others; null = none
+ * @param withinQuota the limits, such as {@code cpu}, that the tenant had and did not exceed when this version was
+ *     accepted. A rollback to this version must fit into those limits again
  */
 @Value.Builder
 @RecordStyle
@@ -35,7 +38,8 @@ public record Wish(
         @Nullable String author,
         @Nullable Instant at,
         @Nullable String owner,
-        @Nullable ObjectTransfers transfers)
+        @Nullable ObjectTransfers transfers,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> withinQuota)
         implements WithWish {
 
     /** Creates a wish without author and time. */
@@ -46,7 +50,7 @@ public record Wish(
             boolean deleted,
             @Nullable ApplicationSpec spec,
             boolean orphan) {
-        this(application, generation, hash, deleted, spec, orphan, null, null, null, null);
+        this(application, generation, hash, deleted, spec, orphan, null, null, null, null, List.of());
     }
 
     /** Creates a wish, or a deletion that removes the application's Kubernetes objects. */
@@ -55,6 +59,7 @@ public record Wish(
     }
 
     public Wish {
+        withinQuota = withinQuota == null ? List.of() : List.copyOf(withinQuota);
         transfers = transfers != null && transfers.isEmpty() ? null : transfers;
         if (deleted == (spec != null)) {
             throw new IllegalArgumentException("a wish has a spec exactly when it is not deleted");

@@ -7,6 +7,7 @@ import io.qonnect.admission.change.ChangeCheck;
 import io.qonnect.admission.change.ChangeRequest;
 import io.qonnect.admission.change.CurrentVersion;
 import io.qonnect.admission.change.NamespaceState;
+import io.qonnect.admission.tenant.KeptVersions;
 import io.qonnect.admission.tenant.TenantDocumentCodec;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.ApplicationSpec;
@@ -38,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Validates the records of the topic {@code specs}. A valid record is accepted as a wish, a deletion or a tenant,
  * unless it changes nothing. An invalid record becomes a dead letter that lists every problem, and the last accepted
- * version stays in force. Does no I/O; not thread safe.
+ * version stays in force. Does no I/O of its own; not thread safe.
  */
 public final class IntakeCore {
 
@@ -53,9 +54,19 @@ public final class IntakeCore {
     private final TenantDirectory tenants = new TenantDirectory();
     private final Map<String, NamespaceState> namespaces = new HashMap<>();
     private final RecentRefusals refusals = new RecentRefusals();
-    private final VersionArchive versions = new VersionArchive();
+    private final VersionArchive versions;
     private final List<String> superseded = new ArrayList<>();
     private long newest = -1;
+
+    /** Creates an Intake that knows only the kept versions that it has replaced itself. */
+    public IntakeCore() {
+        this(KeptVersions.NONE);
+    }
+
+    /** Creates an Intake that reads the topic {@code versions} from {@code archived}. */
+    public IntakeCore(KeptVersions archived) {
+        this.versions = new VersionArchive(archived);
+    }
 
     /** Restores a value written by {@link StreamEffect.StoreValue}. */
     public void restore(String key, byte[] value) throws UnreadableRecordException {
@@ -180,8 +191,8 @@ public final class IntakeCore {
         if (before != null && record.offset() == before.generation()) {
             return repeat(namespace, record.offset());
         }
-        AdmissionResult result =
-                ChangeAdmission.decide(request, namespace, tenants.of(key.namespace()), record.offset(), record.at());
+        AdmissionResult result = ChangeAdmission.decide(
+                request, namespace, tenants.of(key.namespace()), versions::kept, record.offset(), record.at());
         if (before != null && record.offset() < before.generation()) {
             // A later version is already accepted, so this record is being read again after a restart. Its problems
             // mean nothing, because its objects may belong to other applications by now. A release has no content of

@@ -1,12 +1,16 @@
 package io.qonnect.streams.intake;
 
+import io.qonnect.admission.change.CurrentVersion;
+import io.qonnect.admission.tenant.KeptVersions;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.topic.VersionTopicKeys;
 import io.qonnect.streams.core.StreamEffect;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -19,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Keeps the last few specs of each application in the compacted topic {@code versions}. Each application has a fixed
  * number of record keys, called slots (see {@link VersionTopicKeys}). When all are in use, a new spec takes the slot of
- * the oldest, which compaction then removes. This class remembers only which version is in which slot.
+ * the oldest, which compaction then removes. This class remembers which version is in which slot, and the content of only the versions that were replaced last.
  */
 final class VersionArchive {
     /**
@@ -44,6 +48,32 @@ final class VersionArchive {
      */
     private final Set<AppKey> cleared = new HashSet<>();
 
+    /** How many replaced versions stay in memory. */
+    private static final int RECENT = 64;
+
+    /** The versions that were replaced last, oldest first. The topic may not have them yet, because it is written in the background. */
+    private final Deque<CurrentVersion> recent = new ArrayDeque<>();
+
+    private final KeptVersions archived;
+
+    VersionArchive(KeptVersions archived) {
+        this.archived = archived;
+    }
+
+    /** Returns the kept versions of an application. The current version may be among them. */
+    List<Wish> kept(AppKey application) {
+        List<Long> generations = generations(application);
+        List<Wish> known = new ArrayList<>(recent.stream()
+                .filter(version -> version.key().equals(application) && generations.contains(version.generation()))
+                .map(version -> version.wish().get())
+                .toList());
+        // one of the generations is the current one, which the caller has
+        if (generations.isEmpty() || known.size() < generations.size() - 1) {
+            known.addAll(0, archived.of(application));
+        }
+        return known;
+    }
+
     void restore(String key, Slots slots) {
         applications.put(AppKey.parse(key.substring(KEY.length())), slots);
     }
@@ -59,6 +89,10 @@ final class VersionArchive {
         List<Long> generations = new ArrayList<>(generations(key));
         List<StreamEffect> effects = new ArrayList<>();
         if (replaced != null) {
+            recent.addLast(replaced.version());
+            if (recent.size() > RECENT) {
+                recent.removeFirst();
+            }
             effects.add(new StreamEffect.ArchiveStored(
                     VersionTopicKeys.key(key, assignSlot(generations, replaced.generation())), replaced.kept()));
         }

@@ -12,6 +12,7 @@ import io.qonnect.client.change.ApplicationChangeService;
 import io.qonnect.client.kafka.RecordSender;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.FederationView;
+import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.reader.ErrorCodes;
 import io.qonnect.kb.reader.Problem;
@@ -124,5 +125,10 @@ final class CommandLineChanges implements ApplicationChangeService.Federation {
             return sender.send(Topics.SPECS, RecordSender.SPEC, application.toString(), value, headers)
                     .offset();
         }
+    }
+
+    @Override
+    public List<Wish> keptVersions(AppKey application) {
+        return connection.keptVersions(application);
     }
 }

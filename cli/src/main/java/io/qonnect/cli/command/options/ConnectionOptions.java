@@ -15,6 +15,7 @@ import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.LatestDecisionFilter;
 import io.qonnect.client.view.TopicRecord;
 import io.qonnect.connections.kafka.KafkaConnectionSettings;
+import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.record.AuthorNameSanitizer;
 import io.qonnect.kb.record.ProductVersion;
@@ -267,7 +268,7 @@ public final class ConnectionOptions {
             follower.skipTo(Topics.SPECS, NewestSpecFinder.firstPendingOffset(view, application));
             readToEnd(follower);
         }
-        return NewestSpecFinder.newest(view, application, inbox);
+        return NewestSpecFinder.newest(view, application, inbox, this::keptVersions);
     }
 
     /**
@@ -286,6 +287,15 @@ public final class ConnectionOptions {
             throw RequestFailed.notAccepted(ArgumentParser.noApplication(DisplayFormatter.app(application)));
         }
         return collector;
+    }
+
+    /** Reads the versions of an application from the topic {@code versions} alone; empty for an unknown application. */
+    public List<Wish> keptVersions(AppKey application) {
+        ApplicationVersionCollector collector = new ApplicationVersionCollector(application);
+        try (TopicFollower follower = new TopicFollower(kafka(), Topics.VERSIONS::equals, collector::accept)) {
+            readToEnd(follower);
+        }
+        return collector.wishes(application);
     }
 
     /** Reads to the end of the topics and shows a spinner meanwhile. */

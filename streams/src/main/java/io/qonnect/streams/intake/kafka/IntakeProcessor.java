@@ -1,5 +1,6 @@
 package io.qonnect.streams.intake.kafka;
 
+import io.qonnect.admission.tenant.KeptVersions;
 import io.qonnect.kb.record.RecordHeaders;
 import io.qonnect.streams.core.IncomingRecord;
 import io.qonnect.streams.intake.IntakeCore;
@@ -33,6 +34,7 @@ final class IntakeProcessor extends ContextualProcessor<byte[], byte[], byte[], 
     private final String source;
     private final Supplier<CompletableFuture<Long>> inboxEnd;
     private final PollTimeoutPolicy pollTimeoutPolicy;
+    private final KeptVersions archived;
     private IntakeCore core;
     private SpecsTopicTruncationCheck inbox;
     private StreamEffectExecutor runner;
@@ -52,17 +54,19 @@ final class IntakeProcessor extends ContextualProcessor<byte[], byte[], byte[], 
             TopologyNodeNames outputs,
             String source,
             Supplier<CompletableFuture<Long>> inboxEnd,
+            KeptVersions archived,
             PollTimeoutPolicy pollTimeoutPolicy) {
         this.pollTimeoutPolicy = pollTimeoutPolicy;
         this.outputs = outputs;
         this.source = source;
         this.inboxEnd = inboxEnd;
+        this.archived = archived;
     }
 
     @Override
     public void init(ProcessorContext<byte[], byte[]> context) {
         super.init(context);
-        core = new IntakeCore();
+        core = new IntakeCore(archived);
         inbox = new SpecsTopicTruncationCheck(core, inboxEnd);
         runner = new StreamEffectExecutor(context, outputs, source);
         runner.restoreAll(core::restore);

@@ -1,5 +1,6 @@
 package io.qonnect.streams.intake.kafka;
 
+import io.qonnect.admission.tenant.KeptVersions;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.streams.kafka.DeadLetterTopicExtractor;
 import io.qonnect.streams.kafka.PollTimeoutPolicy;
@@ -25,16 +26,18 @@ public final class IntakeTopology {
      *
      * @param source name of the process, used as source of its events
      * @param inboxEnd queries the end offset of {@code specs}
+     * @param archived reads the topic {@code versions}
      */
     public static void addTo(
             Topology topology,
             String source,
             Supplier<CompletableFuture<Long>> inboxEnd,
+            KeptVersions archived,
             PollTimeoutPolicy pollTimeoutPolicy) {
         topology.addSource(IntakeTopology::appendedAt, "intake-specs", Topics.SPECS)
                 .addProcessor(
                         "intake",
-                        () -> new IntakeProcessor(OUTPUTS, source, inboxEnd, pollTimeoutPolicy),
+                        () -> new IntakeProcessor(OUTPUTS, source, inboxEnd, archived, pollTimeoutPolicy),
                         "intake-specs")
                 .addStateStore(StateStoreFactory.store(OUTPUTS.store()), "intake")
                 .addSink(OUTPUTS.publish(), Topics.APPLICATIONS, "intake")

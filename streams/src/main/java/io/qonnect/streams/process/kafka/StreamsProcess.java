@@ -10,6 +10,7 @@ import io.qonnect.streams.assess.RegisteredClusters;
 import io.qonnect.streams.assess.kafka.AssessTopology;
 import io.qonnect.streams.assess.kafka.ReadingsTopicReader;
 import io.qonnect.streams.intake.kafka.IntakeTopology;
+import io.qonnect.streams.intake.kafka.VersionsTopicReader;
 import io.qonnect.streams.kafka.ClustersTopicReader;
 import io.qonnect.streams.kafka.PollTimeoutPolicy;
 import io.qonnect.streams.kafka.ReadyFileUpdater;
@@ -78,7 +79,12 @@ public final class StreamsProcess implements AutoCloseable {
                 topics.leftOut());
         PollTimeoutPolicy pollTimeoutPolicy = new PollTimeoutPolicy(settings.scoreTick(), System::nanoTime);
         Topology score = new Topology();
-        IntakeTopology.addTo(score, settings.name(), new TopicEndQuery(admin, Topics.SPECS), pollTimeoutPolicy);
+        IntakeTopology.addTo(
+                score,
+                settings.name(),
+                new TopicEndQuery(admin, Topics.SPECS),
+                new VersionsTopicReader(settings.kafka(), settings.name()),
+                pollTimeoutPolicy);
         ScoreTopology.addTo(score, settings.name(), pollTimeoutPolicy);
         StreamsClientSupplier clients =
                 new StreamsClientSupplier(settings.name(), topic -> ensureTopic(admin, topic), pollTimeoutPolicy);

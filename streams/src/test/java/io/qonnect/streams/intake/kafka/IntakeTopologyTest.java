@@ -3,6 +3,7 @@ package io.qonnect.streams.intake.kafka;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.qonnect.admission.tenant.KeptVersions;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.event.Event;
 import io.qonnect.kb.reader.ErrorCodes;
@@ -181,6 +182,7 @@ class IntakeTopologyTest {
                 topology,
                 "streams-1",
                 () -> CompletableFuture.completedFuture(1L),
+                KeptVersions.NONE,
                 new PollTimeoutPolicy(Duration.ofMillis(100), System::nanoTime));
         return new Driver(topology);
     }

@@ -1,0 +1,39 @@
+package io.qonnect.admission.tenant;
+
+import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.demand.ApplicationDemand;
+import java.util.Collection;
+
+/**
+ * What one version of an application counts in its tenant's quota.
+ *
+ * @param demand the most that the manifests can ask for
+ * @param placed the part of the demand that placement counts, which every release has held against the quota
+ */
+public record ApplicationUsage(ApplicationDemand demand, QuotaUsage placed) {
+    public static final ApplicationUsage NONE = new ApplicationUsage(ApplicationDemand.NONE, QuotaUsage.NONE);
+
+    /** Returns the usage of a version; a deletion has none. */
+    public static ApplicationUsage of(Wish wish) {
+        return wish.wanted().map(ApplicationUsage::of).orElse(NONE);
+    }
+
+    public static ApplicationUsage of(ApplicationSpec spec) {
+        return new ApplicationUsage(
+                ApplicationDemand.of(spec),
+                spec.components().stream()
+                        .map(component -> component.totalRequest())
+                        .map(request -> new QuotaUsage(1, request.cpuMillis(), request.memoryBytes(), 0))
+                        .reduce(QuotaUsage.NONE, QuotaUsage::plus));
+    }
+
+    /** Returns the most that the applications of one namespace can ask for together. */
+    public static QuotaUsage total(Collection<ApplicationUsage> applications) {
+        return QuotaUsage.of(applications.stream().map(ApplicationUsage::demand).toList());
+    }
+
+    static QuotaUsage totalPlaced(Collection<ApplicationUsage> applications) {
+        return applications.stream().map(ApplicationUsage::placed).reduce(QuotaUsage.NONE, QuotaUsage::plus);
+    }
+}
