@@ -1,4 +1,4 @@
-/** Reads the traits of Camel K's integrations, which stand in for a pod template. */
+/** Reads the traits of Camel K's integrations, which stand in for a pod template and for the objects that they make. */
 @NullMarked
 package io.qonnect.admission.camel;
 

@@ -41,20 +41,24 @@ public final class CamelServiceGenerator {
      */
     public static Optional<ObjectNode> extractFrom(ObjectNode integration) {
         JsonNode trait = CamelTraitEditor.of(integration, "service");
-        boolean serves = trait.has("enabled")
-                ? trait.path("enabled").asBoolean()
-                : SERVES_HTTP.matcher(integration.path("spec").toString()).find();
+        
         boolean configured = trait.size() > (trait.has("enabled") ? 1 : 0)
                 || integration.at("/spec/profile").asText().equalsIgnoreCase("Knative")
                 || NEED_OWN_SERVICE.stream().anyMatch(name -> isEnabled(CamelTraitEditor.of(integration, name)));
-        if (!serves || configured) {
+        if (!servesHttp(integration) || configured) {
             return Optional.empty();
         }
         CamelTraitEditor.set(integration, "service.enabled", false);
         return Optional.of(service(integration));
     }
 
-    private static boolean isEnabled(JsonNode trait) {
+    /** Whether the operator would create a Service for the integration as it is written. */
+public static boolean servesHttp(JsonNode integration) {
+JsonNode trait = CamelTraitEditor.of(integration, "service");
+return trait.has("enabled") ? trait.path("enabled").asBoolean() : SERVES_HTTP.matcher(integration.path("spec").toString()).find();
+}
+
+private static boolean isEnabled(JsonNode trait) {
         return !trait.isMissingNode() && trait.path("enabled").asBoolean(true);
     }
 

@@ -13,6 +13,7 @@ public enum Allowance {
     Volumes("volumes"),
     Annotations("annotations"),
     Namespaces("namespaces"),
+    Destinations("destinations"),
     Fields("fields");
 
     private final String field;

@@ -1,0 +1,50 @@
+package io.qonnect.admission.allow;
+
+import io.qonnect.kb.tenant.Allowance;
+import java.io.UncheckedIOException;
+import java.util.stream.Stream;
+import java.util.List;
+import java.io.IOException;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.nio.charset.StandardCharsets;
+import java.io.InputStream;
+/** The entries that every tenant's lists have. They are read from the resource {@code tenant/built-in-lists.txt}. */
+public final class BuiltInLists {
+    private static final String RESOURCE = "/tenant/built-in-lists.txt";
+    private static final Map<String, List<String>> LISTS = load();
+
+    private BuiltInLists() {}
+
+    /** Returns the names and patterns of a list, which is named as in {@link Need#rule}. */
+    public static List<String> entries(String list) {
+        return LISTS.getOrDefault(list, List.of());
+    }
+
+    static boolean allow(Need need) {
+        return Allowance.matches(entries(need.rule()), need.name());
+    }
+
+    /** Reads lines of the form {@code LIST PREFIX NAME...}. A prefix does not count as an entry; {@code -} is none. */
+    private static Map<String, List<String>> load() {
+        try (InputStream in = BuiltInLists.class.getResourceAsStream(RESOURCE)) {
+            if (in == null) {
+                throw new IllegalStateException(RESOURCE + " is missing in this build");
+            }
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                    .map(line -> List.of(line.split(" +")))
+                    .collect(Collectors.groupingBy(
+                            words -> words.get(0),
+                            Collectors.flatMapping(BuiltInLists::names, Collectors.toUnmodifiableList())));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static Stream<String> names(List<String> words) {
+        String prefix = words.get(1).equals("-") ? "" : words.get(1);
+        return words.stream().skip(2).map(name -> prefix + name);
+    }
+}

@@ -1,0 +1,87 @@
+package io.qonnect.admission.tenant;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.admission.istio.IstioRouteScanner;
+import io.qonnect.admission.allow.ServiceScanner;
+import io.qonnect.admission.allow.PodScanner;
+import java.util.List;
+import io.qonnect.admission.allow.RoleScanner;
+import io.qonnect.kb.application.manifest.ManifestKind;
+import io.qonnect.kb.reader.LocatedValue;
+import io.qonnect.admission.allow.Need;
+import io.qonnect.admission.allow.AnnotationScanner;
+import io.qonnect.admission.allow.SharedCredentialScanner;
+import io.qonnect.admission.allow.IngressScanner;
+import io.qonnect.admission.allow.VolumeScanner;
+import io.qonnect.admission.allow.NeedCollector;
+import io.qonnect.admission.allow.BuiltInLists;
+import io.qonnect.admission.allow.MonitorScanner;
+import io.qonnect.admission.allow.CustomResourceScanner;
+import io.qonnect.admission.allow.GatewayRouteScanner;
+import io.qonnect.admission.camel.CamelScanner;
+/** Finds the needs of any object by passing it to the scanners of its kind. */
+final class ObjectScanner {
+    private ObjectScanner() {}
+
+    static List<Need> needs(JsonNode object, String namespace) {
+        NeedCollector needs = new NeedCollector(namespace);
+        String apiVersion = object.path("apiVersion").asText();
+        String name = object.path("kind").asText();
+        ManifestKind kind = ManifestKind.of(apiVersion, name).orElse(ManifestKind.Custom);
+        if (kind.isThirdParty()) {
+            scanCustom(name + "." + ManifestKind.group(apiVersion), object, needs);
+        } else {
+            scanBuiltIn(kind, object, needs);
+        }
+        return needs.list();
+    }
+
+    private static void scanBuiltIn(ManifestKind kind, JsonNode object, NeedCollector needs) {
+        switch (kind) {
+            case Service -> ServiceScanner.scan(object, needs);
+            case Ingress -> IngressScanner.scan(object, needs);
+            case PersistentVolumeClaim -> VolumeScanner.scanClaim(object, needs);
+            default -> AnnotationScanner.scanAnyObject(object, needs);
+        }
+        switch (kind) {
+            case Role -> RoleScanner.scanRole(object, needs);
+            case RoleBinding -> RoleScanner.scanBinding(object, needs);
+            case StatefulSet ->
+                object.at("/spec/volumeClaimTemplates").forEach(claim -> VolumeScanner.scanClaim(claim, needs));
+            default -> {}
+        }
+        kind.template(LocatedValue.withoutPosition(object)).ifPresent(template -> PodScanner.scan(template.value(), needs));
+    }
+
+    private static void scanCustom(String kind, JsonNode object, NeedCollector needs) {
+        needs.add(Need.kind(kind).inEveryRelease(true));
+        switch (kind) {
+            case "HTTPRoute.gateway.networking.k8s.io",
+                    "GRPCRoute.gateway.networking.k8s.io",
+                    "TLSRoute.gateway.networking.k8s.io" -> GatewayRouteScanner.scan(object, needs);
+            case "VirtualService.networking.istio.io" -> IstioRouteScanner.scanVirtualService(object, needs);
+            case "DestinationRule.networking.istio.io" -> IstioRouteScanner.scanDestinationRule(object, needs);
+            case "Integration.camel.apache.org", "Pipe.camel.apache.org" -> CamelScanner.scan(object, needs);
+            case "ServiceMonitor.monitoring.coreos.com", "PodMonitor.monitoring.coreos.com" -> {
+                AnnotationScanner.scanAnyObject(object, needs);
+                MonitorScanner.scan(object, needs);
+            }
+            case "ExternalSecret.external-secrets.io", "ScaledObject.keda.sh" -> {
+                AnnotationScanner.scanAnyObject(object, needs);
+                AnnotationScanner.scanAnyObject(object.at("/spec/target/template"), needs);
+                SharedCredentialScanner.scan(object, needs);
+            }
+            case "SealedSecret.bitnami.com" -> {
+                AnnotationScanner.scanAnyObject(object, needs);
+                AnnotationScanner.scanAnyObject(object.at("/spec/template"), needs);
+            }
+            default -> {
+                if (BuiltInLists.entries(Need.KINDS).contains(kind)) {
+                    AnnotationScanner.scanAnyObject(object, needs);
+                } else {
+                    CustomResourceScanner.scan(object, needs);
+                }
+            }
+        }
+    }
+}
