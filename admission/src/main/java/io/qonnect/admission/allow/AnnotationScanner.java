@@ -1,14 +1,16 @@
 package io.qonnect.admission.allow;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.qonnect.kb.tenant.Allowance;
-import java.util.Set;
 import io.qonnect.kb.reader.SafeText;
+import io.qonnect.kb.tenant.Allowance;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
 /** Finds the needs of annotations: their names, and the host names, namespaces and URLs in their values. */
 public final class AnnotationScanner {
     private static final String NGINX = "nginx.ingress.kubernetes.io/";
@@ -16,13 +18,15 @@ public final class AnnotationScanner {
     /** Annotations that give an object further host names, separated by commas. */
     private static final Pattern HOSTS = Pattern.compile("external-dns.*/(internal-)?hostname|.*/server-alias");
 
-    private static final Set<String> CERTIFIED_HOSTS = Set.of("cert-manager.io/alt-names", "cert-manager.io/common-name");
+    private static final Set<String> CERTIFIED_HOSTS =
+            Set.of("cert-manager.io/alt-names", "cert-manager.io/common-name");
 
     /** Annotations such as nginx's {@code server-snippet}, which are configuration for a shared ingress controller. */
-    private static final Pattern SNIPPET = Pattern.compile(".*/.*-snippets?");
+    private static final Pattern SNIPPET = Pattern.compile("[^/]*+/.*-snippets?");
 
     /** Annotations of nginx that name a Secret or ConfigMap as {@code NAMESPACE/NAME}. */
-    private static final Pattern REFERENCE = Pattern.compile(".*-(secret|configmap)|auth-proxy-set-headers|custom-headers");
+    private static final Pattern REFERENCE =
+            Pattern.compile(".*-(secret|configmap)|auth-proxy-set-headers|custom-headers");
 
     /** A URL whose host cannot be disguised by a user name or by one of nginx's variables. */
     private static final Pattern URL =
@@ -35,7 +39,7 @@ public final class AnnotationScanner {
      * Annotations that need an entry on every object: those that give a pod an address, a network or a cloud's role,
      * and those that copy a Secret or ConfigMap between namespaces.
      */
-    private static final List<String> LISTED_EVERYWHERE = List.of(
+    public static final List<String> LISTED_EVERYWHERE = List.of(
             "cni.projectcalico.org/*",
             "iam.amazonaws.com/*",
             "k8s.v1.cni.cncf.io/*",
@@ -76,9 +80,10 @@ public final class AnnotationScanner {
             }
             boolean namesHosts = HOSTS.matcher(name).matches();
             if (namesHosts || CERTIFIED_HOSTS.contains(name)) {
-                for (String host : value.split(",")) {
-                    needs.add(Need.host(host.strip()).inEveryRelease(namesHosts && isObject));
-                }
+                Stream.of(value.split(","))
+                        .map(String::strip)
+                        .filter(host -> !host.isEmpty())
+                        .forEach(host -> needs.add(Need.host(host).inEveryRelease(namesHosts && isObject)));
             } else if (name.startsWith(NGINX) && !isSnippet) {
                 scanNginxValue(name.substring(NGINX.length()), value, needs);
             }
@@ -104,7 +109,8 @@ public final class AnnotationScanner {
             // a mesh routes by this header, whichever backend the Ingress names
             needs.addDestination(value.replaceFirst(":[0-9]+$", ""));
         } else if (REFERENCE.matcher(setting).matches() && value.contains("/")) {
-            needs.addNamespace(value.split("/", 2)[0], setting + " " + value, "reads its " + SafeText.plain(setting) + " from");
+            needs.addNamespace(
+                    value.split("/", 2)[0], setting + " " + value, "reads its " + SafeText.plain(setting) + " from");
         }
     }
 

@@ -1,14 +1,15 @@
 package io.qonnect.admission.allow;
 
 import io.qonnect.kb.tenant.Allowance;
-import java.io.UncheckedIOException;
-import java.util.stream.Stream;
-import java.util.List;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import java.nio.charset.StandardCharsets;
-import java.io.InputStream;
+import java.util.stream.Stream;
+
 /** The entries that every tenant's lists have. They are read from the resource {@code tenant/built-in-lists.txt}. */
 public final class BuiltInLists {
     private static final String RESOURCE = "/tenant/built-in-lists.txt";

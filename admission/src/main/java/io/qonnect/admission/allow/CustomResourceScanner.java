@@ -1,8 +1,10 @@
 package io.qonnect.admission.allow;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Map;
+import java.util.stream.Stream;
+
 /**
  * Finds the needs of a custom resource whose schema is not known. Operators mostly name their fields as Kubernetes does,
  * so the scanner looks for those names at any depth.
@@ -14,6 +16,9 @@ public final class CustomResourceScanner {
         String kind = resource.path("kind").asText();
         if (kind.endsWith("Route") || kind.equals("Gateway")) {
             AnnotationScanner.scanByList(resource, needs);
+            Stream.concat(resource.at("/spec/hostnames").valueStream(), Stream.of(resource.at("/spec/host")))
+                    .filter(SpecFieldTable::isSet)
+                    .forEach(host -> needs.add(Need.host(host.asText())));
         } else {
             AnnotationScanner.scanAnyObject(resource, needs);
         }

@@ -2,6 +2,7 @@ package io.qonnect.admission.allow;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.kb.reader.SafeText;
+
 /**
  * Finds the needs of a route of the Gateway API. A route may name any Gateway, because the Gateway's owner says which
  * namespaces may attach to it.
@@ -28,10 +29,13 @@ public final class GatewayRouteScanner {
                         .inEveryRelease(true));
             }
         }
-        if (spec.path("parentRefs").isEmpty() && spec.has("useDefaultGateways") && spec.path("hostnames").isEmpty()) {
+        if (spec.path("parentRefs").isEmpty()
+                && spec.has("useDefaultGateways")
+                && spec.path("hostnames").isEmpty()) {
             needs.add(Need.host(Need.ALL));
         }
-        spec.path("hostnames").forEach(host -> needs.add(Need.host(host.asText()).inEveryRelease(true)));
+        spec.path("hostnames")
+                .forEach(host -> needs.add(Need.host(host.asText()).inEveryRelease(true)));
         scanBackends(spec.path("rules"), needs);
     }
 

@@ -1,9 +1,10 @@
 package io.qonnect.admission.allow;
 
-import java.util.Optional;
 import java.util.Locale;
-import java.util.regex.Pattern;
+import java.util.Optional;
 import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
 /** Recognizes the forms of host names. */
 public final class HostNames {
     private static final int MAX_LENGTH = 254;

@@ -1,6 +1,7 @@
 package io.qonnect.admission.allow;
 
 import com.fasterxml.jackson.databind.JsonNode;
+
 /** Finds the needs of an Ingress. Its backends are always in its own namespace. */
 public final class IngressScanner {
     private static final String WWW = "www.";

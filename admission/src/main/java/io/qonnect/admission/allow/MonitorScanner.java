@@ -2,6 +2,7 @@ package io.qonnect.admission.allow;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
+
 /** Finds the needs of a ServiceMonitor or PodMonitor, which tells a shared Prometheus what to call. */
 public final class MonitorScanner {
     private MonitorScanner() {}
@@ -30,7 +31,10 @@ public final class MonitorScanner {
             for (JsonNode file : endpoint.findValues(field)) {
                 if (SpecFieldTable.isSet(file)) {
                     needs.addField(
-                            "monitor." + field, file, "has a " + field, "Prometheus would use its own credentials for it");
+                            "monitor." + field,
+                            file,
+                            "has a " + field,
+                            "Prometheus would use its own credentials for it");
                 }
             }
         }

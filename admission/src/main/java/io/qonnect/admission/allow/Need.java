@@ -3,6 +3,7 @@ package io.qonnect.admission.allow;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.kb.reader.SafeText;
 import io.qonnect.kb.tenant.Allowance;
+
 /**
  * Something that an object uses and that no built-in list allows.
  *
@@ -39,7 +40,12 @@ public record Need(String rule, String name, String value, String found, String 
 
     public static Need kind(String kind) {
         return new Need(
-                KINDS, kind, "", "is of the kind " + SafeText.quoted(kind), "its effect on neighbours is not known", false);
+                KINDS,
+                kind,
+                "",
+                "is of the kind " + SafeText.quoted(kind),
+                "its effect on neighbours is not known",
+                false);
     }
 
     public Need withValue(String other) {

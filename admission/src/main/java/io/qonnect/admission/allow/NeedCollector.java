@@ -1,11 +1,12 @@
 package io.qonnect.admission.allow;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.qonnect.kb.tenant.Allowance;
 import io.qonnect.kb.reader.SafeText;
-import java.util.List;
+import io.qonnect.kb.tenant.Allowance;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+
 /** Collects the needs of one object, and leaves out what a built-in list or the object's own namespace covers. */
 public final class NeedCollector {
     private final String namespace;

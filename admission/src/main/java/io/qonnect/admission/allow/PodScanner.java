@@ -1,16 +1,17 @@
 package io.qonnect.admission.allow;
 
-import io.qonnect.kb.reader.Problem;
 import com.fasterxml.jackson.databind.JsonNode;
-import io.qonnect.kb.tenant.Allowance;
-import java.util.stream.Stream;
 import io.qonnect.admission.manifest.PodSecurityCheck;
-import java.util.List;
 import io.qonnect.kb.reader.LocatedValue;
+import io.qonnect.kb.reader.Problem;
+import io.qonnect.kb.reader.ProblemCollector;
 import io.qonnect.kb.reader.SafeText;
 import io.qonnect.kb.reader.ValueChecks;
+import io.qonnect.kb.tenant.Allowance;
+import java.util.List;
 import java.util.stream.Collectors;
-import io.qonnect.kb.reader.ProblemCollector;
+import java.util.stream.Stream;
+
 /** Finds the needs of a pod template. */
 public final class PodScanner {
     private static final String SHARES_NODE = "its pods would reach out of their sandbox";

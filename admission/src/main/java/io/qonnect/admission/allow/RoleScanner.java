@@ -2,6 +2,7 @@ package io.qonnect.admission.allow;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Set;
+
 /** Finds the rights with which a tenant's pods could create what its manifests may not contain. */
 public final class RoleScanner {
     private static final String RISK = "its pods could create what is refused here";
@@ -16,7 +17,9 @@ public final class RoleScanner {
         for (JsonNode rule : role.path("rules")) {
             if (!hasOnly(rule.path("verbs"), READING) && !hasOnly(rule.path("resources"), WRITABLE)) {
                 needs.add(Need.refused(
-                                "role.rules", "allows writing to more than ConfigMaps, Secrets, Events and Leases", RISK)
+                                "role.rules",
+                                "allows writing to more than ConfigMaps, Secrets, Events and Leases",
+                                RISK)
                         .withValue(rule)
                         .inEveryRelease(true));
             }

@@ -2,6 +2,7 @@ package io.qonnect.admission.allow;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.kb.tenant.Allowance;
+
 /** Finds the needs of a Service. */
 public final class ServiceScanner {
     private static final String FOREIGN_ADDRESS = "the address may be a neighbour's";

@@ -1,9 +1,10 @@
 package io.qonnect.admission.allow;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.kb.reader.SafeText;
 import io.qonnect.kb.tenant.Allowance;
 import java.util.Set;
-import io.qonnect.kb.reader.SafeText;
+
 /** Finds where KEDA's and External Secrets' objects use credentials that belong to the whole cluster. */
 public final class SharedCredentialScanner {
     private static final Set<String> CLUSTER_KINDS =

@@ -1,12 +1,13 @@
 package io.qonnect.admission.allow;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.function.BiConsumer;
-import io.qonnect.kb.tenant.Allowance;
 import io.qonnect.kb.reader.SafeText;
+import io.qonnect.kb.tenant.Allowance;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
+
 /**
  * The classes of the top-level fields of one type of spec, with the scan that each field needs. A field that the table
  * lacks, as one of a newer Kubernetes, needs an entry in the list {@code fields}.

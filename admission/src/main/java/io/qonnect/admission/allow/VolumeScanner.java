@@ -1,9 +1,10 @@
 package io.qonnect.admission.allow;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.qonnect.kb.tenant.Allowance;
 import io.qonnect.kb.reader.SafeText;
+import io.qonnect.kb.tenant.Allowance;
 import java.util.Map;
+
 /** Finds the needs of a pod's volumes and of claims. */
 public final class VolumeScanner {
     /** The annotation that Kubernetes prefers to a claim's {@code storageClassName}. */

@@ -1,21 +1,22 @@
 package io.qonnect.admission.camel;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.qonnect.admission.allow.ServiceScanner;
-import io.qonnect.admission.allow.PodScanner;
-import java.util.function.BiConsumer;
-import io.qonnect.kb.tenant.Allowance;
-import java.util.List;
-import io.qonnect.admission.allow.Need;
 import io.qonnect.admission.allow.AnnotationScanner;
 import io.qonnect.admission.allow.IngressScanner;
-import java.util.regex.Pattern;
-import io.qonnect.admission.allow.VolumeScanner;
+import io.qonnect.admission.allow.Need;
 import io.qonnect.admission.allow.NeedCollector;
-import java.util.Set;
+import io.qonnect.admission.allow.PodScanner;
+import io.qonnect.admission.allow.ServiceScanner;
+import io.qonnect.admission.allow.VolumeScanner;
 import io.qonnect.kb.reader.SafeText;
+import io.qonnect.kb.tenant.Allowance;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.regex.Pattern;
+
 /**
  * Finds the needs of an Integration or Pipe: those of its pod template, of the objects that its traits would make, and
  * of its references to other namespaces.
@@ -41,10 +42,12 @@ public final class CamelScanner {
             "service", words("annotations auto labels nodeport ports type"),
             "toleration", words("taints"));
 
+    private static final String KNATIVE_SERVICE = "Service.serving.knative.dev";
+
     /** Traits that make an object of a custom kind, and therefore need that kind. */
     private static final Map<String, String> CUSTOM_KINDS = Map.of(
             "gateway", "Gateway.gateway.networking.k8s.io",
-            "knative-service", "Service.serving.knative.dev",
+            "knative-service", KNATIVE_SERVICE,
             "route", "Route.route.openshift.io");
 
     private static final Pattern KAMELET_NAMESPACE = Pattern.compile("kameletNamespace\\W{1,6}([-a-z0-9]++)");
@@ -111,6 +114,9 @@ public final class CamelScanner {
         if (settings.usedTraits().contains("gateway")) {
             // the operator's HTTPRoute has no host names
             needs.add(byTrait("gateway", Need.host(Need.ALL)));
+        }
+        if (made.choosesKnative()) {
+            needs.add(Need.kind(KNATIVE_SERVICE).withFound("would run as a Service of Knative"));
         }
         if (made.makesIngressForAllHosts()) {
             needs.add(Need.host(Need.ALL)

@@ -1,13 +1,15 @@
 package io.qonnect.admission.camel;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.JsonNode;
-import io.qonnect.kb.camel.CamelTraitEditor;
-import java.util.stream.Stream;
-import java.util.List;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.kb.camel.CamelServiceGenerator;
+import io.qonnect.kb.camel.CamelTraitEditor;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
 /**
  * Builds the objects that Camel K's operator would make of an integration's traits. The objects have only the fields
  * that can reach beyond the namespace.
@@ -30,7 +32,7 @@ final class CamelTraitExpander {
 
     /** Returns an object with the annotations that the trait {@code owner} copies to all that the operator makes. */
     JsonNode annotatedByOwner() {
-        List<String> passedOn = settings.texts("owner", "targetannotations");
+        Set<String> passedOn = Set.copyOf(settings.texts("owner", "targetannotations"));
         ObjectNode inherited = newObject();
         integration.at("/metadata/annotations").properties().stream()
                 .filter(annotation -> passedOn.contains("*") || passedOn.contains(annotation.getKey()))
@@ -45,7 +47,8 @@ final class CamelTraitExpander {
         settings.texts("ingress", "host").stream()
                 .filter(host -> !host.isEmpty())
                 .forEach(host -> spec.withArrayProperty("rules").addObject().put("host", host));
-        settings.texts("ingress", "tlshosts").forEach(spec.putArray("tls").addObject().putArray("hosts")::add);
+        settings.texts("ingress", "tlshosts")
+                .forEach(spec.putArray("tls").addObject().putArray("hosts")::add);
         List<JsonNode> maps = settings.values("ingress", "annotations");
         return (maps.isEmpty() ? Stream.of(newObject()) : maps.stream())
                 .<JsonNode>map(annotations -> annotated(annotations).set("spec", spec))
@@ -63,13 +66,27 @@ final class CamelTraitExpander {
         return isWanted && !isOff && ingress.path("host").asText().isEmpty();
     }
 
+    /** Whether the profile or the trait {@code deployer} asks for a Service of Knative. */
+    boolean choosesKnative() {
+        return settings.texts("deployer", "kind").contains("knative-service")
+                || (hasProfile("Knative")
+                        && !CamelTraitEditor.of(integration, "knative-service")
+                                .path("enabled")
+                                .asText()
+                                .equals("false"));
+    }
+
+    private boolean hasProfile(String name) {
+        return Stream.of("/spec/profile", "/spec/integration/profile")
+                .anyMatch(path -> integration.at(path).asText().equalsIgnoreCase(name));
+    }
+
     /** Returns the claims of {@code mount.volumes}, whose items are {@code NAME:PATH:SIZE:MODE:CLASS}. */
     List<JsonNode> claims() {
         return settings.texts("mount", "volumes").stream()
                 .map(volume -> volume.split(":", -1))
                 .filter(parts -> parts.length > 4 && !parts[4].isEmpty())
-                .<JsonNode>map(parts ->
-                        newObject().set("spec", newObject().put("storageClassName", parts[4])))
+                .<JsonNode>map(parts -> newObject().set("spec", newObject().put("storageClassName", parts[4])))
                 .toList();
     }
 

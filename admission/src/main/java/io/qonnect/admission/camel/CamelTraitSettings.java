@@ -1,16 +1,17 @@
 package io.qonnect.admission.camel;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import io.qonnect.kb.record.Json;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.Set;
-import java.util.stream.Stream;
-import java.util.List;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.qonnect.kb.record.Json;
 import java.util.ArrayList;
-import java.util.Map;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
+
 /**
  * Every setting of a trait that an Integration or Pipe contains, wherever it is written. Versions of Camel K differ in
  * which place wins, so a check must see all values of a property and not only the one that wins today.
@@ -79,7 +80,8 @@ final class CamelTraitSettings {
     /** Adds {@code TRAIT.PROPERTY}, or {@code TRAIT.PROPERTY.KEY} for an entry of a map. */
     private void addAnnotation(String name, JsonNode text) {
         String[] parts = name.split("\\.", 3);
-        JsonNode value = parts.length == 3 ? JsonNodeFactory.instance.objectNode().set(parts[2], text) : listOrText(text);
+        JsonNode value =
+                parts.length == 3 ? JsonNodeFactory.instance.objectNode().set(parts[2], text) : listOrText(text);
         add(parts[0], parts.length > 1 ? parts[1] : "", value);
     }
 

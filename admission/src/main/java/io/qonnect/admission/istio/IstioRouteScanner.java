@@ -1,12 +1,13 @@
 package io.qonnect.admission.istio;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.List;
-import io.qonnect.admission.allow.Need;
 import io.qonnect.admission.allow.AnnotationScanner;
-import io.qonnect.kb.name.DnsLabel;
 import io.qonnect.admission.allow.HostNames;
+import io.qonnect.admission.allow.Need;
 import io.qonnect.admission.allow.NeedCollector;
+import io.qonnect.kb.name.DnsLabel;
+import java.util.List;
+
 /**
  * Finds the needs of a VirtualService or DestinationRule. Neither {@code exportTo} nor a shared gateway needs an entry:
  * Istio exports to all namespaces by default, and the rules apply only to the tenant's own host names.
@@ -20,7 +21,9 @@ public final class IstioRouteScanner {
         spec.path("hosts").forEach(host -> scanHost(host.asText(), true, needs));
         spec.findValues("sniHosts").forEach(hosts -> hosts.forEach(host -> scanHost(host.asText(), false, needs)));
         for (String field : List.of("destination", "mirror")) {
-            spec.findValues(field).forEach(destination -> scanDestination(destination.path("host").asText(), needs));
+            spec.findValues(field)
+                    .forEach(destination ->
+                            scanDestination(destination.path("host").asText(), needs));
         }
         for (JsonNode delegate : spec.findValues("delegate")) {
             needs.addNamespace(
@@ -32,7 +35,9 @@ public final class IstioRouteScanner {
             // a TCP connection has no host name, so the route takes a whole port of the gateway
             for (JsonNode gateways : spec.findValues("gateways")) {
                 gateways.forEach(gateway -> needs.addNamespace(
-                        namespaceOfGateway(gateway.asText()), "tcp " + gateway.asText(), "takes a TCP port of a gateway in"));
+                        namespaceOfGateway(gateway.asText()),
+                        "tcp " + gateway.asText(),
+                        "takes a TCP port of a gateway in"));
             }
         }
     }

@@ -1,24 +1,25 @@
 package io.qonnect.admission.tenant;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.qonnect.admission.istio.IstioRouteScanner;
-import io.qonnect.admission.allow.ServiceScanner;
-import io.qonnect.admission.allow.PodScanner;
-import java.util.List;
-import io.qonnect.admission.allow.RoleScanner;
-import io.qonnect.kb.application.manifest.ManifestKind;
-import io.qonnect.kb.reader.LocatedValue;
-import io.qonnect.admission.allow.Need;
 import io.qonnect.admission.allow.AnnotationScanner;
-import io.qonnect.admission.allow.SharedCredentialScanner;
-import io.qonnect.admission.allow.IngressScanner;
-import io.qonnect.admission.allow.VolumeScanner;
-import io.qonnect.admission.allow.NeedCollector;
 import io.qonnect.admission.allow.BuiltInLists;
-import io.qonnect.admission.allow.MonitorScanner;
 import io.qonnect.admission.allow.CustomResourceScanner;
 import io.qonnect.admission.allow.GatewayRouteScanner;
+import io.qonnect.admission.allow.IngressScanner;
+import io.qonnect.admission.allow.MonitorScanner;
+import io.qonnect.admission.allow.Need;
+import io.qonnect.admission.allow.NeedCollector;
+import io.qonnect.admission.allow.PodScanner;
+import io.qonnect.admission.allow.RoleScanner;
+import io.qonnect.admission.allow.ServiceScanner;
+import io.qonnect.admission.allow.SharedCredentialScanner;
+import io.qonnect.admission.allow.VolumeScanner;
 import io.qonnect.admission.camel.CamelScanner;
+import io.qonnect.admission.istio.IstioRouteScanner;
+import io.qonnect.kb.application.manifest.ManifestKind;
+import io.qonnect.kb.reader.LocatedValue;
+import java.util.List;
+
 /** Finds the needs of any object by passing it to the scanners of its kind. */
 final class ObjectScanner {
     private ObjectScanner() {}
@@ -50,7 +51,8 @@ final class ObjectScanner {
                 object.at("/spec/volumeClaimTemplates").forEach(claim -> VolumeScanner.scanClaim(claim, needs));
             default -> {}
         }
-        kind.template(LocatedValue.withoutPosition(object)).ifPresent(template -> PodScanner.scan(template.value(), needs));
+        kind.template(LocatedValue.withoutPosition(object))
+                .ifPresent(template -> PodScanner.scan(template.value(), needs));
     }
 
     private static void scanCustom(String kind, JsonNode object, NeedCollector needs) {

@@ -1,20 +1,21 @@
 package io.qonnect.admission.tenant;
 
-import io.qonnect.kb.reader.Problem;
 import com.fasterxml.jackson.databind.JsonNode;
-import io.qonnect.kb.tenant.Allowance;
-import java.util.stream.Stream;
-import java.util.List;
-import io.qonnect.kb.reader.ErrorCodes;
-import io.qonnect.admission.allow.Need;
-import java.util.Locale;
-import java.util.regex.Pattern;
-import io.qonnect.kb.reader.SafeText;
-import io.qonnect.kb.application.ApplicationSpec;
-import io.qonnect.kb.tenant.Tenant;
-import java.util.Optional;
 import io.qonnect.admission.allow.HostNames;
+import io.qonnect.admission.allow.Need;
+import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.reader.ErrorCodes;
+import io.qonnect.kb.reader.Problem;
+import io.qonnect.kb.reader.SafeText;
+import io.qonnect.kb.tenant.Allowance;
+import io.qonnect.kb.tenant.Tenant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
 /** Checks what the objects of an application need beyond their namespace against the lists of their tenant. */
 final class TenantObjectCheck {
     /** Entries that a list takes and that are safe in a command. Other text is in no refusal's command. */
@@ -61,7 +62,8 @@ final class TenantObjectCheck {
 
     private TenantViolation violation(JsonNode object, Need need) {
         boolean isHost = need.rule().equals(Need.HOSTS);
-        String title = object.path("kind").asText() + " " + object.at("/metadata/name").asText();
+        String title =
+                object.path("kind").asText() + " " + object.at("/metadata/name").asText();
         Problem problem = new Problem(
                 isHost ? ErrorCodes.TENANT_HOST : ErrorCodes.TENANT_OBJECT,
                 SafeText.plain(title, 200),

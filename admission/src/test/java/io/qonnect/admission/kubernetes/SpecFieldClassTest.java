@@ -1,10 +1,11 @@
 package io.qonnect.admission.kubernetes;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.qonnect.admission.allow.PodScanner;
 import io.qonnect.admission.allow.ServiceScanner;
-import org.junit.jupiter.api.Test;
 import java.util.Set;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.api.Test;
 
 /** Fails when a new schema of Kubernetes brings a field that nobody has classed for tenants. */
 class SpecFieldClassTest {
@@ -27,8 +28,15 @@ class SpecFieldClassTest {
         assertThat(fields("V1PersistentVolumeClaimSpec"))
                 .as("the fields that VolumeScanner was written for")
                 .containsExactlyInAnyOrder(
-                        "accessModes", "dataSource", "dataSourceRef", "resources", "selector", "storageClassName",
-                        "volumeAttributesClassName", "volumeMode", "volumeName");
+                        "accessModes",
+                        "dataSource",
+                        "dataSourceRef",
+                        "resources",
+                        "selector",
+                        "storageClassName",
+                        "volumeAttributesClassName",
+                        "volumeMode",
+                        "volumeName");
     }
 
     private static Set<String> fields(String type) {

@@ -1,22 +1,23 @@
 package io.qonnect.admission.tenant;
 
-import io.qonnect.kb.record.Json;
-import java.util.regex.Matcher;
-import java.nio.charset.StandardCharsets;
-import java.util.Objects;
-import io.qonnect.kb.reader.ReadResult;
-import io.qonnect.admission.allow.HostNames;
-import io.qonnect.kb.reader.StrictDocumentParser;
-import java.util.HashMap;
-import org.jspecify.annotations.Nullable;
-import io.qonnect.admission.allow.Need;
-import io.qonnect.kb.tenant.Tenant;
-import io.qonnect.kb.application.Application;
-import java.util.regex.Pattern;
-import java.util.List;
-import io.qonnect.admission.application.ApplicationReader;
-import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import io.qonnect.admission.allow.HostNames;
+import io.qonnect.admission.allow.Need;
+import io.qonnect.admission.application.ApplicationReader;
+import io.qonnect.kb.application.Application;
+import io.qonnect.kb.reader.ReadResult;
+import io.qonnect.kb.reader.StrictDocumentParser;
+import io.qonnect.kb.record.Json;
+import io.qonnect.kb.tenant.Tenant;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** The tenant {@code shop}, whose neighbour is {@code bank}, with helpers that check objects against it. */
 final class ShopTenant {
@@ -57,7 +58,8 @@ final class ShopTenant {
     static void assertNeeds(String manifest, @Nullable String expected) {
         List<TenantViolation> violations = violations(DEFAULT_LIMITS, manifest);
         assertThat(violations.stream()
-                        .map(violation -> violation.use().rule() + "=" + violation.use().name())
+                        .map(violation ->
+                                violation.use().rule() + "=" + violation.use().name())
                         .distinct())
                 .containsExactlyInAnyOrder(expected == null ? new String[0] : expected.split(" "));
 
@@ -73,8 +75,8 @@ final class ShopTenant {
         }
         assertThat(violations(extended, manifest))
                 .allMatch(left -> left.use().rule().equals(Need.REFUSED)
-                        || !HostNames.isPlain(left.use().name())
-                                && left.use().rule().equals(Need.HOSTS));
+                        || (left.use().rule().equals(Need.HOSTS)
+                                && !HostNames.isPlain(left.use().name())));
     }
 
     /** Sets a list as {@code set tenant} does, and passes the result through the reader of tenants. */
@@ -100,7 +102,10 @@ final class ShopTenant {
     }
 
     static String deployment(String podFields) {
-        return object("apps/v1 Deployment", null, "spec: {selector: {matchLabels: {app: web}}, %s}".formatted(template(podFields)));
+        return object(
+                "apps/v1 Deployment",
+                null,
+                "spec: {selector: {matchLabels: {app: web}}, %s}".formatted(template(podFields)));
     }
 
     static String template(String podFields) {

@@ -1,9 +1,8 @@
 package io.qonnect.admission.tenant;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import org.jspecify.annotations.Nullable;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Checks that the objects which Camel K's traits would make are judged like written ones. */
 class TenantCamelTest {
@@ -25,6 +24,7 @@ class TenantCamelTest {
             route: {host: bank.example.org} | kinds=Route.route.openshift.io hosts=bank.example.org
             gateway: {enabled: true} | kinds=Gateway.gateway.networking.k8s.io hosts=*
             knative-service: {enabled: true} | kinds=Service.serving.knative.dev
+            deployer: {kind: knative-service} | kinds=Service.serving.knative.dev
             toleration: {enabled: true, taints: ['gpu=a:NoSchedule', 'node.kubernetes.io/unreachable:NoExecute:30']} | tolerations=gpu
             mount: {volumes: ['a:/a', 'b:/b:1Gi:ReadWriteOnce', 'c:/c:1Gi:ReadWriteOnce:fast']} | storageClasses=fast
             builder: {tasks: ['a;busybox;ls'], verbose: true} | fields=trait.builder.tasks
@@ -79,6 +79,7 @@ class TenantCamelTest {
             steps: [{ref: {kind: Kamelet, name: a, namespace: bank}}] | namespaces=bank
             steps: [{ref: {kind: Kamelet, name: a, namespace: shop}, properties: {namespace: bank}}] |
             errorHandler: {sink: {endpoint: {ref: {kind: Broker, name: a, namespace: bank}}}} | namespaces=bank
+            integration: {profile: Knative} | kinds=Service.serving.knative.dev
             integration: {integrationKit: {name: a, namespace: bank}} | namespaces=bank
             integration: {template: {spec: {volumes: [{name: a, hostPath: {path: /}}]}}} | refused=pod.volumes[0].hostPath
             integration: {template: {spec: {containers: [{name: a, securityContext: {privileged: true}}]}}} | refused=pod.containers[0].securityContext.privileged
@@ -93,6 +94,8 @@ class TenantCamelTest {
 
     private static String pipe(String fields) {
         return ShopTenant.object(
-                "camel.apache.org/v1 Pipe", null, "spec: {source: {uri: 'timer:x'}, sink: {uri: 'log:x'}, " + fields + "}");
+                "camel.apache.org/v1 Pipe",
+                null,
+                "spec: {source: {uri: 'timer:x'}, sink: {uri: 'log:x'}, " + fields + "}");
     }
 }

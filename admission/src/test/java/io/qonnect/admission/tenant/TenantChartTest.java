@@ -1,21 +1,22 @@
 package io.qonnect.admission.tenant;
 
-import java.io.IOException;
-import java.util.List;
-import java.nio.file.Files;
-import java.nio.charset.StandardCharsets;
-import org.junit.jupiter.api.Test;
-import java.util.ArrayList;
-import java.util.stream.Stream;
-import io.qonnect.admission.application.ManifestFileInliner;
-import io.qonnect.kb.reader.ReadResult;
-import java.util.Optional;
-import io.qonnect.kb.reader.StrictDocumentParser;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
-import io.qonnect.kb.application.Application;
-import io.qonnect.admission.application.ApplicationReader;
-import java.nio.file.Path;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import io.qonnect.admission.application.ApplicationReader;
+import io.qonnect.admission.application.ManifestFileInliner;
+import io.qonnect.kb.application.Application;
+import io.qonnect.kb.reader.ReadResult;
+import io.qonnect.kb.reader.StrictDocumentParser;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Checks that a tenant with the built-in lists may publish what ordinary charts render. */
 class TenantChartTest {
@@ -23,7 +24,8 @@ class TenantChartTest {
 
     @Test
     void acceptsWhatChartsOfDatabasesWebsitesAndBrokersNeed() throws IOException {
-        Application chart = read(Path.of("src/test/resources/tenant/ordinary-chart.yaml")).orElseThrow();
+        Application chart =
+                read(Path.of("src/test/resources/tenant/ordinary-chart.yaml")).orElseThrow();
 
         assertThat(chart.spec().components().get(0).manifests()).hasSize(11);
         assertThat(refusals(chart)).isEmpty();
@@ -51,7 +53,8 @@ class TenantChartTest {
 
     private static List<String> refusals(Application application) {
         return TenantObjectCheck.violations(ShopTenant.DEFAULT_LIMITS, application.spec()).stream()
-                .map(violation -> violation.problem().path() + " " + violation.problem().found())
+                .map(violation ->
+                        violation.problem().path() + " " + violation.problem().found())
                 .toList();
     }
 

@@ -1,15 +1,16 @@
 package io.qonnect.admission.tenant;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.Objects;
-import io.qonnect.kb.tenant.Tenant;
-import org.junit.jupiter.api.Test;
-import java.util.function.Function;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import io.qonnect.kb.tenant.Tenant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Checks what a tenant's pods and claims may use. */
 class TenantPodTest {
@@ -88,8 +89,9 @@ class TenantPodTest {
     void judgesClaimsAndTheirTemplatesAlike(@Nullable String annotations, String fields, @Nullable String needs) {
         String spec = "spec: {" + SIZE + ", " + fields + "}";
         String annotated = "annotations: {" + Objects.toString(annotations, "") + "}";
-        String statefulSet = "spec: {selector: {matchLabels: {app: web}}, %s, volumeClaimTemplates: [{metadata: {name: a, %s}, %s}]}"
-                .formatted(ShopTenant.template("subdomain: web"), annotated, spec);
+        String statefulSet =
+                "spec: {selector: {matchLabels: {app: web}}, %s, volumeClaimTemplates: [{metadata: {name: a, %s}, %s}]}"
+                        .formatted(ShopTenant.template("subdomain: web"), annotated, spec);
         String ephemeral = "volumes: [{name: a, ephemeral: {volumeClaimTemplate: {metadata: {%s}, %s}}}]"
                 .formatted(annotated, spec);
 
@@ -100,7 +102,8 @@ class TenantPodTest {
 
     @Test
     void judgesThePodAnnotationsThatAskForANetwork() {
-        String annotations = "annotations: {checksum/config: a, vault.hashicorp.com/role: b, k8s.v1.cni.cncf.io/networks: bank/c}, ";
+        String annotations =
+                "annotations: {checksum/config: a, vault.hashicorp.com/role: b, k8s.v1.cni.cncf.io/networks: bank/c}, ";
         String deployment = ShopTenant.deployment("subdomain: web").replace("{labels:", "{" + annotations + "labels:");
 
         ShopTenant.assertNeeds(deployment, "annotations=k8s.v1.cni.cncf.io/networks");
@@ -122,7 +125,8 @@ class TenantPodTest {
 
     @Test
     void putsNoTextOfAManifestIntoACommandUnlessItIsAPlainName() {
-        assertThat(ShopTenant.violations(ShopTenant.DEFAULT_LIMITS, ShopTenant.deployment("runtimeClassName: 'a,*; ls'")))
+        assertThat(ShopTenant.violations(
+                        ShopTenant.DEFAULT_LIMITS, ShopTenant.deployment("runtimeClassName: 'a,*; ls'")))
                 .extracting(violation -> violation.problem().fix())
                 .containsExactly("Remove it");
     }

@@ -1,13 +1,14 @@
 package io.qonnect.admission.tenant;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.qonnect.kb.tenant.Tenant;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.provider.ValueSource;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks where a tenant's Services, entries and monitors may lead, and which names they may take. */
 class TenantTrafficTest {
@@ -69,14 +70,17 @@ class TenantTrafficTest {
     @ValueSource(strings = {"pay.example.org a.shop.example.org", "pay.example.org\\na.shop.example.org"})
     void refusesTwoNamesInOne(String alias) {
         assertThat(ShopTenant.violations(
-                        ShopTenant.DEFAULT_LIMITS, ingress("NGINX/server-alias: \"" + alias + "\"", "shop.example.org")))
+                        ShopTenant.DEFAULT_LIMITS,
+                        ingress("NGINX/server-alias: \"" + alias + "\"", "shop.example.org")))
                 .singleElement()
-                .satisfies(violation -> assertThat(violation.problem().allowed()).contains("only plain DNS names"));
+                .satisfies(
+                        violation -> assertThat(violation.problem().allowed()).contains("only plain DNS names"));
     }
 
     @Test
     void countsTheNameThatARedirectFromWwwTakes() {
-        Tenant onlyWww = new Tenant("shop", 1, false, List.of(), List.of("www.example.org"), List.of(), Tenant.Quota.NONE);
+        Tenant onlyWww =
+                new Tenant("shop", 1, false, List.of(), List.of("www.example.org"), List.of(), Tenant.Quota.NONE);
 
         assertThat(ShopTenant.violations(onlyWww, ingress("NGINX/from-to-www-redirect: 'true'", "www.example.org")))
                 .extracting(TenantViolation::use)
@@ -109,8 +113,9 @@ class TenantTrafficTest {
             backendRefs: [{name: web, filters: [{requestMirror: {backendRef: {name: db, namespace: bank}}}]}] | namespaces=bank
             """)
     void judgesARouteAtASharedGateway(String rule, @Nullable String needs) {
-        String spec = "spec: {parentRefs: [{name: public, namespace: infra}], hostnames: [shop.example.org], rules: [{%s}]}"
-                .formatted(rule);
+        String spec =
+                "spec: {parentRefs: [{name: public, namespace: infra}], hostnames: [shop.example.org], rules: [{%s}]}"
+                        .formatted(rule);
 
         ShopTenant.assertNeeds(ShopTenant.object("gateway.networking.k8s.io/v1 HTTPRoute", null, spec), needs);
         ShopTenant.assertNeeds(ShopTenant.object("gateway.networking.k8s.io/v1 GRPCRoute", null, spec), needs);
@@ -128,6 +133,7 @@ class TenantTrafficTest {
             security.istio.io/v1 AuthorizationPolicy | | spec: {rules: [{from: [{source: {namespaces: [bank]}}]}]} |
             networking.istio.io/v1 DestinationRule | | spec: {host: web, trafficPolicy: {tunnel: {targetHost: db.bank.svc}}} | namespaces=bank
             gateway.networking.k8s.io/v1alpha2 TCPRoute | | spec: {rules: [{backendRefs: [{name: db, namespace: bank}]}]} | kinds=TCPRoute.gateway.networking.k8s.io namespaces=bank
+            route.openshift.io/v1 Route | | spec: {host: bank.example.org} | kinds=Route.route.openshift.io hosts=bank.example.org
             traefik.io/v1alpha1 IngressRoute | | spec: {routes: [{services: [{name: db, namespace: bank}]}]} | kinds=IngressRoute.traefik.io namespaces=bank
             external-secrets.io/v1 ExternalSecret | | spec: {secretStoreRef: {kind: SecretStore, name: vault}} |
             external-secrets.io/v1 ExternalSecret | | spec: {secretStoreRef: {kind: ClusterSecretStore, name: vault}} | fields=ClusterSecretStore/vault

@@ -41,7 +41,7 @@ public final class CamelServiceGenerator {
      */
     public static Optional<ObjectNode> extractFrom(ObjectNode integration) {
         JsonNode trait = CamelTraitEditor.of(integration, "service");
-        
+
         boolean configured = trait.size() > (trait.has("enabled") ? 1 : 0)
                 || integration.at("/spec/profile").asText().equalsIgnoreCase("Knative")
                 || NEED_OWN_SERVICE.stream().anyMatch(name -> isEnabled(CamelTraitEditor.of(integration, name)));
@@ -53,12 +53,14 @@ public final class CamelServiceGenerator {
     }
 
     /** Whether the operator would create a Service for the integration as it is written. */
-public static boolean servesHttp(JsonNode integration) {
-JsonNode trait = CamelTraitEditor.of(integration, "service");
-return trait.has("enabled") ? trait.path("enabled").asBoolean() : SERVES_HTTP.matcher(integration.path("spec").toString()).find();
-}
+    public static boolean servesHttp(JsonNode integration) {
+        JsonNode trait = CamelTraitEditor.of(integration, "service");
+        return trait.has("enabled")
+                ? trait.path("enabled").asBoolean()
+                : SERVES_HTTP.matcher(integration.path("spec").toString()).find();
+    }
 
-private static boolean isEnabled(JsonNode trait) {
+    private static boolean isEnabled(JsonNode trait) {
         return !trait.isMissingNode() && trait.path("enabled").asBoolean(true);
     }
 
