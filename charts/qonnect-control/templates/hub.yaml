@@ -3,6 +3,8 @@
 {{- $global := printf "%s-%s-hub" .Release.Namespace .Release.Name }}
 {{- $account := dict "kind" "ServiceAccount" "name" (printf "%s-gateway" .Release.Name) "namespace" .Release.Namespace }}
 {{- .Files.Get "files/application-crd.yaml" }}
+---
+{{ .Files.Get "files/tenant-crd.yaml" }}
 {{- if .Capabilities.APIVersions.Has "admissionregistration.k8s.io/v1/ValidatingAdmissionPolicy" }}
 ---
 {{ .Files.Get "files/orphan-policy.yaml" }}
@@ -14,12 +16,12 @@ metadata:
   name: {{ $global }}
   labels: {{- include "qonnect-control.labels" . | nindent 4 }}
 rules:
-  - {apiGroups: [qonnect.io], resources: [applications], verbs: [list, watch, patch]}
-  - {apiGroups: [qonnect.io], resources: [applications/status], verbs: [patch]}
+  - {apiGroups: [qonnect.io], resources: [applications, tenants], verbs: [list, watch, patch]}
+  - {apiGroups: [qonnect.io], resources: [applications/status, tenants/status], verbs: [patch]}
   - {apiGroups: [""], resources: [events], verbs: [create]}
   # to tell the deletion of a resource from that of its namespace or its definition
   - {apiGroups: [""], resources: [namespaces], verbs: [get]}
-  - {apiGroups: [apiextensions.k8s.io], resources: [customresourcedefinitions], resourceNames: [applications.qonnect.io], verbs: [get]}
+  - {apiGroups: [apiextensions.k8s.io], resources: [customresourcedefinitions], resourceNames: [applications.qonnect.io, tenants.qonnect.io], verbs: [get]}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
@@ -37,7 +39,17 @@ metadata:
   labels: {{- include "qonnect-control.labels" . | nindent 4 }}
 rules:
   - {apiGroups: [qonnect.io], resources: [applications], verbs: [get, list, watch, create, update, patch, delete]}
+  - {apiGroups: [qonnect.io], resources: [gatewayaccess], verbs: [view, change]}
   - {apiGroups: [""], resources: [events], verbs: [get, list, watch]}
+---
+# For a ClusterRoleBinding of the platform team, or of the tool that applies its folder. Teams get no right to tenants.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: {{ .Release.Name }}-tenant-admin
+  labels: {{- include "qonnect-control.labels" . | nindent 4 }}
+rules:
+  - {apiGroups: [qonnect.io], resources: [tenants], verbs: [get, list, watch, create, update, patch, delete]}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role

@@ -1,8 +1,10 @@
 package io.qonnect.gateway;
 
-import io.qonnect.client.view.TenantLimitPredictor;
+import io.qonnect.client.change.ApplicationChangeService;
 import io.qonnect.connections.kafka.KafkaConnectionSettings;
+import io.qonnect.gateway.api.GatewayFederation;
 import io.qonnect.gateway.api.OperationDispatcher;
+import io.qonnect.gateway.hub.AdmissionReviewHandler;
 import io.qonnect.gateway.hub.HubSettings;
 import io.qonnect.gateway.hub.kubernetes.HubController;
 import io.qonnect.gateway.kafka.KafkaUserChangeWriter;
@@ -120,8 +122,11 @@ public final class Gateway implements AutoCloseable {
             if (served != null) {
                 webhook = new WebhookServer(
                         served,
-                        namespace ->
-                                models.present().read(state -> TenantLimitPredictor.tenant(state.view(), namespace)));
+                        new AdmissionReviewHandler(
+                                settings.owner(),
+                                models.present(),
+                                new ApplicationChangeService(
+                                        new GatewayFederation(models.present(), writer), Clock.systemUTC())));
                 webhook.listen();
             }
         } catch (IOException e) {

@@ -28,7 +28,7 @@ import java.util.stream.Collectors;
  * with applications, so that the stage that validates applications sees changes to both in a single order.
  */
 public final class TenantDocumentCodec {
-    private static final String KIND = "Tenant";
+    public static final String KIND = "Tenant";
     private static final String LABEL = "[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?";
     private static final int MAX_NAME_LENGTH = 253;
     private static final Pattern HOST = Pattern.compile("(\\*\\.)?" + LABEL + "(\\." + LABEL + ")*");
@@ -88,7 +88,8 @@ public final class TenantDocumentCodec {
         return document;
     }
 
-    private static ObjectNode head(String namespace) {
+    /** Returns a tenant's document that has no spec yet. */
+    public static ObjectNode head(String namespace) {
         ObjectNode document = Json.mapper()
                 .createObjectNode()
                 .put("apiVersion", ApplicationReader.API_VERSION)
@@ -113,10 +114,11 @@ public final class TenantDocumentCodec {
         Optional<String> name = checks.required(root, "metadata", "Write metadata: {name: NAMESPACE}")
                 .filter(checks::isObject)
                 .flatMap(metadata -> checks.required(metadata, "name", "Name the namespace"))
-                .flatMap(at ->
-                        at.value().asText().equals(Tenant.DEFAULT) ? Optional.of(Tenant.DEFAULT) : checks.dnsLabel(at));
+                .flatMap(this::name);
         Optional<LocatedValue> spec = root.field("spec").filter(checks::isObject);
-        spec.ifPresent(at -> checks.fields(at, List.of("clusters", "hosts", "kinds", "quota", "allow"), List.of()));
+        spec.ifPresent(at -> checks.fields(
+                at, List.of("clusters", "hosts", "kinds", "quota", "allow", "deletionPolicy"), List.of()));
+        spec.flatMap(at -> at.field("deletionPolicy")).ifPresent(this::checkDeletionPolicy);
         List<String> clusters = list(spec, "clusters", checks::dnsLabel);
         List<String> hosts = list(spec, "hosts", at -> matching(at, HOST, "shop.example.org or *.shop.example.org"));
         List<String> kinds = list(spec, "kinds", at -> matching(at, CUSTOM_KIND, "Cluster.postgresql.cnpg.io"));
@@ -128,6 +130,10 @@ public final class TenantDocumentCodec {
                 allowances(spec.flatMap(at -> at.field("allow")).filter(checks::isObject));
         return name.map(namespace ->
                 new Tenant(namespace, generation, deleted, clusters, hosts, kinds, quota, allow, null, false));
+    }
+
+    private Optional<String> name(LocatedValue at) {
+        return at.value().asText().equals(Tenant.DEFAULT) ? Optional.of(Tenant.DEFAULT) : checks.dnsLabel(at);
     }
 
     private Map<String, List<String>> allowances(Optional<LocatedValue> allow) {
@@ -180,6 +186,13 @@ public final class TenantDocumentCodec {
                         .orElse(null),
                 at.field("enforce").map(this::isTrue).orElse(false),
                 at.field("rolloutRoom").flatMap(this::percent).orElse(null));
+    }
+
+    /** Checks a field that only a hub reads, when the tenant's resource is deleted. */
+    private void checkDeletionPolicy(LocatedValue at) {
+        if (!List.of("Delete", "Orphan").contains(at.value().asText())) {
+            checks.add(at.wrong(ErrorCodes.VALUE, "it must be Delete or Orphan", ""));
+        }
     }
 
     private boolean isTrue(LocatedValue at) {

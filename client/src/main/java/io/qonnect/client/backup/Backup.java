@@ -22,6 +22,7 @@ import io.qonnect.kb.record.ChangeHeaders;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.tenant.ClusterLimit;
 import io.qonnect.kb.tenant.Tenant;
+import io.qonnect.kb.tenant.TenantResolver;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -77,8 +78,10 @@ public record Backup(
             int applications,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> owners,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) List<JsonNode> tenants,
-            @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, List<String>> confinedTo) {
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, List<String>> confinedTo,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<BackupTenants.Entry> extendedTenants) {
         Header {
+            extendedTenants = extendedTenants == null ? List.of() : extendedTenants;
             confinedTo = confinedTo == null ? Map.of() : confinedTo;
             owners = owners == null ? Map.of() : owners;
             tenants = tenants == null ? List.of() : tenants;
@@ -101,9 +104,7 @@ public record Backup(
                 List.copyOf(view.clusters().values()),
                 applications,
                 owners,
-                view.tenants().values().stream()
-                        .filter(tenant -> !tenant.deleted())
-                        .toList(),
+                TenantResolver.allDeclared(view.tenants()).toList(),
                 confinedTo);
     }
 
@@ -125,8 +126,9 @@ public record Backup(
                 clusters.size(),
                 applications.size(),
                 ownersByName,
-                tenants.stream().<JsonNode>map(TenantDocumentCodec::of).toList(),
-                confinedByName);
+                BackupTenants.basic(tenants),
+                confinedByName,
+                BackupTenants.extended(tenants));
         return Stream.of(List.of(header), clusters, applications.values())
                 .flatMap(Collection::stream)
                 .map(document -> new String(Json.bytes(document), StandardCharsets.UTF_8) + "\n")
@@ -182,8 +184,11 @@ public record Backup(
                 .keySet()
                 .forEach(key -> Optional.ofNullable(header.owners().get(key.toString()))
                         .ifPresent(owner -> owners.put(key, owner)));
-        List<Tenant> tenants = header.tenants().stream()
-                .map(tenant -> valid(1, TenantDocumentCodec.read(StrictDocumentParser.inspect(Json.bytes(tenant)), 0)))
+        List<Tenant> tenants = BackupTenants.merge(header.tenants(), header.extendedTenants()).stream()
+                .map(entry -> valid(
+                                1,
+                                TenantDocumentCodec.read(StrictDocumentParser.inspect(Json.bytes(entry.document())), 0))
+                        .ownedBy(entry.owner()))
                 .toList();
         Map<AppKey, List<String>> confinedTo = new HashMap<>();
         applications

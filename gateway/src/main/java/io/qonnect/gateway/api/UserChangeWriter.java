@@ -1,5 +1,6 @@
 package io.qonnect.gateway.api;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.event.Event;
 import io.qonnect.kb.name.AppKey;
@@ -15,6 +16,9 @@ import org.jspecify.annotations.Nullable;
 public interface UserChangeWriter {
     /** Writes an application, or its deletion if the value is null, to {@code specs}. */
     long spec(AppKey application, byte @Nullable [] value, ChangeHeaders headers);
+
+    /** Writes the document of a tenant, or of its deletion, to {@code specs}. */
+    long tenant(String name, JsonNode document, ChangeHeaders headers);
 
     /** Changes the newest registration of a cluster. */
     long cluster(String name, UnaryOperator<ClusterRegistration> change, String author);

@@ -1,131 +1,165 @@
 package io.qonnect.gateway.hub;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.admission.change.ChangeAdmission;
-import io.qonnect.admission.change.ChangeCheck;
 import io.qonnect.admission.change.ChangeRequest;
 import io.qonnect.admission.change.NamespaceState;
+import io.qonnect.admission.tenant.TenantDocumentCodec;
+import io.qonnect.admission.tenant.TenantOwnershipCheck;
+import io.qonnect.client.change.ApplicationChangeService;
+import io.qonnect.client.view.TenantLimitPredictor;
+import io.qonnect.gateway.hub.AdmissionReview.Verdict;
+import io.qonnect.gateway.model.FederationModel;
 import io.qonnect.kb.application.Application;
+import io.qonnect.kb.reader.ErrorCodes;
 import io.qonnect.kb.reader.Problem;
 import io.qonnect.kb.reader.ReadResult;
 import io.qonnect.kb.record.ChangeHeaders;
-import io.qonnect.kb.record.Json;
 import io.qonnect.kb.tenant.Tenant;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.Set;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Decides for the API server whether an Application resource may be stored. Callers of the webhook are not
- * authenticated, so Intake's checks run without the federation's applications, and a refusal names none of a tenant's
- * limits.
+ * Decides for the API server whether an Application or Tenant resource may be stored, with Intake's checks on the
+ * federation as the gateway knows it. Callers of the webhook are not authenticated, so an answer names no limit, no other
+ * application and no other tenant. Thread safe.
  */
 public final class AdmissionReviewHandler {
-    private String uid = "";
-    private @Nullable HubResource resource;
-    private @Nullable HubResource old;
-    private boolean dryRun;
+    /**
+     * The tools whose dry run is a step of applying. Flux applies nothing of a commit if one object fails its dry run, not
+     * even the Tenant that would allow the object.
+     */
+    private static final Set<String> APPLIERS = Set.of("kustomize-controller", "helm-controller", "argocd-controller");
 
-    private AdmissionReviewHandler() {}
+    private static final String SEE_STATUS = "Once the resource is stored, its status says more";
+
+    private final String owner;
+    private final FederationModel model;
+    private final ApplicationChangeService changes;
 
     /**
-     * Returns the reply to an AdmissionReview of {@code admission.k8s.io/v1}.
+     * Creates a handler.
      *
-     * @param tenants finds the limits of a namespace
+     * @param owner the name under which the hub owns applications and tenants
      */
-    public static byte[] answer(byte[] review, Function<String, Optional<Tenant>> tenants) throws IOException {
-        AdmissionReviewHandler request = new AdmissionReviewHandler();
-        try (JsonParser in = ResourceParser.open(new ByteArrayInputStream(review))) {
-            ResourceParser.fields(in, name -> {
-                if (name.equals("request")) {
-                    ResourceParser.fields(in, field -> request.read(field, in));
-                }
-            });
-        }
-        if (request.uid.isEmpty()) {
-            throw new IOException("the body has no request.uid");
-        }
-        return Json.bytes(request.reply(request.problems(tenants)));
+    public AdmissionReviewHandler(String owner, FederationModel model, ApplicationChangeService changes) {
+        this.owner = owner;
+        this.model = model;
+        this.changes = changes;
     }
 
-    private void read(String field, JsonParser in) throws IOException {
-        if (in.currentToken() == JsonToken.VALUE_NULL) {
-            return;
+    /** Returns the reply to an AdmissionReview of {@code admission.k8s.io/v1}. */
+    public byte[] answer(byte[] body) throws IOException {
+        AdmissionReview review = AdmissionReview.parse(body);
+        boolean isTenant = review.kind().equals(TenantDocumentCodec.KIND);
+        HubResource old = review.old();
+        if (isTenant && review.resource() == null && old != null) {
+            return review.reply(new Verdict(true, deletionWarnings(old)));
         }
-        switch (field) {
-            case "uid" -> uid = in.getText();
-            case "dryRun" -> dryRun = in.currentToken() == JsonToken.VALUE_TRUE;
-            case "object" -> resource = ResourceParser.resource(in);
-            case "oldObject" -> old = ResourceParser.resource(in);
-            default -> {}
-        }
+        boolean isCheck = review.dryRun() && !APPLIERS.contains(review.fieldManager());
+        return review.reply(review.changed()
+                .map(resource -> isTenant ? tenant(resource, isCheck) : application(resource, isCheck))
+                .orElse(Verdict.ALLOWED));
     }
 
     /**
-     * Returns the reply. A resource that only exceeds its tenant's limits is stored with warnings, so that it is
-     * published once an operator raises them. Its dry run fails, as the check of a pull request should.
+     * Judges an application. A resource that is refused only for the state of the federation is stored with warnings, so that it is
+     * published once that state changes.
+     *
+     * @param isCheck whether the request only asks what would happen, as for a pull request. Such a refusal then fails it
      */
-    private ObjectNode reply(List<Problem> problems) {
-        boolean allowed =
-                problems.isEmpty() || (!dryRun && problems.stream().allMatch(AdmissionReviewHandler::isOfTenant));
-        List<String> lines = new ArrayList<>(
-                problems.stream().map(AdmissionReviewHandler::sentence).toList());
-        problems.stream().findFirst().ifPresent(first -> lines.add("Error code: " + first.code()));
-        ObjectNode reply = Json.mapper()
-                .createObjectNode()
-                .put("apiVersion", "admission.k8s.io/v1")
-                .put("kind", "AdmissionReview");
-        ObjectNode response = reply.putObject("response").put("uid", uid).put("allowed", allowed);
-        if (!allowed) {
-            response.putObject("status").put("code", 400).put("message", "\n" + String.join("\n", lines));
-        } else {
-            lines.forEach(line -> response.withArray("warnings").add(line));
-        }
-        return reply;
-    }
-
-    private static boolean isOfTenant(Problem problem) {
-        return ChangeCheck.TenantLimits.codes().contains(problem.code());
-    }
-
-    private static String sentence(Problem problem) {
-        return isOfTenant(problem)
-                ? problem.path() + " " + problem.found() + "; the tenant's limits do not allow that."
-                : problem.sentence();
-    }
-
-    /**
-     * Returns the problems of a new or changed spec. An update that leaves the spec unchanged is always allowed: an
-     * invalid resource may have been stored while the webhook was down, and the gateway must still be able to add and
-     * remove its finalizer.
-     */
-    private List<Problem> problems(Function<String, Optional<Tenant>> tenants) {
-        if (resource == null
-                || resource.deletedAt() != null
-                || (old != null && old.spec().equals(resource.spec()))) {
-            return List.of();
-        }
+    private Verdict application(HubResource resource, boolean isCheck) {
         ReadResult<Application> read = resource.read();
         if (!read.isOk()) {
-            return read.problems();
+            return Verdict.of(false, read.problems());
         }
-        // the stored resource stands for the current version
-        NamespaceState namespace = NamespaceState.of(Stream.ofNullable(old)
-                .flatMap(stored -> stored.read().value().stream())
-                .map(application -> application.wish(0)));
-        return ChangeAdmission.decide(
-                        ChangeRequest.publishing(read.orElseThrow(), ChangeHeaders.NONE),
-                        namespace,
-                        tenants.apply(resource.namespace()),
-                        1,
-                        null)
-                .problems();
+        ChangeRequest request = ChangeRequest.publishing(read.orElseThrow(), headers(resource));
+        List<Problem> problems = changes.check(request).problems();
+        if (problems.stream().anyMatch(problem -> problem.code().equals(ErrorCodes.OBJECT_OWNED))) {
+            // the same commit may remove the resource that has the objects, which this request cannot show
+            List<String> siblings =
+                    model.read(state -> TenantLimitPredictor.wishesOf(state.view(), resource.namespace())
+                            .map(wish -> wish.application().name())
+                            .toList());
+            problems = changes.check(request.withHeaders(
+                            request.headers().withOffers(new ChangeHeaders.Offers(siblings, siblings))))
+                    .problems();
+            if (problems.isEmpty()) {
+                return new Verdict(
+                        true,
+                        List.of(
+                                "Another resource of this namespace has some of these objects. This one is refused until that one is deleted or gives them up."));
+            }
+        }
+        boolean masked = problems.stream().anyMatch(problem -> problem.code().equals(ErrorCodes.MASKED_SECRET));
+        return Verdict.of(
+                problems.isEmpty() || !(isCheck || masked),
+                problems.stream()
+                        .flatMap(problem -> withoutOthers(problem, request))
+                        .distinct()
+                        .toList());
+    }
+
+    /** Rewords a problem so that it says only what follows from the request itself. */
+    private Stream<Problem> withoutOthers(Problem problem, ChangeRequest request) {
+        return switch (problem.code()) {
+            case ErrorCodes.MASKED_SECRET -> Stream.of(problem);
+            case ErrorCodes.TENANT_QUOTA -> quotaProblemsAlone(problem, request);
+            case ErrorCodes.TENANT_OBJECT -> Stream.of(withoutLimits(problem).withFix(problem.fix()));
+            case ErrorCodes.TENANT_CLUSTER, ErrorCodes.TENANT_HOST -> Stream.of(withoutLimits(problem));
+            case ErrorCodes.OBJECT_OWNED ->
+                Stream.of(problem.withFound("has an object that another application of the namespace owns")
+                        .withFix(SEE_STATUS));
+            default ->
+                Stream.of(problem.withFound("would change what another writer owns")
+                        .withAllowed("there is one writer")
+                        .withFix(SEE_STATUS));
+        };
+    }
+
+    /** Returns the problems of the quota that the application has by itself, since a total would tell the use of others. */
+    private Stream<Problem> quotaProblemsAlone(Problem problem, ChangeRequest request) {
+        Optional<Tenant> tenant = model.read(
+                state -> TenantLimitPredictor.tenant(state.view(), request.key().namespace()));
+        List<Problem> alone = ChangeAdmission.decide(request, new NamespaceState(), tenant, 0, null).problems().stream()
+                .filter(own -> own.code().equals(problem.code()) && own.path().equals(problem.path()))
+                .toList();
+        return alone.isEmpty()
+                ? Stream.of(withoutLimits(problem)
+                        .withFound("exceeds the quota together with the other applications of the namespace"))
+                : alone.stream().map(AdmissionReviewHandler::withoutLimits);
+    }
+
+    private static Problem withoutLimits(Problem problem) {
+        return problem.withAllowed("the tenant's limits do not allow that").withFix("");
+    }
+
+    private Verdict tenant(HubResource resource, boolean isCheck) {
+        ReadResult<Tenant> read = TenantResourceReader.read(resource);
+        if (!read.isOk()) {
+            return Verdict.of(false, read.problems());
+        }
+        return model.read(state ->
+                        TenantOwnershipCheck.conflict(state.view().tenants(), resource.name(), headers(resource)))
+                .map(conflict -> Verdict.of(
+                        !isCheck, List.of(conflict.withFound("belongs to a Tenant resource in another hub"))))
+                .orElseGet(() -> new Verdict(true, TenantResourceReader.warnings(read.orElseThrow(), model)));
+    }
+
+    private List<String> deletionWarnings(HubResource tenant) {
+        if (tenant.orphans() || TenantResourceReader.applicationsUnder(tenant.name(), model) == 0) {
+            return List.of();
+        }
+        return List.of(
+                tenant.deletionPolicy() == null
+                        ? TenantResourceReconciler.inUseMessage(tenant.name())
+                        : "The applications under " + tenant.name()
+                                + " lose its limits, and may move to other clusters.");
+    }
+
+    private ChangeHeaders headers(HubResource resource) {
+        return ChangeHeaders.by(owner).ownedBy(owner).takingOver(resource.asksToTakeOver());
     }
 }

@@ -42,11 +42,16 @@ public final class ApplicationResourceReconciler {
      * @param owner the owner name to put on published applications, such as {@code hub/prod}, which protects them from other writers
      */
     public ApplicationResourceReconciler(
-            String owner, HubApi hub, FederationModel model, UserChangeWriter writer, InstantSource clock) {
+            String owner,
+            HubApi hub,
+            TenantLookup tenants,
+            FederationModel model,
+            UserChangeWriter writer,
+            InstantSource clock) {
         context = new HubContext(owner, hub, model, writer, clock);
         contents = new ResourceContentCache(model);
         HandoverMatcher handovers = new HandoverMatcher(context, contents);
-        publisher = new ResourcePublisher(context, contents, handovers);
+        publisher = new ResourcePublisher(context, contents, handovers, new TenantGate(owner, tenants, model, clock));
         ender = new OwnershipEnder(context);
         deleter = new ResourceDeleter(context, handovers, ender);
     }

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 record HubContext(String owner, HubApi hub, FederationModel model, UserChangeWriter writer, InstantSource clock) {
     /** The condition reasons that every change goes through. No Kubernetes Event is written for them. */
     private static final Set<String> ROUTINE =
-            Set.of(PublicationState.PUBLISHED, "Accepted", "Placing", "Retiring", "Deleting");
+            Set.of(PublicationState.PUBLISHED, TenantGate.REASON, "Accepted", "Placing", "Retiring", "Deleting");
 
     ApplicationChangeService changes() {
         return new ApplicationChangeService(new GatewayFederation(model, writer), clock);

@@ -122,8 +122,9 @@ record PublicationState(
                     false,
                     null);
         }
-        boolean mayDiffer =
-                now.isAfter(sent.at().plus(RETRY_AFTER)) && hasChangedSince(view, key.namespace(), sent.offset());
+        // only operators change limits, so a retry for them cannot flood the topic and need not wait
+        boolean mayDiffer = TenantResolver.lastChange(view.tenants(), key.namespace()) > sent.offset()
+                || (now.isAfter(sent.at().plus(RETRY_AFTER)) && hasChangedSince(view, key.namespace(), sent.offset()));
         ChangeVerdict verdict = ChangeVerdict.of(view, key, sent.offset(), any -> false);
         return switch (verdict.outcome()) {
             case Refused -> refused(Objects.requireNonNull(verdict.refusal()), mayDiffer);
@@ -159,12 +160,11 @@ record PublicationState(
     }
 
     /**
-     * Returns whether the namespace's limits or any of its applications have changed after the given offset of the
+     * Returns whether any application of the namespace has changed after the given offset of the
      * {@code specs} topic. A refused spec is then worth sending again, for example because quota was freed.
      */
     private static boolean hasChangedSince(FederationView view, String namespace, long offset) {
-        return TenantResolver.lastChange(view.tenants(), namespace) > offset
-                || TenantLimitPredictor.wishesOf(view, namespace).anyMatch(wish -> wish.generation() > offset);
+        return TenantLimitPredictor.wishesOf(view, namespace).anyMatch(wish -> wish.generation() > offset);
     }
 
     private static List<ResourceStatus.Component> components(

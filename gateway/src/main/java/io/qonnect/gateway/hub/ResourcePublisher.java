@@ -30,6 +30,7 @@ final class ResourcePublisher {
     private final HubContext context;
     private final ResourceContentCache contents;
     private final HandoverMatcher handovers;
+    private final TenantGate tenantGate;
 
     /** The offers with which each resource was last sent, if there were any. */
     private final Map<String, ChangeHeaders.Offers> offered = new ConcurrentHashMap<>();
@@ -39,7 +40,9 @@ final class ResourcePublisher {
 
     private record Sighting(long generation, Instant at) {}
 
-    ResourcePublisher(HubContext context, ResourceContentCache contents, HandoverMatcher handovers) {
+    ResourcePublisher(
+            HubContext context, ResourceContentCache contents, HandoverMatcher handovers, TenantGate tenantGate) {
+        this.tenantGate = tenantGate;
         this.context = context;
         this.contents = contents;
         this.handovers = handovers;
@@ -71,6 +74,11 @@ final class ResourcePublisher {
             } else if (mustWait(resource, content, destroys)) {
                 return Optional.of(HandoverMatcher.RECHECK);
             } else {
+                TenantGate.Hold hold = tenantGate.check(resource).orElse(null);
+                if (hold != null) {
+                    context.report(resource, hold.health());
+                    return hold.recheck();
+                }
                 sent = publication(resource, send(resource, application));
             }
         }
@@ -186,6 +194,7 @@ final class ResourcePublisher {
 
     void forget(String id) {
         offered.remove(id);
+        tenantGate.forget(id);
         destructive.remove(id);
     }
 }

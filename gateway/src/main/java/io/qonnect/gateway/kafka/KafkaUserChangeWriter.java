@@ -1,5 +1,7 @@
 package io.qonnect.gateway.kafka;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.admission.tenant.TenantDocumentCodec;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.kafka.RecordSender;
 import io.qonnect.client.kafka.RegistrationWriter;
@@ -37,6 +39,13 @@ public final class KafkaUserChangeWriter implements UserChangeWriter, AutoClosea
     public long spec(AppKey application, byte @Nullable [] value, ChangeHeaders headers) {
         String key = application.toString();
         return write(key, headers, () -> sender().send(Topics.SPECS, RecordSender.SPEC, key, value, headers));
+    }
+
+    @Override
+    public long tenant(String name, JsonNode document, ChangeHeaders headers) {
+        String key = TenantDocumentCodec.key(name);
+        return write(
+                key, headers, () -> sender().send(Topics.SPECS, RecordSender.SPEC, key, Json.bytes(document), headers));
     }
 
     @Override

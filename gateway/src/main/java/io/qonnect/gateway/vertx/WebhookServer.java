@@ -2,7 +2,6 @@ package io.qonnect.gateway.vertx;
 
 import io.qonnect.gateway.hub.AdmissionReviewHandler;
 import io.qonnect.gateway.hub.HubSettings;
-import io.qonnect.kb.tenant.Tenant;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.buffer.Buffer;
@@ -17,9 +16,7 @@ import io.vertx.ext.web.handler.BodyHandler;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.concurrent.CompletionException;
-import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -45,13 +42,13 @@ public final class WebhookServer implements AutoCloseable {
             .setFileSystemOptions(
                     new FileSystemOptions().setFileCachingEnabled(false).setClassPathResolvingEnabled(false)));
     private final HubSettings.Webhook settings;
-    private final Function<String, Optional<Tenant>> tenants;
+    private final AdmissionReviewHandler handler;
 
     /** The number of requests in progress. Accessed on the event loop only. */
     private int requests;
 
-    public WebhookServer(HubSettings.Webhook settings, Function<String, Optional<Tenant>> tenants) {
-        this.tenants = tenants;
+    public WebhookServer(HubSettings.Webhook settings, AdmissionReviewHandler handler) {
+        this.handler = handler;
         this.settings = settings;
     }
 
@@ -109,7 +106,7 @@ public final class WebhookServer implements AutoCloseable {
     private void review(RoutingContext context) {
         Buffer body = context.body().buffer();
         try {
-            byte[] reply = AdmissionReviewHandler.answer(body == null ? new byte[0] : body.getBytes(), tenants);
+            byte[] reply = handler.answer(body == null ? new byte[0] : body.getBytes());
             context.response().putHeader("Content-Type", "application/json").end(Buffer.buffer(reply));
         } catch (IOException e) {
             context.response()

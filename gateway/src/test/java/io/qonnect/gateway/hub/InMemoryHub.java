@@ -33,7 +33,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -54,16 +53,17 @@ final class InMemoryHub implements HubApi, UserChangeWriter {
     ApplicationResourceReconciler reconciler;
 
     private final Map<String, ObjectNode> stored = new TreeMap<>();
-    private final FederationModel model = new FederationModel();
+    final FederationModel model = new FederationModel();
     private Instant now = Instant.parse("2026-03-02T09:00:00Z");
     private long offsets;
+    final InMemoryTenants tenants = new InMemoryTenants(this, () -> now);
 
     InMemoryHub() {
-        reconciler = new ApplicationResourceReconciler("hub/main", this, model, this, () -> now);
+        reconciler = new ApplicationResourceReconciler("hub/main", this, tenants, model, this, () -> now);
     }
 
     void restartGateway() {
-        reconciler = new ApplicationResourceReconciler("hub/main", this, model, this, () -> now);
+        reconciler = new ApplicationResourceReconciler("hub/main", this, tenants, model, this, () -> now);
     }
 
     /** Lets time pass. In each second, every resource is reconciled once, and Intake reads what was sent. */
@@ -71,6 +71,7 @@ final class InMemoryHub implements HubApi, UserChangeWriter {
         for (int i = 0; i < seconds; i++) {
             now = now.plusSeconds(1);
             model.caughtUp(now);
+            tenants.reconcile();
             for (HubResource resource : resources()) {
                 var unused = reconciler.reconcile(resource);
             }
@@ -80,15 +81,19 @@ final class InMemoryHub implements HubApi, UserChangeWriter {
                 }
             }
             while (streamsRuns && !inbox.isEmpty()) {
+                tenants.admitBefore(inbox.get(0).offset());
                 admit(inbox.remove(0));
+            }
+            if (streamsRuns) {
+                tenants.admitBefore(Long.MAX_VALUE);
             }
         }
     }
 
     private void admit(Waiting record) {
         NamespaceState namespace = model.read(state -> NamespaceState.of(state.view().wishes().values().stream()));
-        AdmissionResult result =
-                ChangeAdmission.decide(record.request(), namespace, Optional.empty(), record.offset(), record.at());
+        AdmissionResult result = ChangeAdmission.decide(
+                record.request(), namespace, tenants.limitsOf("shop"), record.offset(), record.at());
         String key = record.request().key().toString();
         boolean unknown = !streamsKnowsRelease && record.request().kind() == ChangeRequest.Kind.Release;
         if (unknown || result.isRefused()) {
@@ -221,6 +226,12 @@ final class InMemoryHub implements HubApi, UserChangeWriter {
                                 headers)),
                 ++offsets,
                 now));
+        return offsets;
+    }
+
+    @Override
+    public long tenant(String name, JsonNode document, ChangeHeaders headers) {
+        tenants.receive(document, headers, ++offsets);
         return offsets;
     }
 

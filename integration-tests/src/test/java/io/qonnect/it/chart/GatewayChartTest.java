@@ -186,6 +186,21 @@ class GatewayChartTest {
     }
 
     @Test
+    void definesTenantsAndGivesTeamsNoRightToThem() {
+        List<JsonNode> objects = render(KUBERNETES, "hub.enabled=true");
+
+        assertThat(object(objects, "CustomResourceDefinition tenants.qonnect.io")
+                        .at("/spec/scope")
+                        .asText())
+                .isEqualTo("Cluster");
+        assertThat(objects)
+                .filteredOn(role ->
+                        role.path("rules").findValues("resources").toString().contains("\"tenants\""))
+                .extracting(GatewayChartTest::name)
+                .containsExactlyInAnyOrder("ClusterRole qonnect-q-hub", "ClusterRole q-tenant-admin");
+    }
+
+    @Test
     void mirrorsAHubWithEitherLoginAndEitherCertificate() {
         List<JsonNode> own = render(OIDC, "hub.enabled=true");
         List<JsonNode> managed = render(KUBERNETES, "hub.enabled=true", "hub.issuerRef.name=internal");

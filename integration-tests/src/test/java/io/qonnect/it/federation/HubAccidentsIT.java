@@ -68,8 +68,9 @@ class HubAccidentsIT {
 
         hub.api.delete(LocalHubCluster.DEFINITIONS, null, "applications.qonnect.io");
         await().atMost(Fleet.PATIENCE)
-                .until(() ->
-                        hub.api.list(LocalHubCluster.DEFINITIONS, null, null).isEmpty());
+                .until(() -> hub.api
+                        .get(LocalHubCluster.DEFINITIONS, null, "applications.qonnect.io")
+                        .isEmpty());
         assertThat(hashes(hub.applications(namespace))).isEqualTo(hashes(before));
     }
 

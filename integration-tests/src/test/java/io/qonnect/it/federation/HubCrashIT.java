@@ -13,6 +13,7 @@ import io.qonnect.gateway.hub.HubResource;
 import io.qonnect.gateway.hub.ResourceHealth;
 import io.qonnect.gateway.hub.ResourceParser;
 import io.qonnect.gateway.hub.ResourceStatus;
+import io.qonnect.gateway.hub.TenantLookup;
 import io.qonnect.gateway.kafka.KafkaUserChangeWriter;
 import io.qonnect.gateway.kafka.ModelUpdaters;
 import io.qonnect.gateway.model.GatewayModels;
@@ -118,7 +119,12 @@ class HubCrashIT {
 
     private void finish(String name, Callable<Boolean> done) {
         ApplicationResourceReconciler reconciler = new ApplicationResourceReconciler(
-                "hub/main", new CrashingHub(), MODELS.present(), new CrashingWriter(), Clock.systemUTC());
+                "hub/main",
+                new CrashingHub(),
+                new NoTenants(),
+                MODELS.present(),
+                new CrashingWriter(),
+                Clock.systemUTC());
         await().atMost(Fleet.PATIENCE).pollInSameThread().until(() -> {
             Optional<HubResource> resource = read(name);
             if (resource.isPresent()) {
@@ -209,6 +215,11 @@ class HubCrashIT {
         }
 
         @Override
+        public long tenant(String name, JsonNode document, ChangeHeaders headers) {
+            throw new AssertionError("this test changes no tenant");
+        }
+
+        @Override
         public long cluster(String name, UnaryOperator<ClusterRegistration> change, String author) {
             throw new AssertionError("a hub changes no cluster");
         }
@@ -221,6 +232,23 @@ class HubCrashIT {
         @Override
         public long event(Event event) {
             return write(() -> kafka.event(event));
+        }
+    }
+
+    private static final class NoTenants implements TenantLookup {
+        @Override
+        public boolean isServed() {
+            return false;
+        }
+
+        @Override
+        public Optional<HubResource> find(String name) {
+            return Optional.empty();
+        }
+
+        @Override
+        public boolean hasAny() {
+            return false;
         }
     }
 }

@@ -260,6 +260,11 @@ public final class ErrorCodes {
     public static final String APPLICATION_OWNED = "APPLICATION_OWNED";
 
     @Doc(
+            meaning = "The tenant belongs to a resource in a hub cluster.",
+            remedy = "Change that resource, or use `--take-over`.")
+    public static final String TENANT_OWNED = "TENANT_OWNED";
+
+    @Doc(
             meaning = "The application has changed since the generation that the record expects.",
             remedy = "Read the application again, and repeat the change.")
     public static final String GENERATION_CONFLICT = "GENERATION_CONFLICT";

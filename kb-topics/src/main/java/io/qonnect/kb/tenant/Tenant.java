@@ -97,6 +97,15 @@ public record Tenant(
         return inherited ? DEFAULT : namespace;
     }
 
+    /** Whether another tenant has the same limits, whoever has written them and when. */
+    public boolean hasLimitsOf(Tenant other) {
+        return clusters.equals(other.clusters)
+                && hosts.equals(other.hosts)
+                && kinds.equals(other.kinds)
+                && quota.equals(other.quota)
+                && allow.equals(other.allow);
+    }
+
     public Tenant ownedBy(@Nullable String writer) {
         return new Tenant(namespace, generation, deleted, clusters, hosts, kinds, quota, allow, writer, inherited);
     }

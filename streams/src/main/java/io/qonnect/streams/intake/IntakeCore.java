@@ -126,7 +126,7 @@ public final class IntakeCore {
         if (TenantDocumentCodec.isTenant(inspected)) {
             ReadResult<Tenant> tenant = TenantDocumentCodec.read(inspected, record.offset());
             return tenant.isOk()
-                    ? tenants.accept(tenant.orElseThrow(), record.change().author())
+                    ? tenants.admit(tenant.orElseThrow(), record)
                     : RejectedRecordReporter.of(record, null, tenant.problems());
         }
         ReadResult<Application> read = ApplicationReader.read(inspected);

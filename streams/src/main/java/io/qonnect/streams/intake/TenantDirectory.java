@@ -1,10 +1,13 @@
 package io.qonnect.streams.intake;
 
+import io.qonnect.admission.tenant.TenantOwnershipCheck;
 import io.qonnect.kb.event.Event.Severity;
 import io.qonnect.kb.event.EventReasons;
 import io.qonnect.kb.record.AuthorNameSanitizer;
+import io.qonnect.kb.record.ChangeHeaders;
 import io.qonnect.kb.tenant.Tenant;
 import io.qonnect.kb.tenant.TenantResolver;
+import io.qonnect.streams.core.IncomingRecord;
 import io.qonnect.streams.core.StreamEffect;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,15 +63,26 @@ final class TenantDirectory {
         return tenants.values().stream().mapToLong(Tenant::generation).max().orElse(-1);
     }
 
-    List<StreamEffect> accept(Tenant tenant, @Nullable String author) {
-        if (TenantResolver.generation(tenants, tenant.namespace()) >= tenant.generation()) {
+    /** Returns the effects that accept the tenant of a record, or that refuse it because the tenant has another owner. */
+    List<StreamEffect> admit(Tenant written, IncomingRecord record) {
+        if (TenantResolver.generation(tenants, written.namespace()) >= written.generation()) {
             return List.of(); // the record is being reprocessed after a restart, and was already handled
         }
+        ChangeHeaders writer = record.change();
+        return TenantOwnershipCheck.conflict(tenants, written.namespace(), writer)
+                .map(conflict -> RejectedRecordReporter.of(record, null, List.of(conflict)))
+                .orElseGet(() -> accept(written.ownedBy(writer.owner()), writer.author()));
+    }
+
+    private List<StreamEffect> accept(Tenant tenant, @Nullable String author) {
         List<StreamEffect> effects = new ArrayList<>(
                 List.of(new StreamEffect.PublishTenant(tenant), new StreamEffect.StoreValue(key(tenant), tenant)));
         restore(tenant).ifPresent(older -> effects.add(new StreamEffect.StoreValue(older, null)));
-        String message = "The limits of the namespace " + tenant.namespace() + " are "
-                + (tenant.deleted() ? "removed" : "set") + AuthorNameSanitizer.by(author) + ".";
+        String message = "The limits of "
+                + (tenant.namespace().equals(Tenant.DEFAULT)
+                        ? "the default tenant"
+                        : "the namespace " + tenant.namespace())
+                + " are " + (tenant.deleted() ? "removed" : "set") + AuthorNameSanitizer.by(author) + ".";
         effects.add(
                 new StreamEffect.EmitEvent(Severity.Normal, EventReasons.TENANT_CHANGED, null, null, message, author));
         return effects;

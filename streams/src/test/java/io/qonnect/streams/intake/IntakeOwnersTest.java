@@ -7,6 +7,7 @@ import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.record.ChangeHeaders;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.record.UnreadableRecordException;
+import io.qonnect.kb.tenant.Tenant;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.streams.core.IncomingRecord;
 import io.qonnect.streams.core.StreamEffect;
@@ -99,11 +100,48 @@ class IntakeOwnersTest {
         assertThat(wishes).isEqualTo(before);
     }
 
+    @Test
+    void refusesOtherWritersOfATenantUntilTheyTakeOver() throws UnreadableRecordException {
+        tenant("shop", "spec: {quota: {components: 0}}", HUB);
+        restart();
+
+        assertThat(tenant("shop", "spec: {}", ANYBODY))
+                .startsWith("TENANT_OWNED")
+                .contains("hub/main", "--take-over");
+        assertThat(tenant("shop", "deleted: true", ANYBODY.ownedBy("hub/other")))
+                .startsWith("TENANT_OWNED");
+        assertThat(publish("web", "a", ANYBODY)).startsWith("TENANT_QUOTA");
+        tenant("shop", "spec: {quota: {components: 0}}", ANYBODY.takingOver(true));
+        tenant("deleted: true");
+        assertThat(publish("web", "a", ANYBODY)).isEqualTo("accepted");
+    }
+
+    @Test
+    void appliesTheDefaultTenantOnlyWhereThereIsNoOther() throws UnreadableRecordException {
+        tenant("default", "spec: {quota: {components: 0}}", ANYBODY);
+        assertThat(publish("web", "a", ANYBODY)).isEqualTo("accepted");
+        tenant(Tenant.DEFAULT, "spec: {quota: {components: 1}}", ANYBODY);
+        assertThat(publish("api", "a", ANYBODY)).startsWith("TENANT_QUOTA");
+        tenant("spec: {}");
+        assertThat(publish("db", "a", ANYBODY)).isEqualTo("accepted");
+        tenant("deleted: true");
+        assertThat(publish("cache", "a", ANYBODY)).startsWith("TENANT_QUOTA");
+        tenant(Tenant.DEFAULT, "deleted: true", ANYBODY);
+
+        restart();
+        inbox.forEach(record -> run(core.spec(record)));
+        assertThat(wishes).containsOnlyKeys("shop/web", "shop/db");
+    }
+
     private void tenant(String body) {
-        send(
-                TenantDocumentCodec.key("shop"),
-                "{apiVersion: qonnect.io/v1alpha1, kind: Tenant, metadata: {name: shop}, " + body + "}",
-                ANYBODY);
+        tenant("shop", body, ANYBODY);
+    }
+
+    private String tenant(String name, String body, ChangeHeaders headers) {
+        return send(
+                TenantDocumentCodec.key(name),
+                "{apiVersion: qonnect.io/v1alpha1, kind: Tenant, metadata: {name: " + name + "}, " + body + "}",
+                headers);
     }
 
     private String publish(String name, String content, ChangeHeaders headers) {

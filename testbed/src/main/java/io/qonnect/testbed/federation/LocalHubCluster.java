@@ -25,11 +25,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A hub on this machine: a real Kubernetes control plane that holds Application resources. The hub has the chart's
- * CustomResourceDefinition, and a validating webhook on the loopback interface.
+ * A hub on this machine: a real Kubernetes control plane that holds Application and Tenant resources. The hub has the chart's CustomResourceDefinitions, and a validating webhook on the loopback interface.
  */
 public final class LocalHubCluster implements AutoCloseable {
     public static final ApiResource APPLICATIONS = new ApiResource(ApplicationReader.API_VERSION, "applications");
+    public static final ApiResource TENANTS = new ApiResource(ApplicationReader.API_VERSION, "tenants");
     public static final ApiResource DEFINITIONS =
             new ApiResource("apiextensions.k8s.io/v1", "customresourcedefinitions");
     public static final ApiResource WEBHOOKS =
@@ -82,13 +82,19 @@ public final class LocalHubCluster implements AutoCloseable {
         }
     }
 
-    /** Creates the CustomResourceDefinition, and waits until it is served. */
+    /** Creates the CustomResourceDefinitions, and waits until they are served. */
     public void define() {
+        define("application");
+        define("tenant");
+    }
+
+    /** Creates the CustomResourceDefinition of one kind, given in lower case, and waits until it is served. */
+    public void define(String kind) {
         cluster.view()
                 .create(
                         DEFINITIONS,
                         null,
-                        StrictDocumentParser.readAll(Folders.resource(LocalHubCluster.class, "application-crd.yaml")
+                        StrictDocumentParser.readAll(Folders.resource(LocalHubCluster.class, kind + "-crd.yaml")
                                         .getBytes(StandardCharsets.UTF_8))
                                 .orElseThrow()
                                 .get(0)
@@ -96,7 +102,7 @@ public final class LocalHubCluster implements AutoCloseable {
         ReadinessWaiter.await(
                 cluster.processes().get(0),
                 Duration.ofMinutes(1),
-                () -> cluster.view().get(DEFINITIONS, null, "applications.qonnect.io").stream()
+                () -> cluster.view().get(DEFINITIONS, null, kind + "s.qonnect.io").stream()
                         .flatMap(stored -> stored.at("/status/conditions").valueStream())
                         .anyMatch(condition -> condition.path("type").asText().equals("Established")
                                 && condition.path("status").asText().equals("True")));
@@ -122,37 +128,9 @@ public final class LocalHubCluster implements AutoCloseable {
     private void registerWebhook() {
         CertificateAuthority authority = CertificateAuthority.create("hub", tls);
         authority.identity("tls");
-        Map<String, Object> webhook = Map.of(
-                "name",
-                "applications.qonnect.io",
-                "admissionReviewVersions",
-                List.of("v1"),
-                "sideEffects",
-                "None",
-                "failurePolicy",
-                "Ignore",
-                "rules",
-                List.of(Map.of(
-                        "apiGroups",
-                        List.of("qonnect.io"),
-                        "apiVersions",
-                        List.of("*"),
-                        "resources",
-                        List.of("applications"),
-                        "operations",
-                        List.of("CREATE", "UPDATE"))),
-                "matchConditions",
-                List.of(Map.of(
-                        "name",
-                        "spec-changes",
-                        "expression",
-                        "oldObject == null || object.metadata.generation != oldObject.metadata.generation")),
-                "clientConfig",
-                Map.of(
-                        "url",
-                        "https://127.0.0.1:" + webhookPort + "/validate",
-                        "caBundle",
-                        Folders.read(authority.certificate()).getBytes(StandardCharsets.UTF_8)));
+        List<Map<String, Object>> webhooks = List.of(
+                webhook("applications", List.of("CREATE", "UPDATE"), authority),
+                webhook("tenants", List.of("CREATE", "UPDATE", "DELETE"), authority));
         cluster.view()
                 .create(
                         WEBHOOKS,
@@ -166,7 +144,40 @@ public final class LocalHubCluster implements AutoCloseable {
                                         "metadata",
                                         Map.of("name", "qonnect"),
                                         "webhooks",
-                                        List.of(webhook))));
+                                        webhooks)));
+    }
+
+    private Map<String, Object> webhook(String resource, List<String> operations, CertificateAuthority authority) {
+        Map<String, Object> rule = Map.of(
+                "apiGroups",
+                List.of("qonnect.io"),
+                "apiVersions",
+                List.of("*"),
+                "resources",
+                List.of(resource),
+                "operations",
+                operations);
+        String specChanges =
+                "object == null || oldObject == null || object.metadata.generation != oldObject.metadata.generation";
+        return Map.of(
+                "name",
+                resource + ".qonnect.io",
+                "admissionReviewVersions",
+                List.of("v1"),
+                "sideEffects",
+                "None",
+                "failurePolicy",
+                "Ignore",
+                "rules",
+                List.of(rule),
+                "matchConditions",
+                List.of(Map.of("name", "spec-changes", "expression", specChanges)),
+                "clientConfig",
+                Map.of(
+                        "url",
+                        "https://127.0.0.1:" + webhookPort + "/validate",
+                        "caBundle",
+                        Folders.read(authority.certificate()).getBytes(StandardCharsets.UTF_8)));
     }
 
     /** Returns the settings with which a gateway mirrors this cluster's Application resources to Kafka. */

@@ -18,6 +18,7 @@ import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.OperationProgress;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.record.ChangeHeaders;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.topic.TopicSpec;
 import io.qonnect.kb.topic.Topics;
@@ -108,7 +109,8 @@ public final class RestoreCommand extends BaseCommand {
                             Topics.SPECS,
                             RecordSender.SPEC,
                             TenantDocumentCodec.key(tenant.namespace()),
-                            Json.bytes(TenantDocumentCodec.of(tenant))));
+                            Json.bytes(TenantDocumentCodec.of(tenant)),
+                            ChangeHeaders.by(ConnectionOptions.author()).ownedBy(tenant.owner())));
         }
         console()
                 .data(plan.published().size() + " of " + DisplayFormatter.count(plan.size(), "application")

@@ -6,6 +6,7 @@ import io.qonnect.cli.command.base.BaseCommand;
 import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.console.ExitCode;
 import io.qonnect.client.RequestFailed;
+import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.TenantLimitPredictor;
 import io.qonnect.kb.reader.SafeText;
 import io.qonnect.kb.tenant.Allowance;
@@ -98,14 +99,20 @@ public final class SetTenantCommand extends BaseCommand {
                     "Further names that it may use, such as priorityClasses=high,batch. Replaces the tenant's names in that list. Repeatable.")
     List<String> allow = new ArrayList<>();
 
+    @Option(
+            names = "--take-over",
+            description = "Go on although a Tenant resource owns the tenant, and end that ownership.")
+    boolean takeOver;
+
     @Mixin
     ConnectionOptions connection = new ConnectionOptions();
 
     @Override
     public Integer call() {
-        ObjectNode document = TenantDocumentCodec.of(
-                TenantLimitPredictor.tenant(connection.view(ConnectionOptions.ViewTopic.Applications), namespace)
-                        .orElse(new Tenant(namespace, 0, false, List.of(), List.of(), List.of(), Tenant.Quota.NONE)));
+        FederationView view =
+                connection.view(ConnectionOptions.ViewTopic.Clusters, ConnectionOptions.ViewTopic.Applications);
+        ObjectNode document = TenantDocumentCodec.of(TenantLimitPredictor.tenant(view, namespace)
+                .orElse(new Tenant(namespace, 0, false, List.of(), List.of(), List.of(), Tenant.Quota.NONE)));
         ObjectNode limits = document.withObjectProperty("spec");
         setList(limits, "clusters", clusters);
         setList(limits, "hosts", hosts);
@@ -126,7 +133,7 @@ public final class SetTenantCommand extends BaseCommand {
             }
             setList(limits.withObjectProperty("allow"), listAndNames[0].strip(), listAndNames[1]);
         }
-        new TenantPublisher(connection, console()).set(namespace, document);
+        new TenantPublisher(connection, console(), takeOver).set(view, namespace, document);
         console().suggestNext("get tenants");
         return ExitCode.OK;
     }

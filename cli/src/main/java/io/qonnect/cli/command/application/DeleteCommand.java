@@ -83,7 +83,8 @@ public final class DeleteCommand extends BaseCommand {
     @Override
     public Integer call() {
         if (what.kind() == ResourceType.tenant) {
-            new TenantPublisher(connection, console()).delete(new ResourceType.Converter().requireNames(what, more));
+            new TenantPublisher(connection, console(), takeOver.isWanted())
+                    .delete(new ResourceType.Converter().requireNames(what, more));
             return ExitCode.OK;
         }
         List<AppKey> keys = new ResourceType.Converter()

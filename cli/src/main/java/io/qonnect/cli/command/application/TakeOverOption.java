@@ -12,7 +12,7 @@ final class TakeOverOption {
     @Option(
             names = "--take-over",
             description =
-                    "Go on although an Application resource owns the application, and end that ownership. With adopt, also take objects from such an application, or take back objects that were handed over.")
+                    "Go on although a resource in a hub is the owner, and end that ownership. With adopt, also take objects from such an application, or take back objects that were handed over.")
     private boolean wanted;
 
     /**
@@ -20,5 +20,9 @@ final class TakeOverOption {
      */
     ChangeHeaders headers() {
         return ChangeHeaders.by(ConnectionOptions.author()).takingOver(wanted);
+    }
+
+    boolean isWanted() {
+        return wanted;
     }
 }

@@ -6,6 +6,7 @@ import io.kubernetes.client.openapi.ApiClient;
 import io.kubernetes.client.openapi.ApiException;
 import io.kubernetes.client.openapi.Pair;
 import io.qonnect.admission.application.ApplicationReader;
+import io.qonnect.admission.tenant.TenantDocumentCodec;
 import io.qonnect.gateway.hub.HubApi;
 import io.qonnect.gateway.hub.HubResource;
 import io.qonnect.gateway.hub.ResourceHealth;
@@ -21,6 +22,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
@@ -83,34 +85,43 @@ final class HubClient implements HubApi {
 
     @Override
     public boolean exists(AppKey application) throws IOException {
-        // a list needs no right that the informer does not need
-        Request list = request(
-                api,
-                "GET",
-                path(application.namespace()),
-                List.of(new Pair("fieldSelector", "metadata.name=" + application.name())),
-                "application/json",
-                null);
-        try (Response response = api.getHttpClient().newCall(list).execute()) {
-            if (response.code() == 404) {
-                return false;
-            }
-
-            try (JsonParser in = ResourceParser.open(body(response))) {
-                while (in.nextToken() == JsonToken.FIELD_NAME) {
-                    boolean items = in.currentName().equals("items");
-                    if (in.nextToken() == JsonToken.START_ARRAY && items) {
-                        return in.nextToken() == JsonToken.START_OBJECT;
-                    }
-                    in.skipChildren();
-                }
-            }
-            return false;
+        try (Response response = listByName(path(application.namespace()), application.name())) {
+            return response.code() != 404 && firstItem(response).isPresent();
         }
     }
 
+    /** Asks for one resource by a list, which needs no right that an informer does not need. */
+    Response listByName(String path, String name) throws IOException {
+        List<Pair> query = List.of(new Pair("fieldSelector", "metadata.name=" + name));
+        return api.getHttpClient()
+                .newCall(request(api, "GET", path, query, "application/json", null))
+                .execute();
+    }
+
+    static Optional<HubResource> firstItem(Response list) throws IOException {
+        try (JsonParser in = ResourceParser.open(body(list))) {
+            while (in.nextToken() == JsonToken.FIELD_NAME) {
+                boolean items = in.currentName().equals("items");
+                if (in.nextToken() == JsonToken.START_ARRAY && items) {
+                    return in.nextToken() == JsonToken.START_OBJECT
+                            ? Optional.of(ResourceParser.resource(in))
+                            : Optional.empty();
+                }
+                in.skipChildren();
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Returns the kind of a resource. Of the hub's two kinds, only tenants have no namespace. */
+    static String kindOf(HubResource resource) {
+        return resource.namespace().isEmpty() ? TenantDocumentCodec.KIND : ApplicationReader.KIND;
+    }
+
     private static String path(String namespace) {
-        return "/apis/" + ApplicationReader.API_VERSION + "/namespaces/" + namespace + "/applications";
+        return namespace.isEmpty()
+                ? TenantClient.RESOURCES
+                : "/apis/" + ApplicationReader.API_VERSION + "/namespaces/" + namespace + "/applications";
     }
 
     @Override
@@ -118,7 +129,7 @@ final class HubClient implements HubApi {
         patch(resource, "/status", "/status", status);
     }
 
-    private HubResource patch(HubResource resource, String subresource, String field, Object value) throws IOException {
+    HubResource patch(HubResource resource, String subresource, String field, Object value) throws IOException {
         List<?> patch = List.of(
                 Map.of("op", "replace", "path", "/metadata/resourceVersion", "value", resource.resourceVersion()),
                 Map.of("op", "add", "path", field, "value", value));
@@ -152,7 +163,7 @@ final class HubClient implements HubApi {
                                 "apiVersion",
                                 ApplicationReader.API_VERSION,
                                 "kind",
-                                ApplicationReader.KIND,
+                                kindOf(resource),
                                 "namespace",
                                 resource.namespace(),
                                 "name",
@@ -166,8 +177,10 @@ final class HubClient implements HubApi {
                 "firstTimestamp", now,
                 "lastTimestamp", now,
                 "count", 1);
+        // Kubernetes keeps the Events of objects without a namespace in "default"
+        String namespace = resource.namespace().isEmpty() ? "default" : resource.namespace();
         try (Response response =
-                send("POST", "/api/v1/namespaces/" + resource.namespace() + "/events", "application/json", event)) {
+                send("POST", "/api/v1/namespaces/" + namespace + "/events", "application/json", event)) {
             body(response).close();
         }
     }
@@ -177,7 +190,7 @@ final class HubClient implements HubApi {
         return isTerminating(DEFINITION) || isTerminating("/api/v1/namespaces/" + namespace);
     }
 
-    private boolean isTerminating(String path) throws IOException {
+    boolean isTerminating(String path) throws IOException {
         try (Response response = send("GET", path, "application/json", null)) {
             return response.code() == 404
                     || Json.mapper().readTree(body(response)).path("metadata").hasNonNull("deletionTimestamp");

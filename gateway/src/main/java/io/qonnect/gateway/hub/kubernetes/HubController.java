@@ -14,17 +14,21 @@ import io.qonnect.connections.LogThrottle;
 import io.qonnect.gateway.api.UserChangeWriter;
 import io.qonnect.gateway.hub.ApplicationResourceReconciler;
 import io.qonnect.gateway.hub.HubApi;
+import io.qonnect.gateway.hub.HubResource;
 import io.qonnect.gateway.hub.HubSettings;
-import io.qonnect.gateway.hub.kubernetes.ApplicationListerWatcher.Item;
+import io.qonnect.gateway.hub.TenantResourceReconciler;
+import io.qonnect.gateway.hub.kubernetes.ResourceListerWatcher.Item;
 import io.qonnect.gateway.model.FederationModel;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.DnsLabel;
+import io.qonnect.kb.tenant.Tenant;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.Stream;
@@ -33,12 +37,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the {@link ApplicationResourceReconciler} whenever a resource or its application changes. Every gateway replica
+ * Runs the {@link ApplicationResourceReconciler} and the {@link TenantResourceReconciler} whenever a resource or its counterpart in Kafka changes. Every gateway replica
  * watches the resources, but only the elected leader reconciles them.
  */
 public final class HubController implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(HubController.class);
     private static final int WORKERS = 4;
+
+    /** The start of a tenant's id in the queue, which is {@link HubResource#id} with an empty namespace. */
+    private static final String TENANT = "/";
+
+    /** The delay of a tenant's status after a change of one of its applications, so that many changes cause one update. */
+    private static final Duration USE_DELAY = Duration.ofSeconds(1);
 
     /**
      * The interval at which every resource is reconciled without an event, for retries. A resync sends no request
@@ -53,6 +63,8 @@ public final class HubController implements AutoCloseable {
     private final SharedIndexInformer<Item> informer;
     private final HubClient client;
     private final ApplicationResourceReconciler reconciler;
+    private final TenantClient tenants;
+    private final TenantResourceReconciler tenantReconciler;
     private final HubElection election;
     private final FederationModel model;
 
@@ -62,7 +74,7 @@ public final class HubController implements AutoCloseable {
         ApiClient api = connect(settings.kubeconfig());
         informer = new DefaultSharedIndexInformer<>(
                 Item.class,
-                new ApplicationListerWatcher(api),
+                new ResourceListerWatcher(api, HubClient.RESOURCES),
                 RESYNC.toMillis(),
                 new Cache<>(),
                 (type, failure) -> warn(
@@ -71,7 +83,16 @@ public final class HubController implements AutoCloseable {
         client = new HubClient(
                 api,
                 () -> informer.getIndexer().list().stream().map(Item::resource).toList());
-        reconciler = new ApplicationResourceReconciler(settings.owner(), client, model, writer, Clock.systemUTC());
+        tenants = new TenantClient(
+                api,
+                client,
+                RESYNC,
+                failure -> warn(
+                        "The tenants of the hub cannot be read, and are asked for again. Their limits stay.", failure));
+        Clock clock = Clock.systemUTC();
+        reconciler = new ApplicationResourceReconciler(settings.owner(), client, tenants, model, writer, clock);
+        tenantReconciler =
+                new TenantResourceReconciler(settings.owner(), tenants, client::resources, model, writer, clock);
         election = new HubElection(
                 api,
                 settings.leaseNamespace(),
@@ -119,12 +140,14 @@ public final class HubController implements AutoCloseable {
             @Override
             public void onDelete(Item item, boolean finalStateUnknown) {
                 queue.add(item.resource().id());
+                queueTenantOf(item.resource().namespace());
             }
         });
         model.listen(new FederationModel.Listener() {
             @Override
             public void applicationChanged(AppKey application) {
                 queue.add(application.namespace() + "/" + application.name());
+                queueTenantOf(application.namespace());
             }
 
             @Override
@@ -133,6 +156,10 @@ public final class HubController implements AutoCloseable {
             }
         });
         informer.run();
+        tenants.watch(tenant -> {
+            tenantReconciler.observe(tenant);
+            queue.add(tenant.id());
+        });
         threads.execute(election::campaign);
         for (int worker = 0; worker < WORKERS; worker++) {
             threads.execute(this::work);
@@ -140,12 +167,21 @@ public final class HubController implements AutoCloseable {
     }
 
     private void queueAll() {
+        tenants.cachedNames().forEach(name -> queue.add(TENANT + name));
         informer.getIndexer().listKeys().forEach(queue::add);
+    }
+
+    /** Queues the resource that shows the use of a namespace, or whose deletion may wait for it. */
+    private void queueTenantOf(String namespace) {
+        tenants.cached(namespace)
+                .or(() -> tenants.cached(Tenant.DEFAULT))
+                .ifPresent(tenant -> queue.addAfter(tenant.id(), USE_DELAY));
     }
 
     private void queueOnElection() {
         queueAll();
         reconciler.ownedApplications().forEach(application -> queue.add(application.toString()));
+        tenantReconciler.ownedTenants().forEach(name -> queue.add(TENANT + name));
     }
 
     /** Queues the resources that may have waited for objects which a neighbour now gives up. */
@@ -168,17 +204,9 @@ public final class HubController implements AutoCloseable {
     }
 
     private void reconcile(String id) {
-        Item item = informer.getIndexer().getByKey(id);
         try {
-            if (item == null) {
-                reconciler.forget(id);
-                client.forget(id);
-                if (election.isLeader() && Stream.of(id.split("/", 2)).allMatch(DnsLabel::is)) {
-                    reconciler.reconcileMissing(AppKey.parse(id)).ifPresent(delay -> queue.addAfter(id, delay));
-                }
-            } else if (election.isLeader() && !client.isOutdated(item.resource())) {
-                reconciler.reconcile(item.resource()).ifPresent(delay -> queue.addAfter(id, delay));
-            }
+            (id.startsWith(TENANT) ? reconcileTenant(id) : reconcileApplication(id))
+                    .ifPresent(delay -> queue.addAfter(id, delay));
             queue.forget(id);
         } catch (HubApi.StaleResourceException changed) {
             queue.addRateLimited(id);
@@ -186,6 +214,33 @@ public final class HubController implements AutoCloseable {
             warn("A resource cannot be reconciled now, and is tried again.", e);
             queue.addRateLimited(id);
         }
+    }
+
+    private Optional<Duration> reconcileApplication(String id) throws IOException {
+        Item item = informer.getIndexer().getByKey(id);
+        if (item != null) {
+            return isDue(item.resource()) ? reconciler.reconcile(item.resource()) : Optional.empty();
+        }
+        reconciler.forget(id);
+        client.forget(id);
+        return election.isLeader() && Stream.of(id.split("/", 2)).allMatch(DnsLabel::is)
+                ? reconciler.reconcileMissing(AppKey.parse(id))
+                : Optional.empty();
+    }
+
+    private Optional<Duration> reconcileTenant(String id) throws IOException {
+        String name = id.substring(TENANT.length());
+        HubResource resource = tenants.cached(name).orElse(null);
+        if (resource != null) {
+            return isDue(resource) ? tenantReconciler.reconcile(resource) : Optional.empty();
+        }
+        tenantReconciler.forget(name);
+        client.forget(id);
+        return election.isLeader() ? tenantReconciler.reconcileMissing(name) : Optional.empty();
+    }
+
+    private boolean isDue(HubResource resource) {
+        return election.isLeader() && !client.isOutdated(resource);
     }
 
     private synchronized void warn(String sentence, Throwable failure) {
@@ -199,6 +254,7 @@ public final class HubController implements AutoCloseable {
         threads.shutdown();
         election.close();
         informer.stop();
+        tenants.stop();
         queue.shutDown();
         threads.shutdownNow();
     }

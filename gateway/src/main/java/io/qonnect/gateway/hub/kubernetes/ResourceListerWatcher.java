@@ -30,17 +30,17 @@ import okhttp3.OkHttpClient;
 import okhttp3.Response;
 
 /**
- * Lists and watches the Application resources for the informer. The Kubernetes client's own implementation is not used,
+ * Lists and watches the resources of one kind for an informer. The Kubernetes client's own implementation is not used,
  * because its parser rejects a whole list if one object is nested too deeply. After a failed request, the informer
  * lists again instead of resuming its watch: etcd may have been restored from a backup, which invalidates the last
  * known resource version.
  */
-final class ApplicationListerWatcher
-        implements ListerWatcher<ApplicationListerWatcher.Item, ApplicationListerWatcher.Items> {
+final class ResourceListerWatcher implements ListerWatcher<ResourceListerWatcher.Item, ResourceListerWatcher.Items> {
     /** The informer asks the server to end each watch within ten minutes. A longer silence means a dead connection. */
     private static final Duration WATCH_SILENCE = Duration.ofMinutes(11);
 
     private final ApiClient api;
+    private final String path;
     private final OkHttpClient watching;
 
     /** A resource in the form that the informer needs. */
@@ -61,7 +61,7 @@ final class ApplicationListerWatcher
 
         @Override
         public String getKind() {
-            return ApplicationReader.KIND;
+            return HubClient.kindOf(resource);
         }
     }
 
@@ -83,12 +83,13 @@ final class ApplicationListerWatcher
 
         @Override
         public String getKind() {
-            return ApplicationReader.KIND + "List";
+            return "List";
         }
     }
 
-    ApplicationListerWatcher(ApiClient api) {
+    ResourceListerWatcher(ApiClient api, String path) {
         this.api = api;
+        this.path = path;
         watching = api.getHttpClient().newBuilder().readTimeout(WATCH_SILENCE).build();
     }
 
@@ -135,7 +136,7 @@ final class ApplicationListerWatcher
     }
 
     private Response get(OkHttpClient client, List<Pair> query) throws IOException {
-        return client.newCall(HubClient.request(api, "GET", HubClient.RESOURCES, query, "application/json", null))
+        return client.newCall(HubClient.request(api, "GET", path, query, "application/json", null))
                 .execute();
     }
 

@@ -1,0 +1,53 @@
+package io.qonnect.admission.tenant;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.qonnect.kb.tenant.Tenant;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class TenantWarningCheckTest {
+    private static Tenant serving(String name, String host, boolean deleted) {
+        return new Tenant(name, 1, deleted, List.of(), List.of(host), List.of(), Tenant.Quota.NONE);
+    }
+
+    private static List<String> warnings(Tenant tenant, Tenant stored) {
+        return TenantWarningCheck.warnings(tenant, List.of(), Map.of(stored.namespace(), stored)).stream()
+                .map(TenantWarningCheck.Warning::sentenceForOperators)
+                .toList();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "a.example.org, a.example.org, 1",
+        "*.example.org, a.b.example.org, 1",
+        "*.example.org, *.b.example.org, 1",
+        "*.example.org, *.example.org, 1",
+        "*.example.org, example.org, 0",
+        "*.shop.org, *.myshop.org, 0",
+        "a.example.org, b.a.example.org, 0"
+    })
+    void findsOverlappingHostsInBothDirections(String one, String other, int expected) {
+        assertThat(warnings(serving("shop", one, false), serving("bank", other, false)))
+                .hasSize(expected)
+                .allMatch(line -> line.contains("bank has " + other));
+        assertThat(warnings(serving("shop", other, false), serving("bank", one, false)))
+                .hasSize(expected);
+    }
+
+    @Test
+    void ignoresTheTenantItselfAndDeletedOnes() {
+        Tenant shop = serving("shop", "a.org", false);
+        assertThat(warnings(shop, shop)).isEmpty();
+        assertThat(warnings(shop, serving("bank", "a.org", true))).isEmpty();
+    }
+
+    @Test
+    void saysThatNamespacesShareTheHostsOfTheDefault() {
+        Tenant fallback = serving(Tenant.DEFAULT, "a.org", false);
+        assertThat(warnings(fallback, fallback)).singleElement().asString().startsWith("Every namespace");
+    }
+}
