@@ -417,6 +417,21 @@ paths:
           description: OK
           content: {application/json: {schema: {$ref: "#/components/schemas/ClusterCardPage"}}}
         default: {$ref: "#/components/responses/Problem"}
+  /tenants:
+    get:
+      operationId: listTenants
+      tags: [applications]
+      description: "Lists the limits and the use of the namespaces that you may view, by name. The default tenant itself is listed if you may view all."
+      parameters:
+      - $ref: "#/components/parameters/namespace"
+      - $ref: "#/components/parameters/q"
+      - $ref: "#/components/parameters/limit"
+      - $ref: "#/components/parameters/after"
+      responses:
+        "200":
+          description: OK
+          content: {application/json: {schema: {$ref: "#/components/schemas/TenantDetailPage"}}}
+        default: {$ref: "#/components/responses/Problem"}
   /sources:
     get:
       operationId: listSources
@@ -813,6 +828,64 @@ components:
       required: [items, total]
       properties:
         items: {type: array, items: {$ref: "#/components/schemas/ClusterCard"}}
+        total: {type: integer, description: the number of items on all pages}
+        next: {type: string, description: "the value of `after` for the next page; absent on the last one"}
+    Tenant:
+      description: The limits of a namespace.
+      type: object
+      required: [namespace, generation, deleted, clusters, hosts, kinds, quota]
+      properties:
+        namespace: {type: string, description: "the namespace, or `default.tenant`"}
+        generation: {type: integer}
+        deleted: {type: boolean, description: always false}
+        clusters: {type: array, items: {type: string}, description: "empty = all"}
+        hosts: {type: array, items: {type: string}, description: "empty = none"}
+        kinds: {type: array, items: {type: string}, description: further custom kinds}
+        quota: {$ref: "#/components/schemas/Quota"}
+        allow: {type: object, additionalProperties: {type: array, items: {type: string}}, description: "further names that it may use, by list"}
+        owner: {type: string, description: the hub that has the tenant as a resource}
+        inherited: {type: boolean, description: "true = these are the limits of the default tenant"}
+    Quota:
+      description: The limits on the sum of a tenant's applications. An absent amount has no limit.
+      type: object
+      properties:
+        components: {type: integer}
+        cpuMillis: {type: integer}
+        memoryBytes: {type: integer}
+        storageBytes: {type: integer}
+        enforced: {type: boolean, description: "true = the clusters enforce the quota where pods start"}
+        rolloutPercent: {type: integer, description: "the room for roll-outs; absent = the default"}
+    QuotaUsage:
+      description: The most that the applications of a namespace can ask for.
+      type: object
+      required: [components, cpuMillis, memoryBytes, storageBytes]
+      properties:
+        components: {type: integer}
+        cpuMillis: {type: integer}
+        memoryBytes: {type: integer}
+        storageBytes: {type: integer}
+    KeptUse:
+      description: Something that a running application has although its tenant does not allow it.
+      type: object
+      required: [application, found]
+      properties:
+        application: {type: string}
+        found: {type: string, description: the object and what it uses}
+    TenantDetail:
+      description: A namespace with its limits and its use.
+      type: object
+      required: [tenant, used, applications, kept, keptTotal]
+      properties:
+        tenant: {$ref: "#/components/schemas/Tenant"}
+        used: {$ref: "#/components/schemas/QuotaUsage"}
+        applications: {type: integer}
+        kept: {type: array, items: {$ref: "#/components/schemas/KeptUse"}, description: the first 20}
+        keptTotal: {type: integer}
+    TenantDetailPage:
+      type: object
+      required: [items, total]
+      properties:
+        items: {type: array, items: {$ref: "#/components/schemas/TenantDetail"}}
         total: {type: integer, description: the number of items on all pages}
         next: {type: string, description: "the value of `after` for the next page; absent on the last one"}
     SourceStatus:

@@ -179,6 +179,32 @@ interface NodePool {
   gpus: number;
   facts: Record<string, Fact>;
 }
+interface QuotaUsage {
+  components: number;
+  cpuMillis: number;
+  memoryBytes: number;
+  storageBytes: number;
+}
+
+interface Tenant {
+  namespace: string;
+  clusters: string[];
+  hosts: string[];
+  kinds: string[];
+  quota: Partial<QuotaUsage> & { enforced?: boolean };
+  allow?: Record<string, string[]>;
+  owner?: string;
+  inherited?: boolean;
+}
+
+interface TenantDetail {
+  tenant: Tenant;
+  used: QuotaUsage;
+  applications: number;
+  kept: { application: string; found: string }[];
+  keptTotal: number;
+}
+
 interface SourceStatus {
   source: string;
   state: string;

@@ -8,6 +8,7 @@ const PATHS = {
   application: 'M12 3l8 4.5v9L12 21l-8-4.5v-9zM4 7.5l8 4.5 8-4.5M12 12v9',
   component: 'M6 6h12v12H6zM10 10h4v4h-4z',
   cluster: 'M4 4h16v7H4zM4 13h16v7H4zM8 7.5h.01M8 16.5h.01',
+  tenant: 'M4 21V4h10v17M14 10h6v11M2 21h20M8 8h2M8 12h2M8 16h2',
   source: 'M3 12h4l3-7 4 14 3-7h4',
   moves: 'M4 8h15l-4-4M20 16H5l4 4',
   events: 'M9 6h11M9 12h11M9 18h11M4.5 6h.01M4.5 12h.01M4.5 18h.01',

@@ -9,12 +9,14 @@ import { OverviewPage } from '../overview/page.js';
 import { Empty, PageHead } from '../parts/layout.js';
 import { SavingsPage } from '../savings/page.js';
 import { SourceList } from '../sources/list.js';
+import { TenantList } from '../tenants/list.js';
 
 /** The entries of the navigation. */
 export const SECTIONS = [
   { path: '/', name: 'Overview', icon: 'overview', page: OverviewPage },
   { path: '/applications', name: 'Applications', icon: 'application', page: ApplicationList },
   { path: '/clusters', name: 'Clusters', icon: 'cluster', page: ClusterList },
+  { path: '/tenants', name: 'Tenants', icon: 'tenant', page: TenantList },
   { path: '/sources', name: 'Sources', icon: 'source', page: SourceList },
   { path: '/moves', name: 'Moves', icon: 'moves', page: MovesPage },
   { path: '/events', name: 'Events', icon: 'events', page: EventsPage },

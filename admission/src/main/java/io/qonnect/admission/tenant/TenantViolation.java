@@ -16,6 +16,11 @@ public record TenantViolation(Problem problem, Use use, boolean refusedByEveryRe
         this(problem, use, refusedByEveryRelease, 1);
     }
 
+    /** Returns the object and what it uses, as a sentence without its full stop. */
+    public String summary() {
+        return problem.path() + " " + problem.found();
+    }
+
     /**
      * The identity of what is used. Two uses are equal only if whoever has the one gains nothing by the other. An
      * identity never contains a message's wording, an image, a number of replicas or the name of the object.

@@ -74,7 +74,8 @@ class QuotaEstimateTest {
     }
 
     private static List<String> refusals(String quota, Application application, Application... running) {
-        String tenant = "{apiVersion: qonnect.io/v1alpha1, kind: Tenant, metadata: {name: shop}, spec: {quota: {%s}}}";
+        String tenant =
+                "{apiVersion: qonnect.io/v1alpha1, kind: Tenant, metadata: {name: shop}, spec: {kinds: [Service.serving.knative.dev], quota: {%s}}}";
         return ChangeAdmission.decide(
                         ChangeRequest.publishing(application, ChangeHeaders.NONE),
                         NamespaceState.of(Stream.of(running).map(other -> other.wish(1))),

@@ -3,7 +3,7 @@ package io.qonnect.cli.page;
 import static io.qonnect.cli.page.ResourceListing.column;
 import static io.qonnect.cli.page.ResourceListing.wide;
 
-import io.qonnect.admission.tenant.QuotaUsage;
+import io.qonnect.admission.tenant.QuotaResource;
 import io.qonnect.client.source.LatestReadings;
 import io.qonnect.client.source.SourceLister;
 import io.qonnect.client.source.SourceStatus;
@@ -19,14 +19,15 @@ import io.qonnect.client.view.QualifiedNames;
 import io.qonnect.client.view.TenantStatus;
 import io.qonnect.kb.cluster.ElasticCapacity;
 import io.qonnect.kb.report.ObjectNote;
+import io.qonnect.kb.tenant.Tenant;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.LongFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -108,23 +109,25 @@ public final class ResourceListings {
             t -> "tenant/" + t.tenant().namespace(),
             List.of(
                     column("TENANT", t -> t.tenant().namespace()),
-                    column(
-                            "COMPONENTS",
-                            t -> share(t.used().components(), t.tenant().quota().components(), Long::toString)),
-                    column(
-                            "CPU",
-                            t -> share(t.used().cpuMillis(), t.tenant().quota().cpuMillis(), QuotaUsage::cpu)),
-                    column(
-                            "MEMORY",
-                            t -> share(
-                                    t.used().memoryBytes(), t.tenant().quota().memoryBytes(), QuotaUsage::memory)),
+                    column("COMPONENTS", t -> share(t, QuotaResource.Components)),
+                    column("CPU", t -> share(t, QuotaResource.Cpu)),
+                    column("MEMORY", t -> share(t, QuotaResource.Memory)),
                     column(
                             "CLUSTERS",
                             t -> t.tenant().clusters().isEmpty()
                                     ? "all"
                                     : String.join(",", t.tenant().clusters())),
                     column("HOSTS", t -> orDash(String.join(",", t.tenant().hosts()))),
-                    wide("KINDS", t -> orDash(String.join(",", t.tenant().kinds())))));
+                    wide("KINDS", t -> orDash(String.join(",", t.tenant().kinds()))),
+                    column("STORAGE", t -> share(t, QuotaResource.Storage)),
+                    column("ENFORCED", t -> t.tenant().quota().enforced() ? "yes" : "no"),
+                    column("LIMITS", t -> t.tenant().inherited() ? "default" : "own"),
+                    wide(
+                            "ALLOWED",
+                            t -> orDash(t.tenant().allow().entrySet().stream()
+                                    .map(list -> list.getKey() + "=" + String.join(",", list.getValue()))
+                                    .collect(Collectors.joining(" ")))),
+                    wide("OWNER", t -> orDash(t.tenant().owner()))));
 
     public static final ResourceListing<ClaimStatus> CLAIMS = new ResourceListing<>(
             ClaimStatus::all,
@@ -149,8 +152,13 @@ public final class ResourceListings {
                 : CLAIMS.table(claims, false).text().lines().toList();
     }
 
-    private static String share(long used, @Nullable Number limit, LongFunction<String> text) {
-        return text.apply(used) + (limit == null ? "" : " of " + text.apply(limit.longValue()));
+    /** Returns use and limit. The default tenant has no use of its own, and its limit holds for each namespace. */
+    private static String share(TenantStatus status, QuotaResource resource) {
+        Optional<String> limit = resource.limit(status.tenant()).map(resource::text);
+        return status.tenant().namespace().equals(Tenant.DEFAULT)
+                ? limit.map(text -> text + " each").orElse("-")
+                : resource.text(resource.amount(status.used()))
+                        + limit.map(text -> " of " + text).orElse("");
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.qonnect.client.doctor;
 
+import io.qonnect.admission.tenant.KeptVersions;
 import io.qonnect.client.doctor.Finding.Level;
 import io.qonnect.client.view.AppStatus;
 import io.qonnect.kb.name.AppKey;
@@ -24,7 +25,7 @@ public record Diagnosis(List<Finding> findings) {
         findings = List.copyOf(findings);
     }
 
-    /** Runs all checks. The checks that need Kafka are left out when Kafka does not answer. */
+    /** Runs all checks but those of tenants. The checks that need Kafka are left out when Kafka does not answer. */
     public static Diagnosis of(DiagnosisInput snapshot) {
         List<Finding> findings = new ArrayList<>(KafkaChecks.of(snapshot.kafka(), snapshot.started()));
         boolean readable = snapshot.kafka().fault() == null;
@@ -43,6 +44,17 @@ public record Diagnosis(List<Finding> findings) {
             findings.addAll(firstOfEachCause(ofHubs(snapshot).values()));
             findings.addAll(VersionChecks.of(snapshot));
         }
+        return new Diagnosis(findings);
+    }
+
+    /** Runs all checks, and those of tenants, which read every manifest of their applications. */
+    public static Diagnosis of(DiagnosisInput snapshot, KeptVersions kept) {
+        List<Finding> findings = new ArrayList<>(of(snapshot).findings());
+        int afterApplications = (int) findings.stream()
+                .takeWhile(finding -> finding.area() != Finding.Area.versions)
+                .count();
+        findings.addAll(
+                afterApplications, snapshot.kafka().fault() == null ? TenantChecks.of(snapshot, kept) : List.of());
         return new Diagnosis(findings);
     }
 

@@ -229,7 +229,11 @@ final class Fixture {
     }
 
     Diagnosis diagnosis() {
-        return Diagnosis.of(new DiagnosisInput(
+        return Diagnosis.of(input());
+    }
+
+    DiagnosisInput input() {
+        return new DiagnosisInput(
                 new SuggestedCommandFormatter("./qonnect", ""),
                 started,
                 now,
@@ -245,7 +249,7 @@ final class Fixture {
                 etcd,
                 view,
                 view.highestReferencedStamp(),
-                readings.all(now)));
+                readings.all(now));
     }
 
     /** Returns all findings that are not ok: level, area, sentence and runbook entry. */

@@ -55,6 +55,7 @@ public final class OperationDispatcher {
         byId.put("listClusters", clusters::list);
         byId.put("getCluster", clusters::get);
         byId.put("getCurves", clusters::curves);
+        byId.put("listTenants", new TenantQueryHandlers(model)::list);
         byId.put("listSources", new SourceQueryHandlers(models)::list);
 
         ClusterChangeHandlers clusterChanges = new ClusterChangeHandlers(model, writer);

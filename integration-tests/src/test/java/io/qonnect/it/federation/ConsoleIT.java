@@ -255,6 +255,7 @@ class ConsoleIT {
                 "/applications/none/none",
                 "/clusters",
                 "/clusters/cloud-cost",
+                "/tenants",
                 "/sources",
                 "/moves",
                 "/events",

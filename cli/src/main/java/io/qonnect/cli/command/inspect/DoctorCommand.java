@@ -1,5 +1,6 @@
 package io.qonnect.cli.command.inspect;
 
+import io.qonnect.admission.tenant.KeptVersions;
 import io.qonnect.cli.command.base.BaseCommand;
 import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.command.options.EtcdOption;
@@ -12,8 +13,10 @@ import io.qonnect.client.kafka.BootstrapServerProbe;
 import io.qonnect.client.kafka.KafkaInspector;
 import io.qonnect.client.source.LatestReadings;
 import io.qonnect.client.text.DisplayFormatter;
+import io.qonnect.client.versions.ApplicationVersionCollector;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.connections.kafka.KafkaConnectionSettings;
+import io.qonnect.kb.tenant.TenantResolver;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -61,11 +64,11 @@ public final class DoctorCommand extends BaseCommand {
 
     @Override
     public Integer call() {
-        Diagnosis diagnosis = Diagnosis.of(observe());
+        Diagnosis diagnosis = diagnose();
         if (!diagnosis.healthy()) {
             // check a second time, so that changes that were in progress during the first check are not reported as
             // problems
-            diagnosis = Diagnosis.of(observe());
+            diagnosis = diagnose();
         }
         if (output == Output.json) {
             Map<String, Object> page = new LinkedHashMap<>();
@@ -77,6 +80,17 @@ public final class DoctorCommand extends BaseCommand {
         }
         console().suggestNext("events --last 200");
         return diagnosis.healthy() ? ExitCode.OK : ExitCode.REFUSED;
+    }
+
+    private Diagnosis diagnose() {
+        DiagnosisInput snapshot = observe();
+        boolean hasTenants = snapshot.kafka().fault() == null
+                && TenantResolver.allDeclared(snapshot.view().tenants())
+                        .findAny()
+                        .isPresent();
+        return Diagnosis.of(
+                snapshot,
+                hasTenants ? connection.keptVersions(new ApplicationVersionCollector())::wishes : KeptVersions.NONE);
     }
 
     private DiagnosisInput observe() {

@@ -291,11 +291,15 @@ public final class ConnectionOptions {
 
     /** Reads the versions of an application from the topic {@code versions} alone; empty for an unknown application. */
     public List<Wish> keptVersions(AppKey application) {
-        ApplicationVersionCollector collector = new ApplicationVersionCollector(application);
+        return keptVersions(new ApplicationVersionCollector(application)).wishes(application);
+    }
+
+    /** Reads the topic {@code versions} into a collector, and returns that collector. */
+    public ApplicationVersionCollector keptVersions(ApplicationVersionCollector collector) {
         try (TopicFollower follower = new TopicFollower(kafka(), Topics.VERSIONS::equals, collector::accept)) {
             readToEnd(follower);
         }
-        return collector.wishes(application);
+        return collector;
     }
 
     /** Reads to the end of the topics and shows a spinner meanwhile. */
