@@ -18,7 +18,13 @@ roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: "system:
 subjects:
   - {kind: ServiceAccount, name: {{ .Release.Name }}-gateway, namespace: {{ .Release.Namespace | quote }}}
 {{- /* Not aggregated into view and edit: rights in this cluster must not silently become rights in all members. */}}
-{{- range $role, $verbs := dict "viewer" (dict "applications" "[list]") "editor" (dict "applications" "[list, update]") "operator" (dict "clusters" "[update]") }}
+{{- /* The viewer has no rule on applications, since in a hub that would show the values of Secrets. The editor, who can
+read them through a pod anyway, has one for writing a hub's resources. Gateways of earlier releases ask only for the rules
+on applications and clusters. */}}
+{{- $viewer := dict "gatewayaccess" "[view]" }}
+{{- $editor := dict "gatewayaccess" "[view, change]" "applications" "[list, update]" }}
+{{- $operator := dict "gatewayaccess" "[operate]" "clusters" "[update]" }}
+{{- range $role, $verbs := dict "viewer" $viewer "editor" $editor "operator" $operator }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole

@@ -44,6 +44,12 @@ public final class KubernetesUserResolver {
      */
     static final Duration REFUSAL_PER_NAMESPACE = Duration.ofMillis(200);
 
+    /**
+     * Like {@link #REFUSAL_PER_NAMESPACE}, for the {@link Permission#alternative} of a right. The chart's roles do not depend
+     * on it, so it is asked less often, and adds only a quarter to the reviews.
+     */
+    static final Duration ALTERNATIVE_REFUSAL_PER_NAMESPACE = Duration.ofMillis(800);
+
     private static final Pattern SERVICE_ACCOUNT = Pattern.compile("system:serviceaccount:([^:]+):.+");
 
     private record AccessQuery(Subject subject, Permission permission, String namespace) {}
@@ -80,7 +86,7 @@ public final class KubernetesUserResolver {
                 .build();
         answers = Caffeine.newBuilder()
                 .expireAfterAccess(Duration.ofMinutes(10))
-                .maximumSize(100_000)
+                .maximumSize(200_000)
                 .build();
     }
 
@@ -124,15 +130,15 @@ public final class KubernetesUserResolver {
             namespaces.add(account.group(1));
         }
         CompletableFuture<Boolean> operate = allowsEverywhere(subject, Permission.OPERATE);
-        Duration refusalKept = Collections.max(List.of(KEPT, REFUSAL_PER_NAMESPACE.multipliedBy(namespaces.size())));
-        return allowedNamespaces(subject, Permission.VIEW, namespaces, refusalKept)
+
+        return allowedNamespaces(subject, Permission.VIEW, namespaces, namespaces.size())
                 .thenCompose(view -> allowedNamespaces(
-                                subject, Permission.CHANGE, view.all() ? namespaces : view.names(), refusalKept)
+                                subject, Permission.CHANGE, view.all() ? namespaces : view.names(), namespaces.size())
                         .thenCombine(operate, (change, operates) -> new Rights(view, change, operates)));
     }
 
     private CompletableFuture<NamespaceSet> allowedNamespaces(
-            Subject subject, Permission permission, Set<String> namespaces, Duration refusalKept) {
+            Subject subject, Permission permission, Set<String> namespaces, int checked) {
         return allowsEverywhere(subject, permission).thenCompose(everywhere -> {
             if (everywhere) {
                 return CompletableFuture.completedFuture(NamespaceSet.ALL);
@@ -141,7 +147,7 @@ public final class KubernetesUserResolver {
                     .filter(DnsLabel::is)
                     .collect(Collectors.toMap(
                             namespace -> namespace,
-                            namespace -> allows(new AccessQuery(subject, permission, namespace), refusalKept)));
+                            namespace -> allows(new AccessQuery(subject, permission, namespace), checked)));
             return CompletableFuture.allOf(each.values().toArray(CompletableFuture<?>[]::new))
                     .thenApply(done -> NamespaceSet.of(each.entrySet().stream()
                             .filter(answer -> answer.getValue().join())
@@ -151,14 +157,29 @@ public final class KubernetesUserResolver {
     }
 
     private CompletableFuture<Boolean> allowsEverywhere(Subject subject, Permission permission) {
-        return allows(new AccessQuery(subject, permission, ""), KEPT);
+        return allows(new AccessQuery(subject, permission, ""), 1);
     }
 
-    private CompletableFuture<Boolean> allows(AccessQuery query, Duration refusalKept) {
+    /**
+     * Whether a user has a right, by its own rule or else by its alternative.
+     *
+     * @param checked the number of namespaces that are checked for the user
+     */
+    private CompletableFuture<Boolean> allows(AccessQuery query, int checked) {
+        Optional<AccessQuery> alternative = query.permission()
+                .alternative()
+                .map(other -> new AccessQuery(query.subject(), other, query.namespace()));
+        return review(query, REFUSAL_PER_NAMESPACE.multipliedBy(checked))
+                .thenCompose(allowed -> allowed || alternative.isEmpty()
+                        ? CompletableFuture.completedFuture(allowed)
+                        : review(alternative.get(), ALTERNATIVE_REFUSAL_PER_NAMESPACE.multipliedBy(checked)));
+    }
+
+    private CompletableFuture<Boolean> review(AccessQuery query, Duration refusalKept) {
         return cachedReview(
                 answers,
                 query,
-                allowed -> allowed ? KEPT : refusalKept,
+                allowed -> allowed ? KEPT : Collections.max(List.of(KEPT, refusalKept)),
                 () -> reviews.allows(query.subject(), query.permission(), query.namespace()));
     }
 

@@ -65,7 +65,7 @@ class KubernetesUserResolverTest implements AccessReviewClient {
         assertThat(rights("dev", THOUSAND))
                 .isEqualTo(new Rights(
                         NamespaceSet.of(Set.of("team-1", "team-2")), NamespaceSet.of(Set.of("team-2")), false));
-        assertThat(asked).hasSize(4 + 1000 + 2);
+        assertThat(asked).hasSize(7 + (2 * 1000 - 2) + 3);
     }
 
     @Test
@@ -80,7 +80,7 @@ class KubernetesUserResolverTest implements AccessReviewClient {
 
         now = now.plus(KubernetesUserResolver.KEPT);
         assertThat(rights("dev", THOUSAND)).isEqualTo(Rights.NONE);
-        assertThat(asked).hasSize(4 + 1);
+        assertThat(asked).hasSize(7 + 2);
 
         now = now.plus(KubernetesUserResolver.REFUSAL_PER_NAMESPACE.multipliedBy(1000));
         assertThat(rights("dev", THOUSAND).view().names()).containsExactly("team-2");
@@ -89,8 +89,7 @@ class KubernetesUserResolverTest implements AccessReviewClient {
     @Test
     void asksNothingAboutNamesThatNoNamespaceHas() {
         rights("dev", Set.of("", "*", "Not/one"));
-
-        assertThat(asked).hasSize(4);
+        assertThat(asked).hasSize(7);
     }
 
     @Test
@@ -134,5 +133,39 @@ class KubernetesUserResolverTest implements AccessReviewClient {
         granted.addAll(Set.of(account + " VIEW shop", account + " CHANGE shop"));
 
         assertThat(rights(account, Set.of()).mayChange("shop")).isTrue();
+    }
+
+    @Test
+    void rulesOnApplicationsAndClustersGiveTheSameRights() {
+        granted.addAll(Set.of(
+                "dev LIST_APPLICATIONS team-1",
+                "dev VIEW team-2",
+                "dev UPDATE_APPLICATIONS team-2",
+                "dev UPDATE_CLUSTERS"));
+
+        assertThat(rights("dev", THOUSAND))
+                .isEqualTo(new Rights(
+                        NamespaceSet.of(Set.of("team-1", "team-2")), NamespaceSet.of(Set.of("team-2")), true));
+
+        granted.clear();
+        now = now.plus(KubernetesUserResolver.KEPT);
+        assertThat(rights("dev", THOUSAND)).isEqualTo(Rights.NONE);
+    }
+
+    @Test
+    void repeatsRefusalsOfTheAlternativeRuleAQuarterAsOften() {
+        rights("dev", THOUSAND);
+        asked.clear();
+        for (int round = 0; round < 4; round++) {
+            now = now.plus(KubernetesUserResolver.REFUSAL_PER_NAMESPACE.multipliedBy(1000));
+            rights("dev", THOUSAND);
+        }
+
+        assertThat(asked)
+                .filteredOn(question -> question.startsWith("dev VIEW team-"))
+                .hasSize(4000);
+        assertThat(asked)
+                .filteredOn(question -> question.startsWith("dev LIST_APPLICATIONS team-"))
+                .hasSize(1000);
     }
 }

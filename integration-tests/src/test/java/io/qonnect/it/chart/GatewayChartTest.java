@@ -148,19 +148,24 @@ class GatewayChartTest {
                         "viewer",
                         List.of(Permission.VIEW),
                         "editor",
-                        List.of(Permission.VIEW, Permission.CHANGE),
+                        List.of(
+                                Permission.VIEW,
+                                Permission.CHANGE,
+                                Permission.LIST_APPLICATIONS,
+                                Permission.UPDATE_APPLICATIONS),
                         "operator",
-                        List.of(Permission.OPERATE))
-                .forEach((role, permissions) -> assertThat(
-                                object(objects, "ClusterRole q-" + role).path("rules"))
-                        .containsExactly(Json.mapper()
-                                .<JsonNode>valueToTree(Map.of(
-                                        "apiGroups", List.of(Permission.GROUP),
-                                        "resources", List.of(permissions.get(0).resource()),
-                                        "verbs",
-                                                permissions.stream()
-                                                        .map(Permission::verb)
-                                                        .toList()))));
+                        List.of(Permission.OPERATE, Permission.UPDATE_CLUSTERS))
+                .forEach((role, permissions) -> assertThat(object(objects, "ClusterRole q-" + role)
+                                .path("rules")
+                                .valueStream()
+                                .flatMap(rule -> rule.path("verbs")
+                                        .valueStream()
+                                        .map(verb ->
+                                                verb.asText() + " " + rule.path("resources") + rule.path("apiGroups"))))
+                        .containsExactlyInAnyOrderElementsOf(permissions.stream()
+                                .map(one -> one.verb() + " " + Json.text(List.of(one.resource()))
+                                        + Json.text(List.of(Permission.GROUP)))
+                                .toList()));
         assertThat(render(KUBERNETES, "gateway.kubernetes.createRoles=false"))
                 .extracting(GatewayChartTest::name)
                 .noneMatch(name -> name.startsWith("ClusterRole"));
