@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,13 +38,13 @@ public final class ChangeAdmission {
     private ChangeAdmission(
             ChangeRequest request,
             NamespaceState namespace,
-            Optional<Tenant> tenant,
+            Function<String, Optional<Tenant>> tenants,
             KeptVersions kept,
             long offset,
             @Nullable Instant at) {
         this.request = request;
         this.key = request.key();
-
+        Optional<Tenant> tenant = tenants.apply(key.namespace());
         this.kept = kept;
         this.current = namespace.version(key.name());
         Wish asked = wish(request, tenant, current, offset)
@@ -51,7 +52,9 @@ public final class ChangeAdmission {
         this.handover = new ObjectHandover(asked, request, namespace);
         this.limits = tenant.filter(any -> request.spec() != null)
                 .map(own -> new TenantAdmission(own, request, namespace, handover));
-        this.wish = asked.withTransfers(handover.transfers())
+        this.wish = new CallConsent(request, namespace, kept)
+                .mark(asked, name -> tenants.apply(name).isPresent(), handover.givers())
+                .withTransfers(handover.transfers())
                 .withWithinQuota(limits.map(TenantAdmission::limitsKept).orElse(asked.withinQuota()));
     }
 
@@ -59,9 +62,21 @@ public final class ChangeAdmission {
      * Runs every {@link ChangeCheck} on a change.
      *
      * @param namespace the state of the application's namespace, which is not changed
+     * @param tenants returns the tenant of any namespace
      * @param offset the offset of the change in {@code specs}
      * @param at when Kafka appended the change; null = not known
      */
+    public static AdmissionResult decide(
+            ChangeRequest request,
+            NamespaceState namespace,
+            Function<String, Optional<Tenant>> tenants,
+            KeptVersions kept,
+            long offset,
+            @Nullable Instant at) {
+        return new ChangeAdmission(request, namespace, tenants, kept, offset, at).decide();
+    }
+
+    /** Decides on a change as if no other namespace had a tenant. Those tenants never cause a refusal. */
     public static AdmissionResult decide(
             ChangeRequest request,
             NamespaceState namespace,
@@ -69,7 +84,13 @@ public final class ChangeAdmission {
             KeptVersions kept,
             long offset,
             @Nullable Instant at) {
-        return new ChangeAdmission(request, namespace, tenant, kept, offset, at).decide();
+        return decide(
+                request,
+                namespace,
+                name -> tenant.filter(own -> name.equals(request.key().namespace())),
+                kept,
+                offset,
+                at);
     }
 
     /** Decides on a change for which kept versions do not matter: that of a new application, a restore, or one without a tenant. */
@@ -115,7 +136,7 @@ public final class ChangeAdmission {
             return new AdmissionResult(wish, List.of(), List.of(), ignored.get());
         }
         boolean unchanged = current.filter(version -> version.hash().equals(wish.hash())
-                        && isSameVersion(version.wish().get(), wish))
+                        && isUnchanged(version.wish().get()))
                 .isPresent();
         List<Problem> problems = new ArrayList<>();
         for (ChangeCheck check : ChangeCheck.values()) {
@@ -128,6 +149,14 @@ public final class ChangeAdmission {
                 handover.givers(),
                 problems.subList(0, Math.min(problems.size(), ProblemCollector.MAX_PROBLEMS)),
                 unchanged ? key + (wish.deleted() ? " is deleted already." : " is unchanged.") : null);
+    }
+
+    /** Whether the new version equals the stored one. The same document frees its calls once the tenants are gone. */
+    private boolean isUnchanged(Wish stored) {
+        return isSameVersion(stored, wish)
+                && stored.wanted()
+                        .map(ApplicationSpec::callsNeedingConsent)
+                        .equals(wish.wanted().map(ApplicationSpec::callsNeedingConsent));
     }
 
     private List<Problem> run(ChangeCheck check, boolean unchanged) {

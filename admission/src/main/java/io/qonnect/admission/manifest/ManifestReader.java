@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.admission.kubernetes.SchemaCheck;
+import io.qonnect.kb.application.CrossAppServiceRef;
 import io.qonnect.kb.application.manifest.ManifestKind;
 import io.qonnect.kb.name.DnsLabel;
 import io.qonnect.kb.reader.DidYouMean;
@@ -106,7 +107,7 @@ public final class ManifestReader {
                     .template(at)
                     .flatMap(template -> template.field("metadata"))
                     .filter(metadata -> kind.get().isThirdParty() || checks.isObject(metadata))
-                    .ifPresent(this::checkLabels);
+                    .ifPresent(metadata -> checkLabels(metadata, false));
             at.field("spec").ifPresent(this::checkTemplateLabels);
             String group = kind.get().isThirdParty() ? "." + ManifestKind.group(apiVersion.get()) : "";
             all.add(new Manifest(kind.get(), kindName.get() + group, name.get(), at, applyForm(at.value())));
@@ -146,10 +147,10 @@ public final class ManifestReader {
      * QONNECT could make a Job or claim appear to belong to another component.
      */
     private void checkTemplateLabels(LocatedValue spec) {
-        spec.field("jobTemplate").flatMap(t -> t.field("metadata")).ifPresent(this::checkLabels);
+        spec.field("jobTemplate").flatMap(t -> t.field("metadata")).ifPresent(metadata -> checkLabels(metadata, false));
         spec.field("volumeClaimTemplates").map(LocatedValue::items).orElse(List.of()).stream()
                 .flatMap(claim -> claim.field("metadata").stream())
-                .forEach(this::checkLabels);
+                .forEach(metadata -> checkLabels(metadata, false));
     }
 
     private Optional<ManifestKind> allowed(LocatedValue at, String name, String apiVersion) {
@@ -185,7 +186,7 @@ public final class ManifestReader {
             }
         }
         meta.field("namespace").ifPresent(this::checkNamespace);
-        checkLabels(meta);
+        checkLabels(meta, kind.equals(Optional.of(ManifestKind.Service)));
         return checks.required(meta, "name", "Write the object's name").flatMap(n -> name(n, kind));
     }
 
@@ -224,7 +225,7 @@ public final class ManifestReader {
         return fits ? text : Optional.empty();
     }
 
-    private void checkLabels(LocatedValue metadata) {
+    private void checkLabels(LocatedValue metadata, boolean ofService) {
         for (String section : List.of("labels", "annotations")) {
             Optional<LocatedValue> map = metadata.field(section);
             if (map.isEmpty()) {
@@ -241,12 +242,20 @@ public final class ManifestReader {
                                 "at most " + MAX_ANNOTATIONS_LENGTH + " are taken",
                                 "Shorten them"));
             }
+            boolean takesCallers = ofService && section.equals("annotations");
+            map.get()
+                    .field(CrossAppServiceRef.CALLERS)
+                    .filter(any -> takesCallers)
+                    .flatMap(CallersAnnotationCheck::problem)
+                    .ifPresent(checks::add);
             map.get().fields().stream()
+                    .filter(f -> !takesCallers || !f.key().equals(CrossAppServiceRef.CALLERS))
                     .filter(f -> isReservedKey(f.key()) && !checks.problems().isFull())
                     .forEach(f -> checks.add(f.problem(
                             ErrorCodes.RESERVED_LABEL,
                             "is in the domain qonnect.io",
-                            "labels and annotations of that domain are written by QONNECT alone",
+                            "labels and annotations of that domain are written by QONNECT alone, except the annotation "
+                                    + CrossAppServiceRef.CALLERS + " of a Service",
                             "Remove it")));
         }
     }

@@ -16,9 +16,11 @@ import io.qonnect.kb.reader.Problem;
 import io.qonnect.kb.record.ChangeHeaders;
 import io.qonnect.kb.record.ExpectedGeneration;
 import io.qonnect.kb.tenant.Tenant;
+import io.qonnect.kb.tenant.TenantResolver;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -100,9 +102,9 @@ public final class ApplicationChangeService {
 
     private AdmissionResult predict(ChangeRequest request, Optional<NamespaceState> known) {
         String name = request.key().namespace();
-        record Limits(List<Wish> wishes, Optional<Tenant> tenant) {}
-        Limits limits = federation.read(view -> new Limits(
-                TenantLimitPredictor.wishesOf(view, name).toList(), TenantLimitPredictor.tenant(view, name)));
+        record Limits(List<Wish> wishes, Map<String, Tenant> tenants) {}
+        Limits limits = federation.read(
+                view -> new Limits(TenantLimitPredictor.wishesOf(view, name).toList(), Map.copyOf(view.tenants())));
         NamespaceState namespace = known.orElseGet(() -> NamespaceState.of(limits.wishes().stream()));
         long offset = namespace.versions().stream()
                         .mapToLong(CurrentVersion::generation)
@@ -110,7 +112,12 @@ public final class ApplicationChangeService {
                         .orElse(-1)
                 + 1;
         return ChangeAdmission.decide(
-                request, namespace, limits.tenant(), federation::keptVersions, offset, clock.instant());
+                request,
+                namespace,
+                other -> TenantResolver.of(limits.tenants(), other),
+                federation::keptVersions,
+                offset,
+                clock.instant());
     }
 
     /**

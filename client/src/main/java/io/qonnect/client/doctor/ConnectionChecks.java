@@ -73,6 +73,7 @@ final class ConnectionChecks {
         }
         view.clusters().values().forEach(this::checkBalancers);
         view.wishes().keySet().forEach(this::checkCalls);
+        findings.addAll(KeptLinkChecks.of(view));
         summarize();
         return findings;
     }

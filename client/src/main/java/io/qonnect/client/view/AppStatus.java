@@ -74,6 +74,11 @@ public record AppStatus(
 
     /** Returns the status of one application; Deleted if it is unknown. */
     public static AppStatus of(FederationView view, AppKey application) {
+        return of(view, application, Visibility.ALL);
+    }
+
+    /** Returns the status of one application as a reader may see it who may view only some namespaces. */
+    public static AppStatus of(FederationView view, AppKey application, Visibility visibility) {
         List<ComponentStatus> components = ComponentStatus.of(view, application);
         Optional<Wish> wish = Optional.ofNullable(view.wishes().get(application));
         Optional<ApplicationSpec> spec = wish.flatMap(Wish::wanted);
@@ -84,7 +89,7 @@ public record AppStatus(
                         ComponentStatus::component, c -> String.valueOf(c.cluster()), (a, b) -> a, LinkedHashMap::new));
         AppState state = state(components, spec.isPresent());
         boolean serves = state == AppState.Serving || state == AppState.Retiring;
-        List<String> failures = serves ? ServiceCallLister.failures(view, application) : List.of();
+        List<String> failures = serves ? ServiceCallLister.failures(view, application, visibility) : List.of();
         return new AppStatus(
                 application,
                 wish.map(Wish::generation).orElse(-1L),

@@ -10,6 +10,7 @@ import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.ProviderBinding;
 import io.qonnect.kb.link.ServiceRoute;
 import io.qonnect.kb.name.AppKey;
+import io.qonnect.planner.connectivity.AllowedCallers;
 import io.qonnect.planner.connectivity.CallGraph;
 import io.qonnect.planner.connectivity.driver.ProvidedService;
 import java.util.ArrayList;
@@ -23,15 +24,17 @@ import org.jspecify.annotations.Nullable;
 /** Lists the calls between the components of an application, each with its clusters and its route. */
 public final class ServiceCallLister {
     private static final String PLACEHOLDER = "placeholder";
+    private static final String LINKED = "linked";
 
     private final FederationView view;
     private final ServiceReachabilityCheck own;
+    private final Visibility visibility;
 
     /**
      * The Service calls from one component in one cluster to another component.
      *
      * @param from the caller's cluster
-     * @param to the cluster that answers the calls; null = none
+     * @param to the cluster that answers the calls; null = none, or the reader may not view the Service
      * @param way the route, such as {@code node ports}; null = the calls do not arrive
      * @param obstacle why the calls do not reach the cluster chosen for the called component; null = there is no
      *     obstacle
@@ -52,7 +55,8 @@ public final class ServiceCallLister {
         }
     }
 
-    private ServiceCallLister(FederationView view, ServiceReachabilityCheck own) {
+    private ServiceCallLister(FederationView view, ServiceReachabilityCheck own, Visibility visibility) {
+        this.visibility = visibility;
         this.view = view;
         this.own = own;
     }
@@ -64,8 +68,13 @@ public final class ServiceCallLister {
      * those of components that declare {@code connectivity} or that forward calls, as an Ingress does.
      */
     public static List<Call> of(FederationView view, AppKey key) {
+        return of(view, key, Visibility.ALL);
+    }
+
+    /** Returns an application's calls as a reader may see them who may view only some namespaces. */
+    public static List<Call> of(FederationView view, AppKey key, Visibility visibility) {
         return ServiceReachabilityCheck.of(view, key)
-                .map(own -> new ServiceCallLister(view, own).all())
+                .map(own -> new ServiceCallLister(view, own, visibility).all())
                 .orElse(List.of());
     }
 
@@ -81,7 +90,8 @@ public final class ServiceCallLister {
                     .ifPresent(other -> other.activeCopies()
                             .forEach(caller -> other.graph().foreignServices(caller.component()).stream()
                                     .filter(service -> service.application().equals(host))
-                                    .flatMap(service -> new ServiceCallLister(view, other).foreign(caller, service))
+                                    .flatMap(service ->
+                                            new ServiceCallLister(view, other, Visibility.ALL).foreign(caller, service))
                                     .map(c -> new Call(
                                             DisplayFormatter.app(key) + "/" + c.caller(),
                                             c.from(),
@@ -109,8 +119,8 @@ public final class ServiceCallLister {
     }
 
     /** Returns sentences on the calls that are known to fail now. */
-    static List<String> failures(FederationView view, AppKey key) {
-        return of(view, key).stream()
+    static List<String> failures(FederationView view, AppKey key, Visibility visibility) {
+        return of(view, key, visibility).stream()
                 .filter(Call::fails)
                 .map(Call::sentence)
                 .distinct()
@@ -118,10 +128,10 @@ public final class ServiceCallLister {
     }
 
     private List<Call> all() {
-        boolean linked = own.decision().copies().stream().anyMatch(copy -> own.hasDriver(copy.cluster()));
+        boolean linked = hasDriver();
         CallGraph graph = own.graph();
         List<UnroutedCallDetector.UnlinkedCall> unlinked =
-                linked ? UnroutedCallDetector.find(own.key(), own.spec(), view.wishes()) : List.of();
+                linked ? UnroutedCallDetector.find(own.key(), own.spec(), view.wishes(), visibility) : List.of();
         List<Call> calls = new ArrayList<>();
         for (Copy caller : own.activeCopies()) {
             ComponentSpec component = own.spec().component(caller.component()).orElse(null);
@@ -175,12 +185,42 @@ public final class ServiceCallLister {
 
     /** Returns the calls that QONNECT routes to a Service of another application. */
     private Stream<Call> foreign(Copy caller, CrossAppServiceRef foreign) {
-        return ServiceReachabilityCheck.of(view, foreign.application()).stream()
+        Stream<Call> calls = ServiceReachabilityCheck.of(view, foreign.application()).stream()
                 .flatMap(host -> host.graph().service(foreign.service()).stream()
-                        .filter(service -> !service.isAlias() && CallGraph.admits(service, own.key()))
+                        .filter(service -> !service.isAlias()
+                                && AllowedCallers.allows(
+                                        service, own.key(), own.spec().needsConsent(foreign)))
                         .flatMap(service -> host.graph().providers(service).stream()
                                 .flatMap(name -> host.spec().component(name).stream())
                                 .map(provider -> host.call(own, caller, service, provider))));
+        return visibility.shows(foreign.application())
+                ? calls
+                : withoutProvider(caller, foreign, calls.toList()).stream();
+    }
+
+    /**
+     * Merges the calls to a hidden Service into one that says only whether they fail, which the caller's pods notice anyway.
+     * The cluster, the way, the obstacle and the number of providers would each tell where the Service runs.
+     */
+    private Optional<Call> withoutProvider(Copy caller, CrossAppServiceRef foreign, List<Call> calls) {
+        // where nothing is linked, a call that is not allowed is not listed, so no other call may be
+        if (calls.isEmpty() || !hasDriver()) {
+            return Optional.empty();
+        }
+        boolean fails = calls.stream().anyMatch(Call::fails);
+        return Optional.of(new Call(
+                caller.component(),
+                caller.cluster(),
+                foreign.host(),
+                null,
+                fails ? null : LINKED,
+                fails ? "do not arrive. Ask an operator or the Service's owner for the reason" : null,
+                fails));
+    }
+
+    /** Whether one of the application's clusters is set up for routing between clusters. */
+    private boolean hasDriver() {
+        return own.decision().copies().stream().anyMatch(copy -> own.hasDriver(copy.cluster()));
     }
 
     /** Returns a call that QONNECT does not route. It is blocked if caller and callee are in different clusters. */

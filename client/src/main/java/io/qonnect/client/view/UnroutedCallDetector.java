@@ -7,6 +7,7 @@ import io.qonnect.kb.application.HostReferenceScanner;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.link.LinkObjectKind;
 import io.qonnect.kb.name.AppKey;
+import io.qonnect.planner.connectivity.AllowedCallers;
 import io.qonnect.planner.connectivity.CallGraph;
 import io.qonnect.planner.connectivity.driver.ProvidedService;
 import java.util.ArrayList;
@@ -27,16 +28,32 @@ public final class UnroutedCallDetector {
     private UnroutedCallDetector() {}
 
     /**
-     * A call that appears in the manifests but is not routed between clusters, so that it works only while both ends
-     * are in one cluster.
+     * A call that appears in the manifests but is not routed between clusters, so that it works only while both ends are in one cluster.
      *
      * @param caller the calling component
      * @param application the application of the Service; null = the caller's own
-     * @param providers the components that have the Service
+     * @param providers the components that have the Service; empty = there is no such Service, or it is hidden
      * @param why the reason and what to do, without a full stop
+     * @param hidden whether the reader may not view the Service's namespace. Such a call is the same whether the Service exists or not
      */
     public record UnlinkedCall(
-            String caller, @Nullable AppKey application, String host, Set<String> providers, String why) {}
+            String caller,
+            @Nullable AppKey application,
+            String host,
+            Set<String> providers,
+            String why,
+            boolean hidden) {
+        UnlinkedCall(String caller, @Nullable AppKey application, String host, Set<String> providers, String why) {
+            this(caller, application, host, providers, why, false);
+        }
+
+        private String sentence() {
+            String effect = hidden
+                    ? " are not linked"
+                    : providers.isEmpty() ? " lead nowhere" : " work only within one cluster";
+            return calls(List.of(caller), host) + effect + ", because " + why + ".";
+        }
+    }
 
     /** Returns a warning for each Service whose calls stop working with a new version of an application. */
     public static List<String> ended(ApplicationSpec before, ApplicationSpec after) {
@@ -92,15 +109,14 @@ public final class UnroutedCallDetector {
      * @param others the newest versions of all applications
      */
     public static List<String> unlinked(AppKey application, ApplicationSpec spec, Map<AppKey, Wish> others) {
-        return find(application, spec, others).stream()
-                .map(call -> calls(List.of(call.caller()), call.host())
-                        + (call.providers().isEmpty() ? " lead nowhere" : " work only within one cluster")
-                        + ", because " + call.why() + ".")
+        return find(application, spec, others, Visibility.ALL).stream()
+                .map(UnlinkedCall::sentence)
                 .toList();
     }
 
     /** Returns the calls that appear in an application's spec or manifests but are not routed between clusters. */
-    public static List<UnlinkedCall> find(AppKey application, ApplicationSpec spec, Map<AppKey, Wish> others) {
+    static List<UnlinkedCall> find(
+            AppKey application, ApplicationSpec spec, Map<AppKey, Wish> others, Visibility visibility) {
         CallGraph graph = new CallGraph(spec);
         List<ProvidedService> services = listed(spec).toList();
         List<UnlinkedCall> found = new ArrayList<>();
@@ -116,17 +132,23 @@ public final class UnroutedCallDetector {
                     found.add(new UnlinkedCall(caller, null, service.name(), providers, why));
                 }
             }
-            found.addAll(foreign(application, component, graph.mentions(caller), others));
+            found.addAll(foreign(application, spec, component, graph.mentions(caller), others, visibility));
+            hidden(application, spec, component, others, visibility).forEach(found::add);
         }
         return found;
     }
 
     /**
-     * Returns a component's calls to other applications that are not routed between clusters, or whose Service does not
+     * Returns a component's calls to other visible applications that are not routed between clusters, or whose Service does not
      * exist.
      */
     private static List<UnlinkedCall> foreign(
-            AppKey application, ComponentSpec caller, HostReferenceScanner mentions, Map<AppKey, Wish> others) {
+            AppKey application,
+            ApplicationSpec spec,
+            ComponentSpec caller,
+            HostReferenceScanner mentions,
+            Map<AppKey, Wish> others,
+            Visibility visibility) {
         Set<String> namespaces = new HashSet<>(mentions.namespaces());
         if (namespaces.remove("")) {
             namespaces.add(application.namespace());
@@ -139,8 +161,10 @@ public final class UnroutedCallDetector {
                     .forEach(keys::add);
         }
         keys.remove(application);
+        keys.removeIf(key -> !visibility.shows(key));
         List<UnlinkedCall> found = new ArrayList<>();
         List<CrossAppServiceRef> missing = new ArrayList<>(caller.foreignServices());
+        missing.removeIf(service -> !visibility.shows(service.application()));
         for (AppKey key : keys) {
             ApplicationSpec other =
                     Optional.ofNullable(others.get(key)).flatMap(Wish::wanted).orElse(null);
@@ -154,7 +178,7 @@ public final class UnroutedCallDetector {
                 boolean mentioned = key.namespace().equals(application.namespace())
                         ? mentions.mentions(service.manifest())
                         : mentions.mentionsWithNamespace(service.manifest());
-                whyNotLinked(application, foreign, service, named)
+                whyNotLinked(application, foreign, service, named, spec.needsConsent(foreign))
                         .filter(why -> named || mentioned)
                         .ifPresent(why -> found.add(new UnlinkedCall(
                                 caller.name(), key, foreign.host(), providers(new CallGraph(other), service), why)));
@@ -171,9 +195,13 @@ public final class UnroutedCallDetector {
     }
 
     private static Optional<String> whyNotLinked(
-            AppKey caller, CrossAppServiceRef foreign, ProvidedService service, boolean named) {
-        if (!CallGraph.admits(service, caller)) {
-            return Optional.of("its annotation " + CallGraph.CALLERS + " does not name " + name(caller));
+            AppKey caller, CrossAppServiceRef foreign, ProvidedService service, boolean named, boolean needsConsent) {
+        if (!AllowedCallers.allows(service, caller, needsConsent)) {
+            return Optional.of(
+                    AllowedCallers.isAnnotated(service)
+                            ? "its annotation " + CrossAppServiceRef.CALLERS + " does not name " + name(caller)
+                            : "calls between tenants need the owner's consent. Annotate the Service with "
+                                    + CrossAppServiceRef.CALLERS + ": " + name(caller));
         }
         return CallGraph.whyNeverLinked(service)
                 .or(() -> named
@@ -209,5 +237,47 @@ public final class UnroutedCallDetector {
 
     private static String name(AppKey key) {
         return key.namespace().equals(key.name()) ? key.name() : key.toString();
+    }
+
+    /**
+     * Returns the warnings of {@link #unlinked} for a reader who may not view every namespace. A preview can try any name
+     * at no cost, so it says nothing of a hidden Service that needs no consent, not even that it is missing.
+     */
+    public static List<String> unlinkedInPreview(
+            AppKey application, ApplicationSpec spec, Map<AppKey, Wish> others, Visibility visibility) {
+        return find(application, spec, others, visibility).stream()
+                .filter(call -> !call.hidden() || spec.callsNeedingConsent().contains(call.host()))
+                .map(UnlinkedCall::sentence)
+                .toList();
+    }
+
+    /**
+     * Returns the Service that a component names under {@code connectivity}, if that Service exists, can be linked and allows the caller.
+     *
+     * @param spec the calling version
+     */
+    static Optional<ProvidedService> linkedService(
+            AppKey caller, ApplicationSpec spec, CrossAppServiceRef call, Map<AppKey, Wish> others) {
+        return Optional.ofNullable(others.get(call.application())).flatMap(Wish::wanted).stream()
+                .flatMap(UnroutedCallDetector::listed)
+                .filter(service -> service.name().equals(call.service())
+                        && CallGraph.whyNeverLinked(service).isEmpty()
+                        && AllowedCallers.allows(service, caller, spec.needsConsent(call)))
+                .findFirst();
+    }
+
+    /** Returns a component's calls into hidden namespaces that are not linked, without the reason. A mere mention of a host is no such call. */
+    private static Stream<UnlinkedCall> hidden(
+            AppKey application,
+            ApplicationSpec spec,
+            ComponentSpec caller,
+            Map<AppKey, Wish> others,
+            Visibility visibility) {
+        String why = "there is no such Service that allows them. Check the names, and ask the owner to add "
+                + name(application) + " to the Service's annotation " + CrossAppServiceRef.CALLERS;
+        return caller.foreignServices().stream()
+                .filter(call -> !visibility.shows(call.application())
+                        && linkedService(application, spec, call, others).isEmpty())
+                .map(call -> new UnlinkedCall(caller.name(), call.application(), call.host(), Set.of(), why, true));
     }
 }

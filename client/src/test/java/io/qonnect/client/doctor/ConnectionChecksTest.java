@@ -7,7 +7,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.client.publish.ClusterRegistrationEditor;
 import io.qonnect.kb.application.ClusterAffinity;
 import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.CrossAppServiceRef;
 import io.qonnect.kb.application.SharedObjectFinder;
+import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.ServedApi;
 import io.qonnect.kb.cluster.Tier;
@@ -17,10 +19,12 @@ import io.qonnect.kb.fixture.SpecBuilder;
 import io.qonnect.kb.link.Connectivity;
 import io.qonnect.kb.link.ProbePeers;
 import io.qonnect.kb.link.ServiceEndpoints;
+import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.report.Heartbeat;
 import io.qonnect.kb.report.NetworkReport;
 import io.qonnect.kb.report.Report;
+import io.qonnect.kb.tenant.Tenant;
 import io.qonnect.kb.topic.Topics;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -238,5 +242,28 @@ class ConnectionChecksTest {
                 .put("cluster", EDGE)
                 .putArray("why");
         fixture.put(Topics.DECISIONS, Bookinfo.KEY.toString(), decision);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"bank, false, true", "bookinfo, false, true", "bank, true, false", "elsewhere, false, false"})
+    void namesALinkBetweenTenantsThatNeedsNoConsent(String tenant, boolean needsConsent, boolean named) {
+        fixture.put(
+                Topics.TENANTS,
+                tenant,
+                new Tenant(tenant, 1, false, List.of(), List.of(), List.of(), Tenant.Quota.NONE));
+        ComponentSpec caller = Bookinfo.unconnected()
+                .get(0)
+                .withForeignServices(List.of(new CrossAppServiceRef(new AppKey("bank", "ledger"), "db")));
+        Wish wish = new SpecBuilder().component(caller).wish(Bookinfo.KEY, 3);
+        fixture.put(
+                Topics.APPLICATIONS,
+                Bookinfo.KEY.toString(),
+                wish.withSpec(wish.wanted()
+                        .orElseThrow()
+                        .withCallsNeedingConsent(needsConsent ? List.of("db.bank") : List.of())));
+
+        assertThat(fixture.complaints())
+                .filteredOn(line -> line.contains("bookinfo keeps its link to db.bank"))
+                .hasSize(named ? 1 : 0);
     }
 }

@@ -1,5 +1,7 @@
 package io.qonnect.gateway.access;
 
+import io.qonnect.client.view.Visibility;
+
 /**
  * What a user may do.
  *
@@ -8,7 +10,7 @@ package io.qonnect.gateway.access;
  *     view them
  * @param operate whether the user may cordon, drain and change clusters
  */
-public record Rights(NamespaceSet view, NamespaceSet change, boolean operate) {
+public record Rights(NamespaceSet view, NamespaceSet change, boolean operate) implements Visibility {
     public static final Rights ALL = new Rights(NamespaceSet.ALL, NamespaceSet.ALL, true);
     public static final Rights VIEW_ALL = new Rights(NamespaceSet.ALL, NamespaceSet.NONE, false);
     public static final Rights NONE = new Rights(NamespaceSet.NONE, NamespaceSet.NONE, false);
@@ -24,5 +26,10 @@ public record Rights(NamespaceSet view, NamespaceSet change, boolean operate) {
     /** Whether the user may view the clusters. Every user who has any right may view them. */
     public boolean mayViewClusters() {
         return operate || !view.equals(NamespaceSet.NONE);
+    }
+
+    @Override
+    public boolean showsNamespace(String namespace) {
+        return mayView(namespace);
     }
 }

@@ -20,7 +20,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,14 +50,9 @@ record ApplicationChangePreview(
     /** Returns the preview of a version that has passed the checks, from the result of its dry run. */
     static ApplicationChangePreview ofVersion(
             FederationModel model, AdmissionResult admitted, ServerDryRun.Result answer, Rights rights) {
-        record PreviewInput(Optional<Wish> inForce, Map<AppKey, Wish> visible) {}
         AppKey key = admitted.wish().application();
         Application wanted = new Application(key, admitted.wish().wanted().orElseThrow());
-        PreviewInput known = model.read(state -> {
-            Map<AppKey, Wish> visible = new TreeMap<>(state.view().wishes());
-            visible.keySet().removeIf(other -> !rights.mayView(other.namespace()));
-            return new PreviewInput(ApplicationQueryHandlers.wish(state, key), visible);
-        });
+        Optional<Wish> inForce = model.read(state -> ApplicationQueryHandlers.wish(state, key));
         DryRunResult result = answer.outlook();
         List<String> warnings = new ArrayList<>(PublishWarnings.ofDocument(wanted.spec()));
         ObjectDeletion.dataWarning(result.deletions()).ifPresent(warnings::add);
@@ -67,17 +61,16 @@ record ApplicationChangePreview(
         answer.uncheckedKinds().ifPresent(warnings::add);
         return new ApplicationChangePreview(
                 key,
-                known.inForce().map(Wish::generation).orElse(null),
+                inForce.map(Wish::generation).orElse(null),
                 result.places(),
                 result.explanation(),
                 result.deletions(),
                 result.endedCalls(),
                 answer.replacements(),
-                // the remarks reveal which Services other applications have, so use only the applications that the user
-                // may view
-                UnroutedCallDetector.unlinked(key, wanted.spec(), known.visible()),
+                model.read(state -> UnroutedCallDetector.unlinkedInPreview(
+                        key, wanted.spec(), state.view().wishes(), rights)),
                 warnings,
-                diff(key, known.inForce(), wanted.spec()));
+                diff(key, inForce, wanted.spec()));
     }
 
     /**

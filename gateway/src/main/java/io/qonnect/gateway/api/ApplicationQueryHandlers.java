@@ -16,9 +16,9 @@ import io.qonnect.client.view.ComponentStatus;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.ServiceCallLister;
 import io.qonnect.client.whatif.CurrentClusterRanking;
-import io.qonnect.gateway.model.CachedApplicationStatus;
 import io.qonnect.gateway.model.CurrentFederationState;
 import io.qonnect.gateway.model.GatewayModels;
+import io.qonnect.gateway.model.VisibleApplication;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.name.AppKey;
@@ -66,7 +66,7 @@ final class ApplicationQueryHandlers {
      * The calls of a component to a Service.
      *
      * @param to the component that answers, or else the name that is called
-     * @param toCluster null = no copy answers
+     * @param toCluster null = no copy answers, or the user may not view the Service
      * @param detail the route that the calls take, or the obstacle that blocks them
      */
     record ComponentCall(
@@ -96,9 +96,10 @@ final class ApplicationQueryHandlers {
     }
 
     /** Returns the applications that the user may view and that pass the filter by namespace. */
-    static Stream<CachedApplicationStatus> visibleApplications(CurrentFederationState state, ApiRequest request) {
-        return state.applications().values().stream()
-                .filter(one -> request.includes(one.status().application()));
+    static Stream<VisibleApplication> visibleApplications(CurrentFederationState state, ApiRequest request) {
+        return state.applicationKeys().stream()
+                .filter(request::includes)
+                .flatMap(key -> state.application(key, request.rights()).stream());
     }
 
     ApiReply list(ApiRequest request) {
@@ -107,7 +108,7 @@ final class ApplicationQueryHandlers {
             Stream<AppStatus> found = visibleApplications(state, request)
                     .filter(one -> request.text("cluster").isEmpty()
                             || one.components().stream().anyMatch(component -> isIn(request, component)))
-                    .map(CachedApplicationStatus::status)
+                    .map(VisibleApplication::status)
                     .filter(one -> wanted.test(one.state())
                             && request.matchesSearch(one.application().toString()));
             return ResultPage.of(request, found, one -> one.application().toString())
@@ -139,7 +140,7 @@ final class ApplicationQueryHandlers {
     ApiReply get(ApiRequest request) {
         AppKey key = request.application();
         ApplicationDetail detail = models.present().read(state -> {
-            CachedApplicationStatus entry = existing(state, key);
+            VisibleApplication entry = existing(state, request);
             Optional<Wish> wish = wish(state, key);
             List<MoveTimelineBuilder.Move> moves = MoveTimelineBuilder.of(state.view(), models.past(), key);
             return new ApplicationDetail(
@@ -149,7 +150,7 @@ final class ApplicationQueryHandlers {
                     wish.map(Wish::owner).orElse(null),
                     entry.components(),
                     wish.flatMap(Wish::wanted)
-                            .map(spec -> calls(ServiceCallLister.of(state.view(), key), spec))
+                            .map(spec -> calls(ServiceCallLister.of(state.view(), key, request.rights()), spec))
                             .orElse(List.of()),
                     entry.components().stream()
                             .map(component -> MoveTimelineBuilder.lane(component, moves))
@@ -182,7 +183,7 @@ final class ApplicationQueryHandlers {
     ApiReply explanation(ApiRequest request) {
         AppKey key = request.application();
         return ApiReply.json(models.present().read(state -> {
-            existing(state, key);
+            existing(state, request);
             return AppExplanation.at(request.now(), state.view(), key, Optional.empty());
         }));
     }
@@ -262,8 +263,9 @@ final class ApplicationQueryHandlers {
         return Optional.ofNullable(state.view().wishes().get(application));
     }
 
-    private static CachedApplicationStatus existing(CurrentFederationState state, AppKey application) {
-        return Optional.ofNullable(state.applications().get(application)).orElseThrow(() -> missing(application));
+    private static VisibleApplication existing(CurrentFederationState state, ApiRequest request) {
+        AppKey application = request.application();
+        return state.application(application, request.rights()).orElseThrow(() -> missing(application));
     }
 
     static ApiError missing(AppKey application) {

@@ -3,10 +3,10 @@ package io.qonnect.gateway.api;
 import io.qonnect.client.history.Savings;
 import io.qonnect.client.view.AppState;
 import io.qonnect.client.view.ComponentStatus;
-import io.qonnect.gateway.model.CachedApplicationStatus;
 import io.qonnect.gateway.model.CurrentFederationState;
 import io.qonnect.gateway.model.GatewayModels;
 import io.qonnect.gateway.model.HistoryModel;
+import io.qonnect.gateway.model.VisibleApplication;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.event.Event;
 import io.qonnect.kb.name.AppKey;
@@ -75,7 +75,7 @@ final class FederationQueryHandlers {
         Instant since = request.since(DAY);
         Savings.Line saved = savings.since(request.now().minus(DAY), request).total();
         return ApiReply.json(models.present().read(state -> {
-            List<CachedApplicationStatus> shown =
+            List<VisibleApplication> shown =
                     ApplicationQueryHandlers.visibleApplications(state, request).toList();
             return new Overview(
                     shown.size(),
@@ -100,7 +100,7 @@ final class FederationQueryHandlers {
         }));
     }
 
-    private static int countNeedingAttention(CachedApplicationStatus application) {
+    private static int countNeedingAttention(VisibleApplication application) {
         long components = application.components().stream()
                 .filter(component -> NEEDS_ATTENTION.contains(component.state()))
                 .count();
@@ -124,7 +124,7 @@ final class FederationQueryHandlers {
     }
 
     private Stream<MoveTimelineBuilder.Move> moves(CurrentFederationState state, ApiRequest request, Instant since) {
-        return state.applications().keySet().stream()
+        return state.applicationKeys().stream()
                 .filter(key -> request.includes(key) && request.matchesFilter("application", key.toString()))
                 .flatMap(key -> MoveTimelineBuilder.of(state.view(), models.past(), key).stream())
                 .filter(move -> move.from() != null && move.at().isAfter(since));
@@ -181,7 +181,7 @@ final class FederationQueryHandlers {
 
     ApiReply search(ApiRequest request) {
         List<SearchHit> hits = models.present().read(state -> {
-            List<CachedApplicationStatus> shown =
+            List<VisibleApplication> shown =
                     ApplicationQueryHandlers.visibleApplications(state, request).toList();
             Stream<SearchHit> applications = shown.stream()
                     .map(one -> one.status().application())

@@ -8,6 +8,7 @@ import io.qonnect.client.view.AppState;
 import io.qonnect.client.view.AppStatus;
 import io.qonnect.gateway.model.CurrentFederationState;
 import io.qonnect.gateway.model.DoctorFindingsCache;
+import io.qonnect.gateway.model.VisibleApplication;
 import io.qonnect.kb.name.AppKey;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -64,12 +65,11 @@ final class FindingGrouper {
         if (request.rights().view().all() || request.rights().operate()) {
             Diagnosis.ofClusters(snapshot).forEach(finding -> all.add(new ApplicationFinding(finding, null)));
         }
-        state.applications().forEach((key, entry) -> {
-            if (request.includes(key) && !isHealthy(entry.status())) {
-                Diagnosis.ofApplication(snapshot, entry.status())
-                        .forEach(finding -> all.add(new ApplicationFinding(finding, key)));
-            }
-        });
+        ApplicationQueryHandlers.visibleApplications(state, request)
+                .map(VisibleApplication::status)
+                .filter(status -> !isHealthy(status))
+                .forEach(status -> Diagnosis.ofApplication(snapshot, status)
+                        .forEach(finding -> all.add(new ApplicationFinding(finding, status.application()))));
         Diagnosis.ofHubs(snapshot).forEach((key, finding) -> {
             if (request.includes(key)) {
                 all.add(new ApplicationFinding(finding, key));

@@ -5,8 +5,9 @@ import io.qonnect.client.view.AppStatus;
 import io.qonnect.client.view.ChangeVerdict;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.TenantLimitPredictor;
-import io.qonnect.gateway.model.CachedApplicationStatus;
+import io.qonnect.client.view.Visibility;
 import io.qonnect.gateway.model.CurrentFederationState;
+import io.qonnect.gateway.model.VisibleApplication;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.decision.ClusterChoice;
 import io.qonnect.kb.decision.Decision;
@@ -112,7 +113,8 @@ record PublicationState(
             Instant now) {
         FederationView view = state.view();
         Wish wish = view.wishes().get(key);
-        CachedApplicationStatus entry = state.applications().get(key);
+        VisibleApplication entry =
+                state.application(key, Visibility.only(key.namespace())).orElse(null);
         boolean owned = wish != null && owner.equals(wish.owner());
         if (wish != null && entry != null && owned && wish.hash().equals(hash)) {
             return new PublicationState(
@@ -168,7 +170,7 @@ record PublicationState(
     }
 
     private static List<ResourceStatus.Component> components(
-            FederationView view, AppKey key, CachedApplicationStatus entry) {
+            FederationView view, AppKey key, VisibleApplication entry) {
         List<ClusterChoice> choices =
                 view.decisionState().decision(key).map(Decision::choices).orElse(List.of());
         return entry.components().stream()

@@ -4,6 +4,7 @@ import io.qonnect.client.versions.ApplicationVersionCollector;
 import io.qonnect.client.view.AppState;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.TopicRecord;
+import io.qonnect.client.view.Visibility;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.DnsLabel;
@@ -34,6 +35,7 @@ public final class CurrentFederationState {
 
     private final FederationView view = new FederationView();
     private final ApplicationVersionCollector versions = new ApplicationVersionCollector();
+
     private final NavigableMap<AppKey, CachedApplicationStatus> applications = new TreeMap<>();
 
     /** Applications whose cached status may be outdated. */
@@ -61,11 +63,6 @@ public final class CurrentFederationState {
         return versions;
     }
 
-    /** Returns the applications that are not deleted or still have a component copy, ordered by key. */
-    public Map<AppKey, CachedApplicationStatus> applications() {
-        return Collections.unmodifiableMap(applications);
-    }
-
     /**
      * Applies a record, and tells the callbacks which application or cluster the console must reload. An agent's report
      * only marks its application for {@link #refresh}, because most reports change nothing that users see.
@@ -77,13 +74,13 @@ public final class CurrentFederationState {
         versions.accept(record);
         switch (record.topic()) {
             case Topics.APPLICATIONS, Topics.DECISIONS ->
-                application(key).ifPresent(changedApplication.andThen(dirty::add));
-            case Topics.SCORE_SHEETS, Topics.EVENTS -> application(key).ifPresent(changedApplication);
+                applicationOfKey(key).ifPresent(changedApplication.andThen(dirty::add));
+            case Topics.SCORE_SHEETS, Topics.EVENTS -> applicationOfKey(key).ifPresent(changedApplication);
             case Topics.ORDERS -> acceptOrder(record);
             default -> applicationOfReport(record.topic(), key).ifPresent(dirty::add);
         }
         if (record.topic().equals(Topics.deadLetters(Topics.SPECS))) {
-            application(key).ifPresent(changedApplication);
+            applicationOfKey(key).ifPresent(changedApplication);
         }
         boolean eventOfCluster =
                 record.topic().equals(Topics.EVENTS) && view.clusters().containsKey(key);
@@ -125,11 +122,11 @@ public final class CurrentFederationState {
                 : Stream.of(Report.COMPONENT_KEY, Report.LINKS_KEY)
                         .filter(key::startsWith)
                         .findFirst()
-                        .flatMap(prefix -> application(key.substring(prefix.length())));
+                        .flatMap(prefix -> applicationOfKey(key.substring(prefix.length())));
     }
 
     /** Returns the application of a key that begins with {@code namespace/name}. */
-    private static Optional<AppKey> application(String key) {
+    private static Optional<AppKey> applicationOfKey(String key) {
         String[] parts = key.split("/", 3);
         return parts.length >= 2 && DnsLabel.is(parts[0]) && DnsLabel.is(parts[1])
                 ? Optional.of(new AppKey(parts[0], parts[1]))
@@ -144,14 +141,23 @@ public final class CurrentFederationState {
         dirty.addAll(keys);
     }
 
-    /** Recomputes the outdated application statuses, and reports those that have changed. */
-    void refresh(Consumer<AppKey> changed) {
+    /**
+     * Recomputes the outdated application statuses, and reports those that have changed.
+     *
+     * @param changedByNeighbour gets an application whose change shows only to a reader of other namespaces
+     */
+    void refresh(Consumer<AppKey> changed, Consumer<AppKey> changedByNeighbour) {
         for (AppKey key : dirty) {
-            CachedApplicationStatus entry = CachedApplicationStatus.of(view, key);
-            boolean gone = entry.status().state() == AppState.Deleted;
-            CachedApplicationStatus before = gone ? applications.remove(key) : applications.put(key, entry);
-            if (!Objects.equals(before, gone ? null : entry)) {
+            Optional<CachedApplicationStatus> after = Optional.of(new CachedApplicationStatus(view, key))
+                    .filter(entry -> entry.complete().status().state() != AppState.Deleted);
+            Optional<CachedApplicationStatus> before = Optional.ofNullable(
+                    after.isEmpty() ? applications.remove(key) : applications.put(key, after.get()));
+            if (!before.map(CachedApplicationStatus::withinNamespace)
+                    .equals(after.map(CachedApplicationStatus::withinNamespace))) {
                 changed.accept(key);
+            } else if (!before.map(CachedApplicationStatus::complete)
+                    .equals(after.map(CachedApplicationStatus::complete))) {
+                changedByNeighbour.accept(key);
             }
         }
         dirty.clear();
@@ -159,5 +165,17 @@ public final class CurrentFederationState {
 
     void trim(Instant before) {
         view.trim(before, MAX_EVENTS);
+    }
+
+    /** Returns the keys of the applications that are not deleted or still have a component copy, in order. */
+    public Set<AppKey> applicationKeys() {
+        return Collections.unmodifiableSet(applications.keySet());
+    }
+
+    /** Returns an application as a reader may see it; empty = it does not exist, or the reader may not view it. */
+    public Optional<VisibleApplication> application(AppKey key, Visibility visibility) {
+        return Optional.ofNullable(applications.get(key))
+                .filter(any -> visibility.shows(key))
+                .map(cached -> cached.shownTo(view, visibility));
     }
 }

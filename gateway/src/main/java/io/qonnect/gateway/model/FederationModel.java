@@ -30,6 +30,7 @@ public final class FederationModel {
     private final ReadWriteLock lock = new ReentrantReadWriteLock();
     private final Condition changed = lock.writeLock().newCondition();
     private final Set<AppKey> changedApplications = ConcurrentHashMap.newKeySet();
+    private final Set<AppKey> changedByNeighbours = ConcurrentHashMap.newKeySet();
     private final Set<String> changedClusters = ConcurrentHashMap.newKeySet();
     private volatile Set<String> namespaces = Set.of();
     private volatile @Nullable Instant currentAt;
@@ -89,7 +90,7 @@ public final class FederationModel {
     public void recordsLost(String topic) {
         change(() -> {
             state.view().onRecordsLost(topic);
-            state.markDirty(state.applications().keySet());
+            state.markDirty(state.applicationKeys());
         });
     }
 
@@ -103,7 +104,7 @@ public final class FederationModel {
 
     /** Recomputes every status, and drops the moves and events that are too old to be queried. */
     public void refreshAndTrim(Instant now) {
-        List<AppKey> all = read(present -> List.copyOf(present.applications().keySet()));
+        List<AppKey> all = read(present -> List.copyOf(present.applicationKeys()));
         // lock for one application at a time, so that requests are answered in between
         all.forEach(key -> change(() -> state.markDirty(List.of(key))));
         change(() -> state.trim(now.minus(HistoryModel.KEPT)));
@@ -125,11 +126,10 @@ public final class FederationModel {
 
     private void refresh() {
         Set<AppKey> differing = new HashSet<>();
-        state.refresh(differing::add);
+        state.refresh(differing::add, changedByNeighbours::add);
         if (!differing.isEmpty()) {
-            namespaces = state.applications().keySet().stream()
-                    .map(AppKey::namespace)
-                    .collect(Collectors.toUnmodifiableSet());
+            namespaces =
+                    state.applicationKeys().stream().map(AppKey::namespace).collect(Collectors.toUnmodifiableSet());
             differing.forEach(this::applicationChanged);
         }
     }
@@ -146,7 +146,8 @@ public final class FederationModel {
 
     /** Returns what has changed since the last call. */
     public FederationModelChanges takeChanges() {
-        return new FederationModelChanges(drain(changedApplications), drain(changedClusters));
+        return new FederationModelChanges(
+                drain(changedApplications), drain(changedByNeighbours), drain(changedClusters));
     }
 
     private static <T> Set<T> drain(Set<T> from) {

@@ -134,10 +134,7 @@ final class EventStreams {
     }
 
     private static Optional<String> changeEvent(FederationModelChanges changes, Rights rights) {
-        List<AppKey> applications = changes.applications().stream()
-                .filter(application -> rights.mayView(application.namespace()))
-                .sorted()
-                .toList();
+        List<AppKey> applications = changes.applicationsFor(rights);
         List<String> clusters = changes.clusters().stream().sorted().toList();
         if (applications.isEmpty() && clusters.isEmpty()) {
             return Optional.empty();

@@ -32,6 +32,9 @@ import org.jspecify.annotations.Nullable;
  *     that begin like it
  * @param followsUse whether placement follows what pods use: the claims that they mount and the policies that select
  *     them. False for a version that an earlier release accepted, where only what a component lists counted
+ * @param callsNeedingConsent the {@link CrossAppServiceRef#host hosts} in other namespaces that are linked only if the
+ *     Service's owner allows this application. Intake sets them for calls between tenants. A call that is not listed is
+ *     linked unless the owner forbids it
  */
 @Value.Builder
 @RecordStyle
@@ -44,12 +47,38 @@ public record ApplicationSpec(
         long cooldownSeconds,
         @Nullable FormatConversion converted,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, ClaimPolicy> claims,
-        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean followsUse)
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean followsUse,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> callsNeedingConsent)
         implements WithApplicationSpec {
     public ApplicationSpec {
         components = List.copyOf(components);
         fencing = fencing == null ? Fencing.None : fencing;
+        callsNeedingConsent = callsNeedingConsent == null ? List.of() : List.copyOf(callsNeedingConsent);
         claims = claims == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(claims));
+    }
+
+    /** Creates a specification as a document states it, before Intake has judged its calls. */
+    public ApplicationSpec(
+            List<ComponentSpec> components,
+            QosSpec qos,
+            int tolerationSeconds,
+            Fencing fencing,
+            double minImprovementPercent,
+            long cooldownSeconds,
+            @Nullable FormatConversion converted,
+            Map<String, ClaimPolicy> claims,
+            boolean followsUse) {
+        this(
+                components,
+                qos,
+                tolerationSeconds,
+                fencing,
+                minImprovementPercent,
+                cooldownSeconds,
+                converted,
+                claims,
+                followsUse,
+                List.of());
     }
 
     /** Creates a specification that says nothing of claims. */
@@ -143,5 +172,24 @@ public record ApplicationSpec(
     /** Returns the objects that the document has but QONNECT leaves alone, see {@link FormatConversion#skipped}. */
     public List<String> skippedObjects() {
         return converted == null ? List.of() : converted.skipped();
+    }
+
+    /** Whether a call is linked only if the Service's owner allows this application; see {@link #callsNeedingConsent}. */
+    public boolean needsConsent(CrossAppServiceRef call) {
+        return callsNeedingConsent.contains(call.host());
+    }
+
+    /** Returns the Services that the components name under {@code connectivity} in namespaces other than {@code own}. */
+    public List<CrossAppServiceRef> callsBeyond(String own) {
+        return components.stream()
+                .flatMap(component -> component.foreignServices().stream())
+                .filter(call -> !call.application().namespace().equals(own))
+                .distinct()
+                .toList();
+    }
+
+    /** Returns the calls into namespaces other than {@code own} that are linked without the consent of the Service's owner. */
+    public List<CrossAppServiceRef> callsWithoutConsent(String own) {
+        return callsBeyond(own).stream().filter(call -> !needsConsent(call)).toList();
     }
 }

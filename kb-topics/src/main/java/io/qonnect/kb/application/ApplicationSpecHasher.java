@@ -20,7 +20,7 @@ public final class ApplicationSpecHasher {
         // Leave out the fields that are derived from the manifests. They add no information, and the hash must match
         // the hashes that QONNECT versions without these fields have stored.
         tree.path("components").forEach(component -> ((ObjectNode) component).remove(DERIVED));
-        ((ObjectNode) tree).remove("followsUse");
+        ((ObjectNode) tree).remove(List.of("followsUse", "callsNeedingConsent"));
         tree.path("components").forEach(component -> ((ObjectNode) component.path("affinity")).remove("writtenNames"));
         return JsonHash.of(tree);
     }

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param offers what the owner knows about the application's neighbours
  * @param restoredTo for a version from a backup, the clusters to which its tenant had confined it, where empty = all;
  *     null = the version is not from a backup
+ * @param needConsent for a version from a backup, the hosts that it could call only with their owner's consent
  */
 @Value.Builder
 @RecordStyle
@@ -29,7 +30,8 @@ public record ChangeHeaders(
         @Nullable String owner,
         boolean takeOver,
         Offers offers,
-        @Nullable List<String> restoredTo)
+        @Nullable List<String> restoredTo,
+        List<String> needConsent)
         implements WithChangeHeaders {
     /**
      * The applications of the same owner and namespace from which a version may take objects without {@code adopt}.
@@ -53,16 +55,18 @@ public record ChangeHeaders(
     public static final String GIVERS = "ce_givers";
     public static final String LEAVING = "ce_leaving";
     public static final String RESTORED_TO = "ce_restoredto";
+    public static final String NEED_CONSENT = "ce_needconsent";
     public static final ChangeHeaders NONE = new ChangeHeaders(null, null);
 
     public ChangeHeaders {
         author = AuthorNameSanitizer.of(author);
         owner = AuthorNameSanitizer.of(owner);
+        needConsent = List.copyOf(needConsent);
     }
 
     /** Creates headers that claim no ownership of the application. */
     public ChangeHeaders(@Nullable String author, @Nullable ExpectedGeneration expected) {
-        this(author, expected, null, false, Offers.NONE, null);
+        this(author, expected, null, false, Offers.NONE, null, List.of());
     }
 
     /** Returns headers that name the author of a change and expect no particular version of the application. */
@@ -115,6 +119,9 @@ public record ChangeHeaders(
         }
         if (restoredTo != null) {
             headers.put(RESTORED_TO, String.join(",", restoredTo));
+        }
+        if (!needConsent.isEmpty()) {
+            headers.put(NEED_CONSENT, String.join(",", needConsent));
         }
         return headers;
     }

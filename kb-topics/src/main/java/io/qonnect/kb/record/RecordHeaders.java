@@ -136,14 +136,21 @@ public final class RecordHeaders {
                 new ChangeHeaders.Offers(
                         names(headers.lastHeader(ChangeHeaders.GIVERS)),
                         names(headers.lastHeader(ChangeHeaders.LEAVING))),
-                restored == null ? null : names(restored));
+                restored == null ? null : names(restored),
+                entries(headers.lastHeader(ChangeHeaders.NEED_CONSENT))
+                        .filter(host -> Stream.of(host.split("\\.", -1)).allMatch(DnsLabel::is))
+                        .toList());
     }
 
     /** Decodes a list of names that commas separate. Anything that is not a name is left out. */
     private static List<String> names(@Nullable Header header) {
+        return entries(header).filter(DnsLabel::is).toList();
+    }
+
+    private static Stream<String> entries(@Nullable Header header) {
         byte[] value = header == null || header.value() == null ? new byte[0] : header.value();
         String text = new String(value, 0, Math.min(value.length, MAX_NAMES_BYTES), StandardCharsets.UTF_8);
-        return Stream.of(text.split(",", -1)).filter(DnsLabel::is).toList();
+        return Stream.of(text.split(",", -1));
     }
 
     /**

@@ -11,10 +11,8 @@ import io.qonnect.kb.application.ObjectIds;
 import io.qonnect.kb.application.manifest.EntryObjectFinder;
 import io.qonnect.kb.application.manifest.ServiceSelectorMatcher;
 import io.qonnect.kb.link.LinkObjectKind;
-import io.qonnect.kb.name.AppKey;
 import io.qonnect.planner.connectivity.driver.ProvidedService;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,11 +32,6 @@ import org.jspecify.annotations.Nullable;
  * thread safe.
  */
 public final class CallGraph {
-    /**
-     * Annotation that lists the other applications that may call a Service. Without the annotation, every application
-     * may call the Service.
-     */
-    public static final String CALLERS = "qonnect.io/callers";
 
     private final Map<String, ComponentNode> parts = new LinkedHashMap<>();
     /**
@@ -49,6 +42,7 @@ public final class CallGraph {
 
     private final Map<String, HostReferenceScanner> mentions = new HashMap<>();
     private final boolean onlyNamed;
+    private final ApplicationSpec application;
 
     /**
      * A component, with the Services that it calls by name: those under {@code connectivity} in its spec, and the
@@ -60,6 +54,7 @@ public final class CallGraph {
     private record ServiceProviders(ProvidedService service, Set<String> providers) {}
 
     public CallGraph(ApplicationSpec spec) {
+        application = spec;
         onlyNamed = spec.components().stream().anyMatch(c -> !c.connectivity().isEmpty());
         for (ComponentSpec component : spec.components()) {
             parts.put(component.name(), new ComponentNode(component, calledByName(component)));
@@ -87,18 +82,6 @@ public final class CallGraph {
         return service.spec().path("internalTrafficPolicy").asText().equals("Local")
                 ? Optional.of("it has internalTrafficPolicy: Local")
                 : Optional.empty();
-    }
-
-    /**
-     * Whether the Service's {@link #CALLERS} annotation is absent or names the calling application. An entry without a
-     * namespace, such as {@code shop}, means {@code shop/shop}.
-     */
-    public static boolean admits(ProvidedService service, AppKey caller) {
-        JsonNode callers = service.manifest().at("/metadata/annotations").path(CALLERS);
-        return callers.isMissingNode()
-                || Arrays.stream(callers.asText().split(","))
-                        .map(String::strip)
-                        .anyMatch(name -> (name.contains("/") ? name : name + "/" + name).equals(caller.toString()));
     }
 
     /**
@@ -265,5 +248,10 @@ public final class CallGraph {
     public boolean hasEntryPoint(String component) {
         ComponentNode node = parts.get(component);
         return node != null && node.spec().manifests().stream().anyMatch(EntryObjectFinder::isEntryPoint);
+    }
+
+    /** Whether a call to another application is linked only if the Service's owner allows it. */
+    public boolean needsConsent(CrossAppServiceRef call) {
+        return application.needsConsent(call);
     }
 }

@@ -63,7 +63,7 @@ final class ServiceLinkPlanner {
         decision.copies().stream().filter(this::calls).forEach(copy -> callers.add(copy.cluster()));
         for (CrossAppCaller externalCaller : context.externalCallers()) {
             if (externalCaller.service().equals(service.name())
-                    && CallGraph.admits(service, externalCaller.application())) {
+                    && AllowedCallers.allows(service, externalCaller.application(), externalCaller.needsConsent())) {
                 callers.add(externalCaller.cluster());
                 if (externalCaller.cluster().equals(cluster)) {
                     callerApplications.add(externalCaller.application());

@@ -145,7 +145,11 @@ final class ApplicationRoutingState {
                 .stream()
                         .flatMap(copy -> graph(copy.generation()).foreignServices(copy.component()).stream()
                                 .filter(service -> service.application().equals(host))
-                                .map(service -> new CrossAppCaller(own, copy.cluster(), service.service())))
+                                .map(service -> new CrossAppCaller(
+                                        own,
+                                        copy.cluster(),
+                                        service.service(),
+                                        graph(copy.generation()).needsConsent(service))))
                         .toList();
     }
 

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.CrossAppServiceRef;
 import io.qonnect.kb.application.Dependency;
 import io.qonnect.kb.decision.CopyObjects;
 import io.qonnect.kb.decision.Decision;
@@ -23,6 +24,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests links of Services whose pods belong to a different component than the Service, or move between components. */
@@ -204,7 +206,7 @@ class ServiceLinkPlannerTest {
 
     @Test
     void linksOtherApplicationOnlyToServiceThatItNames() {
-        fixture.guests.add(new CrossAppCaller(SHOP, "c", "reviews"));
+        fixture.guests.add(new CrossAppCaller(SHOP, "c", "reviews", false));
 
         Links links = fixture.links("c", "reviews@b:Serving", "details@b:Serving");
 
@@ -217,14 +219,14 @@ class ServiceLinkPlannerTest {
     @Test
     void opensNothingForApplicationThatServiceDoesNotAdmit() {
         ObjectNode service = service("reviews");
-        service.withObject("/metadata/annotations").put(CallGraph.CALLERS, "billing, sales/shop");
+        service.withObject("/metadata/annotations").put(CrossAppServiceRef.CALLERS, "billing, sales/shop");
         fixture.wish(component("reviews", service, pods("reviews", "v1")));
-        fixture.guests.add(new CrossAppCaller(SHOP, "c", "reviews"));
+        fixture.guests.add(new CrossAppCaller(SHOP, "c", "reviews", false));
 
         assertThat(fixture.links("b", "reviews@b:Serving").objects()).isEmpty();
         assertThat(fixture.links("c", "reviews@b:Serving").objects()).isEmpty();
 
-        fixture.guests.add(new CrossAppCaller(AppKey.parse("sales/shop"), "c", "reviews"));
+        fixture.guests.add(new CrossAppCaller(AppKey.parse("sales/shop"), "c", "reviews", false));
         assertThat(addresses(fixture.links("c", "reviews@b:Serving"))).containsExactly("10.2.0.5");
     }
 
@@ -271,5 +273,32 @@ class ServiceLinkPlannerTest {
 
         assertThat(addresses(LinkPlanner.plan(decision, "a", fixture).orElseThrow()))
                 .containsExactly("10.2.0.5");
+    }
+
+    @Test
+    void opensNothingForAnotherTenantUnlessTheOwnerAllowsIt() {
+        fixture.guests.add(new CrossAppCaller(SHOP, "c", "reviews", true));
+
+        assertThat(fixture.links("b", "reviews@b:Serving").objects()).isEmpty();
+        assertThat(fixture.links("c", "reviews@b:Serving").objects()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "shop, true",
+        "shop/shop, true",
+        "shop/*, true",
+        "*, true",
+        "'', false",
+        "shop/till, false",
+        "sales/*, false"
+    })
+    void linksAnotherTenantThatTheOwnerNames(String callers, boolean linked) {
+        ObjectNode service = service("reviews");
+        service.withObject("/metadata/annotations").put(CrossAppServiceRef.CALLERS, callers);
+        fixture.wish(component("reviews", service, pods("reviews", "v1")));
+        fixture.guests.add(new CrossAppCaller(SHOP, "c", "reviews", true));
+
+        assertThat(fixture.links("c", "reviews@b:Serving").objects().isEmpty()).isNotEqualTo(linked);
     }
 }

@@ -348,4 +348,38 @@ class NewWayTest {
         assertThat(lead.state("back", "c")).isEqualTo(CopyState.Serving);
         assertThat(lead.state("back", "b")).isNotEqualTo(CopyState.Serving);
     }
+
+    @Test
+    void reasonOfCallerQuotesNoErrorOfAnotherNamespace() {
+        front = front.withForeignServices(List.of(new CrossAppServiceRef(OTHER, "api")));
+        report(
+                "a",
+                new LinkReport(
+                        OTHER,
+                        List.of(new ServiceRoute("api", "api", "b", "load balancer", false, true)),
+                        Map.of(),
+                        null));
+        report("c", new LinkReport(OTHER, List.of(), Map.of(), "Service payroll exceeds the quota"));
+        links("c", null, route("b", false));
+        moveFront();
+
+        assertThat(lead.the("front", "c").reason())
+                .contains("to api.other would fail")
+                .doesNotContain("payroll");
+    }
+
+    @Test
+    void reasonOfProviderNamesNoClusterOfAnotherApplication() {
+        lead.cluster("island");
+        declare("island", ConnectivityDriverType.MCS, null);
+        links("island", null, new ServiceRoute("back", "back", "b", "load balancer", false, true));
+        links("c", BALANCED);
+        moveBack();
+        links("a", null, route("c", false));
+        lead.pass(Duration.ofMinutes(30));
+
+        assertThat(lead.the("back", "b").reason() + lead.the("back", "c").reason())
+                .contains("calls from another application")
+                .doesNotContain("island");
+    }
 }

@@ -191,8 +191,8 @@ public final class IntakeCore {
         if (before != null && record.offset() == before.generation()) {
             return repeat(namespace, record.offset());
         }
-        AdmissionResult result = ChangeAdmission.decide(
-                request, namespace, tenants.of(key.namespace()), versions::kept, record.offset(), record.at());
+        AdmissionResult result =
+                ChangeAdmission.decide(request, namespace, tenants::of, versions::kept, record.offset(), record.at());
         if (before != null && record.offset() < before.generation()) {
             // A later version is already accepted, so this record is being read again after a restart. Its problems
             // mean nothing, because its objects may belong to other applications by now. A release has no content of

@@ -282,6 +282,11 @@ public final class CallReadiness {
             return Optional.empty();
         }
         draft.triggers.wakeAt(draft.input.facts().nanos() + LOOK_AGAIN_NANOS);
+        // everybody who may view the caller reads this reason, and the agent's error may name any Service of the
+        // provider
+        if (!service.application().namespace().equals(draft.input.application().namespace())) {
+            return Optional.of("that cluster has no endpoints of it");
+        }
         return Optional.of(providerReachability
                 .problem(successor.cluster)
                 .orElse("that cluster has no endpoints of the application " + service.application()));
@@ -293,7 +298,11 @@ public final class CallReadiness {
                 .count();
     }
 
-    private static String calls(String from, String service, String why) {
-        return "calls from " + from + " to " + service + " would fail: " + why;
+    /** Describes failing calls. A cluster in which only other applications run is not named, since those may be a neighbour's. */
+    private String calls(String from, String service, String why) {
+        return draft.all().stream().anyMatch(copy -> copy.cluster.equals(from))
+                ? "calls from " + from + " to " + service + " would fail: " + why
+                : "calls from another application to " + service
+                        + " would fail; an operator finds the reason with doctor";
     }
 }

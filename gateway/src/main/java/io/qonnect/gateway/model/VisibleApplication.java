@@ -1,0 +1,8 @@
+package io.qonnect.gateway.model;
+
+import io.qonnect.client.view.AppStatus;
+import io.qonnect.client.view.ComponentStatus;
+import java.util.List;
+
+/** An application with its components, without anything of the namespaces that its reader may not view. */
+public record VisibleApplication(AppStatus status, List<ComponentStatus> components) {}
