@@ -95,7 +95,6 @@
       <dependency><groupId>io.vertx</groupId><artifactId>vertx-core</artifactId><version>5.1.6</version></dependency>
       <dependency><groupId>io.vertx</groupId><artifactId>vertx-grpc</artifactId><version>5.1.2</version></dependency>
       <dependency><groupId>io.vertx</groupId><artifactId>vertx-web</artifactId><version>5.1.6</version></dependency>
-      <dependency><groupId>io.vertx</groupId><artifactId>vertx-auth-oauth2</artifactId><version>5.1.6</version></dependency>
       <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId><version>3.2.4</version></dependency>
       <dependency><groupId>com.bucket4j</groupId><artifactId>bucket4j_jdk17-core</artifactId><version>8.21.0</version></dependency>
       <dependency><groupId>org.webjars.npm</groupId><artifactId>preact</artifactId><version>10.27.2</version></dependency>

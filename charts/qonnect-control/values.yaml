@@ -64,13 +64,15 @@ signals:
     limits: {memory: 384Mi}
 
 gateway:
-  # How users of the console and the HTTP API log in: oidc or kubernetes, as docs/access.md describes them. Empty: no gateway runs.
+  # How users of the console and the HTTP API log in: oidc or kubernetes, as docs/logins.md describes them. Empty: no gateway runs.
   login: ""
   # The address at which browsers reach the gateway, such as https://qonnect.example.org. Required with oidc and with an Ingress.
   url: ""
   replicas: 2
   # Required with kafka.secret: such a Secret for a user with the rights of `qonnect acls gateway`.
   kafkaSecret: ""
+  # The addresses or ranges of proxies whose X-Forwarded-For counts for the rate limit, such as those of the ingress controller's pods.
+  trustedProxies: []
   oidc:
     # Required: the address of the OpenID provider.
     issuer: ""
@@ -90,6 +92,20 @@ gateway:
     groupsClaim: ""
     # The audience of bearer tokens. Empty: clientId.
     audience: ""
+    # Further audiences of bearer tokens, such as api://qonnect.
+    extraAudiences: []
+    # Further issuers whose tokens the provider's keys sign, such as that of Entra ID's version 1 tokens.
+    extraIssuers: []
+    # Whether an address is a user's name only if the provider says that it is verified. Recommended.
+    requireVerifiedEmail: false
+    # Further parameters of the provider's login page, such as {access_type: offline, prompt: consent} for Google.
+    parameters: {}
+    # The longest time for which a session works without a renewal at the provider, such as 5m. Empty: as long as the ID token.
+    renewAfter: ""
+    # The time after which a user must log in again, such as 12h. Empty: when the provider says so.
+    maxSession: ""
+    # An HTTP proxy for calls to the provider, as http://HOST:PORT.
+    proxy: ""
     # A Secret of this namespace with ca.crt, to verify the provider's certificate.
     caSecret: ""
   kubernetes:

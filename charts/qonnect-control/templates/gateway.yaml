@@ -58,8 +58,12 @@ spec:
             {{- include "qonnect-control.env" $own | nindent 12 }}
             - {name: QONNECT_GATEWAY_ADDRESS, value: "0.0.0.0:8480"}
             - {name: QONNECT_GATEWAY_LOGIN, value: {{ $values.login }}}
-            {{- $settings := dict "URL" $values.url }}
+            {{- $settings := dict "URL" $values.url "TRUSTED_PROXIES" (join "," $values.trustedProxies) }}
             {{- with $oidc }}
+            {{- $parameters := list }}
+            {{- range $key, $value := .parameters }}
+            {{- $parameters = append $parameters (printf "%s=%s" (urlquery $key) (urlquery $value)) }}
+            {{- end }}
             {{- $settings = merge $settings (dict
                   "GRANTS_FILE" "/etc/qonnect/login/grants.yaml"
                   "COOKIE_KEY_FILE" "/etc/qonnect/login/cookie-key"
@@ -68,6 +72,13 @@ spec:
                   "OIDC_ISSUER" .issuer
                   "OIDC_CLIENT_ID" .clientId
                   "OIDC_AUDIENCE" .audience
+                  "OIDC_EXTRA_AUDIENCES" (join " " .extraAudiences)
+                  "OIDC_EXTRA_ISSUERS" (join " " .extraIssuers)
+                  "OIDC_REQUIRE_VERIFIED_EMAIL" .requireVerifiedEmail
+                  "OIDC_PARAMETERS" (join "&" $parameters)
+                  "OIDC_RENEW_AFTER" .renewAfter
+                  "OIDC_MAX_SESSION" .maxSession
+                  "OIDC_PROXY" .proxy
                   "OIDC_SCOPES" (join " " .scopes)
                   "OIDC_USER_CLAIM" .userClaim
                   "OIDC_GROUPS_CLAIM" .groupsClaim) }}
@@ -146,7 +157,9 @@ apiVersion: networking.k8s.io/v1
 kind: Ingress
 metadata:
   {{- include "qonnect-control.metadata" $gateway | nindent 2 }}
-  {{- with $values.ingress.annotations }}
+  {{- /* A cookie with a long refresh token does not fit into the 4 kB that ingress-nginx allows for the headers of a reply. */}}
+  {{- $buffer := ternary (dict "nginx.ingress.kubernetes.io/proxy-buffer-size" "16k") dict (not (empty $oidc)) }}
+  {{- with merge dict ($values.ingress.annotations | default dict) $buffer }}
   annotations: {{- toYaml . | nindent 4 }}
   {{- end }}
 spec:

@@ -1511,6 +1511,8 @@ components:
         expires: {type: string, format: date-time, description: "when the user's credential ends; absent = not known"}
         rights: {$ref: "#/components/schemas/Rights"}
         version: {type: string, description: that of the gateway}
+        whyNoRights: {type: string, description: "for a user of an OpenID provider to whom no grant applies: which claims arrived"}
+        refusal: {type: string, description: "why the request's token or cookie was refused; absent = it was not, or no reason is known"}
     Severity:
       description: Whether somebody may have to act.
       enum: [Normal, Warning, UNKNOWN]

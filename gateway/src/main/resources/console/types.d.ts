@@ -32,6 +32,8 @@ interface Session {
   user?: string;
   rights: { change: { all: boolean; names?: string[] }; operate: boolean };
   version: string;
+  whyNoRights?: string;
+  refusal?: string;
 }
 
 interface Consumption {

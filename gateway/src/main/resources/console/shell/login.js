@@ -6,19 +6,47 @@ import { Store, useStore } from '../lib/store.js';
 import { Dialog } from '../parts/dialog.js';
 import { Icon, Logo } from '../parts/icon.js';
 import { Problem, useTitle } from '../parts/layout.js';
-import { toast } from './toast.js';
+import { Toast, toast } from './toast.js';
 
 const asked = new Store(false);
 
 export const askToSignIn = () => asked.set(true);
 
-export function SignInPage() {
-  useTitle('Sign in');
+/** @param {{title: string, heading?: string, children: Children}} props */
+function LoginCard({ title, heading = title, children }) {
+  useTitle(title);
   return html`
     <main class="alone">
-      <div class="card sign-in"><${Logo} /><h1>Sign in to QONNECT</h1><${SignInForm} /></div>
+      <div class="card sign-in"><${Logo} /><h1>${heading}</h1>${children}</div>
+      <${Toast} />
     </main>`;
 }
+
+export const SignInPage = () => html`<${LoginCard} title="Sign in" heading="Sign in to QONNECT"><${SignInForm} /><//>`;
+
+/** @param {{why: string}} props */
+export const NoRightsPage = ({ why }) => html`
+  <${LoginCard} title="You have no rights">
+    <p>You are signed in. Ask an operator for rights, and pass this on:</p>
+    <p class="muted claims">${why}</p>
+    <a class="button primary" href=${providerLogin()}>Sign in again</a>
+    <button type="button" onClick=${leave}>Sign out</button>
+  <//>`;
+
+/**
+ * Offers a new login while the present one cannot be checked, because a provider may fail for one user only.
+ * @param {{error: import('../lib/api.js').RequestError}} props
+ */
+export const LoginOutagePage = ({ error }) => html`
+  <${LoginCard} title="Your login cannot be checked">
+    <${Problem} error=${error} />
+    <p class="muted">This page keeps trying.</p>
+    <button type="button" onClick=${leave}>Sign in again</button>
+  <//>`;
+
+const providerLogin = () => withQuery('/auth/login', { next: here({}) });
+
+const leave = () => signOut().catch((error) => toast.set(error.message));
 
 /** Asks for a login above the page: when the user wants one, when it has expired, or when a token was refused. */
 export function SignInPrompt() {
@@ -38,13 +66,14 @@ function dismiss() {
 }
 
 function SignInForm() {
-  const login = useStore(session)?.login;
+  const { login, refusal } = useStore(session) ?? {};
   const refused = useStore(refusedToken);
   const [token, setToken] = useState('');
   if (login === 'oidc') {
     return html`
+      ${refusal && html`<p>${refusal}</p>`}
       <p class="muted">Your identity provider signs you in and brings you back to this page.</p>
-      <a class="button primary" href=${withQuery('/auth/login', { next: here({}) })}>Sign in</a>`;
+      <a class="button primary" href=${providerLogin()}>Sign in</a>`;
   }
   /** @param {Event} event */
   const submit = (event) => {
@@ -79,6 +108,6 @@ export function Account() {
     </button>
     <div id="account" class="card menu" popover="auto">
       <p><span class="muted small">Signed in as</span><br /><strong>${user.user}</strong></p>
-      <button type="button" onClick=${() => signOut().catch((error) => toast.set(error.message))}>Sign out</button>
+      <button type="button" onClick=${leave}>Sign out</button>
     </div>`;
 }

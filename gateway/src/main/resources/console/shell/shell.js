@@ -8,7 +8,7 @@ import { Icon, Logo } from '../parts/icon.js';
 import { Loaded, Notice } from '../parts/layout.js';
 import { WhatIfPanel } from '../whatif/panel.js';
 import { Freshness, StaleBanner } from './freshness.js';
-import { Account, SignInPage, SignInPrompt } from './login.js';
+import { Account, LoginOutagePage, NoRightsPage, SignInPage, SignInPrompt } from './login.js';
 import { pageAt, SECTIONS } from './routes.js';
 import { Search } from './search.js';
 import { Toast } from './toast.js';
@@ -21,8 +21,10 @@ export function Shell() {
   const admitted = useRef(false);
   const main = useRef(/** @type {HTMLElement | null} */ (null));
   admitted.current ||= !!user && !mustSignIn(user);
+  if (!user && error?.status === 503) return html`<${LoginOutagePage} error=${error} />`;
   if (!user) return html`<main class="alone"><${Loaded} resource=${{ error }} /></main>`;
   if (!admitted.current) return html`<${SignInPage} />`;
+  if (user.whyNoRights) return html`<${NoRightsPage} why=${user.whyNoRights} />`;
   const supposing = searchParams.has('if');
   return html`
     <div class="shell ${supposing ? 'supposing' : ''}">

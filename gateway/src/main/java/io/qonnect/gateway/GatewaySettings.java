@@ -2,6 +2,7 @@ package io.qonnect.gateway;
 
 import io.qonnect.connections.EnvironmentReader;
 import io.qonnect.gateway.vertx.GatewayLimits;
+import io.qonnect.gateway.vertx.TrustedProxies;
 import io.qonnect.telemetry.ListenAddress;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -20,6 +21,7 @@ record GatewaySettings(InetSocketAddress address, GatewayLimits limits, boolean 
     static final String REQUESTS_PER_SECOND = "QONNECT_GATEWAY_REQUESTS_PER_SECOND";
     static final String STREAMS = "QONNECT_GATEWAY_STREAMS";
     static final String STREAMS_PER_USER = "QONNECT_GATEWAY_STREAMS_PER_USER";
+    static final String TRUSTED_PROXIES = "QONNECT_GATEWAY_TRUSTED_PROXIES";
 
     private static final int DEFAULT_PORT = 8480;
     private static final InetSocketAddress DEFAULT_ADDRESS =
@@ -37,7 +39,9 @@ record GatewaySettings(InetSocketAddress address, GatewayLimits limits, boolean 
                 new GatewayLimits(
                         limit(reader, REQUESTS_PER_SECOND, 100),
                         limit(reader, STREAMS, 1_000),
-                        limit(reader, STREAMS_PER_USER, 50)),
+                        limit(reader, STREAMS_PER_USER, 50),
+                        reader.parse(TRUSTED_PROXIES, TrustedProxies.FORM, TrustedProxies::parse)
+                                .orElse(TrustedProxies.NONE)),
                 "up".equals(environment.get(STARTED_BY)));
     }
 

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -24,8 +25,8 @@ public final class Grants {
     private static final String WILDCARD = "*";
 
     private record Grant(Set<String> users, Set<String> groups, Set<String> view, Set<String> change, boolean operate) {
-        boolean appliesTo(String user, Collection<String> groupsOfUser) {
-            return users.contains(user)
+        boolean appliesTo(Predicate<String> isUser, Collection<String> groupsOfUser) {
+            return users.stream().anyMatch(isUser)
                     || users.contains(WILDCARD)
                     || groupsOfUser.stream().anyMatch(groups::contains);
         }
@@ -106,8 +107,13 @@ public final class Grants {
 
     /** Returns the sum of the grants that apply to a user. The right to change a namespace includes viewing it. */
     public Rights of(String user, Collection<String> groups) {
+        return of(user::equals, groups);
+    }
+
+    /** Returns the sum of the grants for a user who has several names, or several spellings of one. */
+    public Rights of(Predicate<String> isUser, Collection<String> groups) {
         List<Grant> own =
-                grants.stream().filter(grant -> grant.appliesTo(user, groups)).toList();
+                grants.stream().filter(grant -> grant.appliesTo(isUser, groups)).toList();
         return new Rights(
                 namespaces(
                         own.stream().flatMap(grant -> Stream.concat(grant.view().stream(), grant.change().stream()))),
@@ -118,6 +124,11 @@ public final class Grants {
     private static NamespaceSet namespaces(Stream<String> listed) {
         Set<String> names = listed.collect(Collectors.toSet());
         return new NamespaceSet(names.contains(WILDCARD), names);
+    }
+
+    /** Whether any grant depends on groups. */
+    public boolean mentionsGroups() {
+        return grants.stream().anyMatch(grant -> !grant.groups().isEmpty());
     }
 
     /** Whether a grant names a group. */

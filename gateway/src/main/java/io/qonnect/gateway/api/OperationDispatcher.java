@@ -82,7 +82,10 @@ public final class OperationDispatcher {
         // publishApplication is exempt from this check. The user may have rights only in a namespace that has no
         // applications yet, and those rights are looked up after the request body has been read.
         if (!user.rights().mayViewClusters() && !id.equals("publishApplication")) {
-            throw new ApiError(403, "You are logged in, but have no rights. Ask an operator for some.");
+            throw new ApiError(
+                    403,
+                    "You are logged in, but have no rights. Ask an operator for some."
+                            + (user.whyNoRights() == null ? "" : " " + user.whyNoRights()));
         }
         if (model.currentAt().isEmpty()) {
             throw new ApiError(503, "The gateway has not read the topics yet. If this lasts, see its log.");

@@ -43,7 +43,7 @@ final class ApiRoutes {
     private final OperationDispatcher operations;
     private final Login login;
     private final InstantSource clock;
-    private final RateLimiter rates;
+    private final ClientThrottle throttle;
     private final EventStreams streams;
     private final RequestQueue reads;
     private final RequestQueue previews;
@@ -56,13 +56,17 @@ final class ApiRoutes {
      * @param user null = nobody is logged in
      * @param expires when the user's credential expires; null = not known
      * @param version the gateway's version
+     * @param whyNoRights which claims arrived, for a user without rights
+     * @param refusal why the request's token or cookie was refused
      */
     record Session(
             Login.Method login,
             @Nullable String user,
             @Nullable Instant expires,
             Rights rights,
-            String version) {}
+            String version,
+            @Nullable String whyNoRights,
+            @Nullable String refusal) {}
 
     ApiRoutes(
             Vertx vertx,
@@ -76,7 +80,7 @@ final class ApiRoutes {
         this.model = model;
         this.operations = operations;
         this.login = login;
-        rates = new RateLimiter(limits.requestsPerSecond());
+        throttle = new ClientThrottle(limits);
         streams = new EventStreams(vertx, model, limits, clock);
         reads = new RequestQueue(vertx, "reads", 2, 1_000);
         previews = new RequestQueue(vertx, "previews", 1, 8);
@@ -89,7 +93,7 @@ final class ApiRoutes {
      */
     void mount(Router router) {
         router.route("/auth/*").handler(context -> {
-            rates.acquire(address(context));
+            throttle.countAnonymous(context);
             context.next();
         });
         login.mount(router);
@@ -111,16 +115,15 @@ final class ApiRoutes {
         Map<String, String> parameters = parameters(operation, context);
         Set<String> namespaces = new HashSet<>(model.namespaces());
         Optional.ofNullable(parameters.get("namespace")).filter(DnsLabel::is).ifPresent(namespaces::add);
-        return identify(context, namespaces).compose(found -> {
-            rates.acquire(found.map(user -> clientKey(user, context)).orElse(address(context)));
-            return switch (operation.id()) {
-                case "getOpenApi" -> reply(context, ApiReply.text("application/yaml", description.text()));
-                case "getSession" -> reply(context, ApiReply.json(session(found)));
-                case "stream" -> stream(context, requireUser(found), namespaces);
-                default ->
-                    run(operation, context, requireUser(found), parameters).compose(reply -> reply(context, reply));
-            };
-        });
+        return throttle.identify(context, login.credentialToReview(context), () -> identify(context, namespaces))
+                .compose(found -> switch (operation.id()) {
+                    case "getOpenApi" -> reply(context, ApiReply.text("application/yaml", description.text()));
+                    case "getSession" -> reply(context, ApiReply.json(session(context, found)));
+                    case "stream" -> stream(context, requireUser(context, found), namespaces);
+                    default ->
+                        run(operation, context, requireUser(context, found), parameters)
+                                .compose(reply -> reply(context, reply));
+                });
     }
 
     /** Returns the parameters of a request. An unknown one is refused: a misspelt {@code dryRun} must not make a change. */
@@ -152,23 +155,28 @@ final class ApiRoutes {
         });
     }
 
-    private static User requireUser(Optional<User> found) {
-        return found.orElseThrow(() -> new ApiError(401, "Log in, or send a valid token as Authorization: Bearer."));
+    private User requireUser(RoutingContext context, Optional<User> found) {
+        return found.orElseThrow(() -> new ApiError(
+                401,
+                login.refusal(context).map(why -> why + " ").orElse("")
+                        + "Log in, or send a valid token as Authorization: Bearer."));
     }
 
-    private Session session(Optional<User> user) {
+    private Session session(RoutingContext context, Optional<User> user) {
         return new Session(
                 login.method(),
                 user.map(User::name).orElse(null),
                 user.map(User::expires).orElse(null),
                 user.map(User::rights).orElse(Rights.NONE),
-                ProductVersion.CURRENT);
+                ProductVersion.CURRENT,
+                user.map(User::whyNoRights).orElse(null),
+                login.refusal(context).orElse(null));
     }
 
     private Future<Void> stream(RoutingContext context, User user, Set<String> namespaces) {
         operations.admit("stream", user, false, clock.instant());
         context.request().resume();
-        streams.open(context.response(), user, clientKey(user, context), namespaces);
+        streams.open(context.response(), user, throttle.key(context, user.name()), namespaces);
         return Future.succeededFuture();
     }
 
@@ -200,10 +208,12 @@ final class ApiRoutes {
         Promise<Optional<User>> found = Promise.promise();
         loop.runOnContext(now -> identify(context, namespaces).onComplete(found));
         try {
-            return requireUser(found.future()
-                            .toCompletionStage()
-                            .toCompletableFuture()
-                            .join())
+            return requireUser(
+                            context,
+                            found.future()
+                                    .toCompletionStage()
+                                    .toCompletableFuture()
+                                    .join())
                     .rights();
         } catch (CompletionException e) {
             throw e.getCause() instanceof RuntimeException failure ? failure : e;
@@ -213,13 +223,5 @@ final class ApiRoutes {
     private static Future<Void> reply(RoutingContext context, ApiReply reply) {
         ReplySender.send(context, reply);
         return Future.succeededFuture();
-    }
-
-    private static String clientKey(User user, RoutingContext context) {
-        return address(context) + " " + user.name();
-    }
-
-    private static String address(RoutingContext context) {
-        return String.valueOf(context.request().remoteAddress().hostAddress());
     }
 }

@@ -9,8 +9,9 @@ import java.time.Duration;
  * @param requestsPerSecond the rate allowed for one user at one address; a burst may be twice as large
  * @param streams the maximum number of open event streams; one user at one address may have {@code streamsPerUser} of
  *     them
+ * @param proxies the proxies that may say from which address a request came
  */
-public record GatewayLimits(int requestsPerSecond, int streams, int streamsPerUser) {
+public record GatewayLimits(int requestsPerSecond, int streams, int streamsPerUser, TrustedProxies proxies) {
     /** The maximum size of a request body, which equals the size limit of an application. */
     static final int BODY_BYTES = StrictDocumentParser.LIMIT;
 
@@ -25,6 +26,11 @@ public record GatewayLimits(int requestsPerSecond, int streams, int streamsPerUs
      * request would fail if the gateway closed the connection at that same moment.
      */
     static final Duration IDLE_TIMEOUT = Duration.ofMinutes(2);
+
+    /** Creates limits that trust no proxy. */
+    public GatewayLimits(int requestsPerSecond, int streams, int streamsPerUser) {
+        this(requestsPerSecond, streams, streamsPerUser, TrustedProxies.NONE);
+    }
 
     /** Returns the maximum number of open connections, which leaves room for requests beside the streams. */
     int connections() {

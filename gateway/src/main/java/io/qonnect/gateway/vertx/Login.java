@@ -29,4 +29,17 @@ public interface Login {
      * @return empty = the request has no valid credential
      */
     Future<Optional<User>> user(RoutingContext request, Set<String> namespaces);
+
+    /** Says why {@link #user} has refused the credential of a request; empty = there was none, or no reason is known. */
+    default Optional<String> refusal(RoutingContext request) {
+        return Optional.empty();
+    }
+
+    /**
+     * Returns a digest of the request's credential if {@link #user} would send it to another service. Such a request is
+     * counted against the rate limit first.
+     */
+    default Optional<String> credentialToReview(RoutingContext request) {
+        return Optional.empty();
+    }
 }

@@ -28,6 +28,11 @@ final class RateLimiter {
         }
     }
 
+    /** Takes back a request that was counted. */
+    void release(String client) {
+        bucket(client).addTokens(1);
+    }
+
     private Bucket bucket(String client) {
         return buckets.get(
                 client,

@@ -8,6 +8,7 @@ import io.qonnect.gateway.kubernetes.AccessReviewClient.Permission;
 import io.qonnect.gateway.vertx.Login;
 import io.qonnect.gateway.vertx.login.LoginFactory;
 import io.qonnect.kb.record.Json;
+import io.qonnect.testbed.process.PortAllocator;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -89,7 +90,23 @@ class GatewayChartTest {
 
     @Test
     void givesTheProcessSettingsThatItAccepts(@TempDir Path volumes) throws IOException {
-        List<JsonNode> objects = render(OIDC, "gateway.oidc.scopes[0]=email", "gateway.oidc.scopes[1]=groups");
+        // the login calls its provider at once, so the test gives it a port of its own
+        String issuer = "https://127.0.0.1:" + PortAllocator.free();
+        List<JsonNode> objects = render(
+                OIDC,
+                "gateway.oidc.issuer=" + issuer,
+                "gateway.oidc.scopes[0]=email",
+                "gateway.oidc.scopes[1]=groups",
+                "gateway.oidc.requireVerifiedEmail=true",
+                "gateway.oidc.parameters.access_type=offline",
+                "gateway.oidc.parameters.prompt=consent select_account",
+                "gateway.oidc.extraAudiences[0]=api://qonnect",
+                "gateway.oidc.extraIssuers[0]=v1",
+                "gateway.oidc.renewAfter=5m",
+                "gateway.oidc.maxSession=12h",
+                "gateway.oidc.proxy=" + issuer.replace("https", "http"),
+                "gateway.trustedProxies[0]=10.244.0.0/16",
+                "gateway.trustedProxies[1]=fd00::/8");
         PodSpec pod = new PodSpec(object(objects, "Deployment q-gateway").at("/spec/template/spec"));
         Path login = Files.createDirectories(volumes.resolve("login"));
         Files.writeString(
@@ -110,9 +127,33 @@ class GatewayChartTest {
 
         assertThat(problems).isEmpty();
         assertThat(pod.command()).isEqualTo("qonnect-gateway");
-        assertThat(pod.environment("pod", volumes)).containsEntry("QONNECT_GATEWAY_OIDC_SCOPES", "email groups");
+        assertThat(pod.environment("pod", volumes))
+                .containsEntry("QONNECT_GATEWAY_OIDC_SCOPES", "email groups")
+                .containsEntry("QONNECT_GATEWAY_OIDC_REQUIRE_VERIFIED_EMAIL", "true")
+                .containsEntry("QONNECT_GATEWAY_OIDC_PARAMETERS", "access_type=offline&prompt=consent+select_account")
+                .containsEntry("QONNECT_GATEWAY_OIDC_EXTRA_AUDIENCES", "api://qonnect")
+                .containsEntry("QONNECT_GATEWAY_OIDC_EXTRA_ISSUERS", "v1")
+                .containsEntry("QONNECT_GATEWAY_OIDC_RENEW_AFTER", "5m")
+                .containsEntry("QONNECT_GATEWAY_OIDC_MAX_SESSION", "12h")
+                .containsKey("QONNECT_GATEWAY_OIDC_PROXY")
+                .containsEntry("QONNECT_GATEWAY_TRUSTED_PROXIES", "10.244.0.0/16,fd00::/8");
         assertThat(pod.spec().toString()).doesNotContain("serviceAccountName", "serviceAccountToken");
         assertThat(render(OIDC, "gateway.oidc.publicClient=true").toString()).doesNotContain("client-secret");
+    }
+
+    @Test
+    void letsNginxPassLargeCookiesUnlessTheValuesSayOtherwise() {
+        String size = "/metadata/annotations/nginx.ingress.kubernetes.io~1proxy-buffer-size";
+        String own = "gateway.ingress.annotations.nginx\\.ingress\\.kubernetes\\.io/proxy-buffer-size=32k";
+
+        assertThat(object(render(OIDC, "gateway.ingress.enabled=true"), "Ingress q-gateway")
+                        .at(size)
+                        .asText())
+                .isEqualTo("16k");
+        assertThat(object(render(OIDC, "gateway.ingress.enabled=true", own), "Ingress q-gateway")
+                        .at(size)
+                        .asText())
+                .isEqualTo("32k");
     }
 
     @Test

@@ -47,6 +47,7 @@ final class HttpAccessReviewClient implements AccessReviewClient {
     private final CachedResponse<String> ownToken;
     private final Optional<String> audience;
     private final LogThrottle warningThrottle = new LogThrottle();
+    private final LoginLog refusals = new LoginLog();
 
     private HttpAccessReviewClient(
             URI server, HttpClient client, CachedResponse<String> ownToken, Optional<String> audience) {
@@ -101,9 +102,15 @@ final class HttpAccessReviewClient implements AccessReviewClient {
             // any audience, and returns no audiences.
             boolean audienceMatches = audience.map(status.getJsonArray("audiences", new JsonArray())::contains)
                     .orElse(true);
-            return status.getBoolean("authenticated", false) && audienceMatches
-                    ? Optional.of(subject(status.getJsonObject("user")))
-                    : Optional.empty();
+            boolean authenticated = status.getBoolean("authenticated", false);
+            if (authenticated && audienceMatches) {
+                return Optional.of(subject(status.getJsonObject("user")));
+            }
+            String why = authenticated
+                    ? "it lacks the audience " + audience.orElse("")
+                    : status.getString("error", "the API server gives no reason");
+            refusals.warn("A token was refused: " + why.replace(token, "***"));
+            return Optional.empty();
         });
     }
 

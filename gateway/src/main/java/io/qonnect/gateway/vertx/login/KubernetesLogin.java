@@ -7,6 +7,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
+import java.lang.reflect.Method;
 import java.util.Optional;
 import java.util.Set;
 
@@ -37,11 +38,16 @@ final class KubernetesLogin implements Login {
 
     @Override
     public Future<Optional<User>> user(RoutingContext request, Set<String> namespaces) {
-        return BearerToken.of(request)
-                .or(() -> cookie.read(request))
-                .filter(BearerToken::isWellFormed)
-                .map(token -> user(token, namespaces))
-                .orElse(Future.succeededFuture(Optional.empty()));
+        return token(request).map(token -> user(token, namespaces)).orElse(Future.succeededFuture(Optional.empty()));
+    }
+
+    @Override
+    public Optional<String> credentialToReview(RoutingContext request) {
+        return token(request).map(Digests::text);
+    }
+
+    private Optional<String> token(RoutingContext request) {
+        return BearerToken.of(request).or(() -> cookie.read(request)).filter(BearerToken::isWellFormed);
     }
 
     private Future<Optional<User>> user(String token, Set<String> namespaces) {

@@ -3,7 +3,9 @@ package io.qonnect.gateway.vertx.login;
 import io.qonnect.connections.EnvironmentReader;
 import io.qonnect.connections.PemLoader;
 import io.qonnect.connections.TextFileReader;
+import io.qonnect.kb.quantity.DurationParser;
 import io.vertx.core.http.HttpClientOptions;
+import io.vertx.core.net.ProxyOptions;
 import io.vertx.core.net.TrustOptions;
 import java.io.IOException;
 import java.net.URI;
@@ -11,11 +13,15 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** The environment variables of the logins. Each method adds what is wrong with a variable to the list of problems. */
 final class LoginSettings {
@@ -23,6 +29,7 @@ final class LoginSettings {
     static final int MIN_SECRET_LENGTH = 32;
 
     private static final int TIMEOUT_MILLIS = 10_000;
+    private static final Pattern PROXY = Pattern.compile("http://([A-Za-z0-9.-]+):([0-9]{1,5})/?");
 
     private final Map<String, String> environment;
     private final List<String> problems;
@@ -49,6 +56,39 @@ final class LoginSettings {
      */
     Optional<String> required(String variable, String meaning) {
         return reader.required(variable, meaning);
+    }
+
+    /** Returns the parsed value of a variable, and adds a problem if the parser returns empty. */
+    <T> Optional<T> parse(String variable, String meaning, Function<String, Optional<T>> parser) {
+        return reader.parse(variable, meaning, parser);
+    }
+
+    boolean flag(String variable) {
+        return parse(
+                        variable,
+                        "true or false",
+                        text -> Optional.ofNullable(
+                                Map.of("true", true, "false", false).get(text)))
+                .orElse(false);
+    }
+
+    Optional<Duration> duration(String variable) {
+        return parse(
+                variable,
+                "a time of 10s or more, such as 5m or 12h",
+                text -> DurationParser.parse(text).value().filter(time -> time.toSeconds() >= 10));
+    }
+
+    /** Returns the HTTP proxy that a variable names. The problem does not quote the value, which may have a password. */
+    Optional<ProxyOptions> proxy(String variable) {
+        return optional(variable).flatMap(text -> {
+            Matcher url = PROXY.matcher(text);
+            if (!url.matches() || Integer.parseInt(url.group(2)) > 65_535) {
+                addProblem(variable + " must be an address like http://HOST:PORT, without user and password.");
+                return Optional.empty();
+            }
+            return Optional.of(new ProxyOptions().setHost(url.group(1)).setPort(Integer.parseInt(url.group(2))));
+        });
     }
 
     /** Returns the text of the file that a variable names, without the white space around it. */

@@ -10,6 +10,7 @@ import io.vertx.core.Vertx;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import io.vertx.ext.web.handler.HttpException;
+import java.lang.reflect.Method;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
@@ -17,7 +18,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,7 +26,10 @@ final class OidcLogin implements Login {
     static final String CALLBACK = "/auth/callback";
 
     private static final Logger LOG = LoggerFactory.getLogger(OidcLogin.class);
-    private static final Pattern ERROR_CODE = Pattern.compile("[a-z_]{1,40}");
+    private static final String REFUSAL = OidcLogin.class.getName() + ".refusal";
+    /** The length from which a cookie, with the other headers of a reply, may not fit into the 4 kB that nginx allows. */
+    private static final int LARGE_COOKIE = 3_400;
+
     private static final Duration FOREVER = ChronoUnit.FOREVER.getDuration();
 
     private final OidcSettings settings;
@@ -40,15 +43,26 @@ final class OidcLogin implements Login {
      */
     private final Cache<OidcSession, CompletableFuture<OidcSession>> renewals;
 
+    /**
+     * The logins whose users have logged out at this replica. Other replicas do not know of them, and refuse a copy of such
+     * a cookie only when the provider refuses its renewal.
+     */
+    private final Cache<String, Boolean> loggedOut =
+            Caffeine.newBuilder().maximumSize(20_000).build();
+
+    private final LoginLog log = new LoginLog();
+
     OidcLogin(Vertx vertx, OidcSettings settings, InstantSource clock) {
         this.vertx = vertx;
         this.settings = settings;
         this.clock = clock;
         cookie = BrowserCookie.session(settings.https());
+        ProviderHttpClient http = new ProviderHttpClient(vertx.createHttpClient(settings.client()));
         provider = new CachedResponse<>(
                 vertx,
                 clock,
-                () -> OidcProvider.discover(vertx, settings, clock)
+                () -> ProviderMetadata.fetch(http, settings.issuer())
+                        .map(metadata -> new OidcProvider(vertx, settings, http, metadata, log, clock))
                         .onFailure(failed -> LOG.error(
                                 "The OpenID provider cannot be used; nobody can log in until it answers. Check {} issuer={} cause={}",
                                 OidcSettings.ISSUER,
@@ -68,7 +82,7 @@ final class OidcLogin implements Login {
 
     @Override
     public void mount(Router router) {
-        BrowserRoutes.mount(router, cookie, this::revoke);
+        BrowserRoutes.mount(router, cookie, this::logOut);
         router.get("/auth/login")
                 .handler(request -> provider()
                         .map(known -> known.loginPage(LoginAttempt.begin(request, settings.https())))
@@ -92,23 +106,23 @@ final class OidcLogin implements Login {
         String code = request.queryParams().get("code");
         if (code == null || code.isEmpty()) {
             String error = request.queryParams().get("error");
+            log.warn("The OpenID provider has not logged a user in error=" + SafeText.quoted(String.valueOf(error))
+                    + " description="
+                    + SafeText.plain(String.valueOf(request.queryParams().get("error_description")), 300));
             throw new HttpException(
                     403,
                     "The OpenID provider has not logged you in"
-                            + (error != null && ERROR_CODE.matcher(error).matches() ? ": " + error : "") + ".");
+                            + (error != null
+                                            && TokenEndpoint.ERROR_CODE
+                                                    .matcher(error)
+                                                    .matches()
+                                    ? ": " + error
+                                    : "") + ".");
         }
         provider()
                 .compose(known -> known.redeem(code, attempt))
                 .map(session -> storeSession(request, session))
-                .onSuccess(session -> {
-                    if (session.refreshToken() == null) {
-                        LOG.warn(
-                                "The OpenID provider gave no refresh token, so the user must log in again at {}. Add offline_access to {}",
-                                session.expires(),
-                                OidcSettings.SCOPES);
-                    }
-                    redirect(request, settings.url() + attempt.next());
-                })
+                .onSuccess(session -> redirect(request, settings.url() + attempt.next()))
                 .onFailure(failed -> failLogin(request, failed));
     }
 
@@ -117,9 +131,7 @@ final class OidcLogin implements Login {
     }
 
     private static void failLogin(RoutingContext request, Throwable failed) {
-        LOG.warn(
-                "A login failed cause={}",
-                SafeText.plain(String.valueOf(failed.getCause() == null ? failed : failed.getCause()), 300));
+        LOG.warn("A login failed cause={}", SafeText.plain(String.valueOf(failed), 600));
         if (failed instanceof LoginRefused) {
             request.fail(new HttpException(403, "The login failed. " + failed.getMessage()));
         } else {
@@ -128,8 +140,19 @@ final class OidcLogin implements Login {
     }
 
     private OidcSession storeSession(RoutingContext request, OidcSession session) {
+        String sealed = session.seal(settings.seal());
+        if (sealed.length() > BrowserCookie.MAX_VALUE_LENGTH && session.refreshToken() != null) {
+            log.warn(
+                    "A refresh token is too long for a cookie, so its user must log in again when the ID token expires");
+            return storeSession(request, session.withRefreshToken(null));
+        }
+        if (sealed.length() > LARGE_COOKIE) {
+            log.warn(
+                    "A session's cookie has more than " + LARGE_COOKIE
+                            + " bytes. If a proxy answers logins with 502, let it accept 16 kB of headers; in nginx, that is proxy_buffer_size");
+        }
         if (!request.response().headWritten()) {
-            cookie.write(request, session.seal(settings.seal()));
+            cookie.write(request, sealed);
         }
         return session;
     }
@@ -140,19 +163,58 @@ final class OidcLogin implements Login {
 
     @Override
     public Future<Optional<User>> user(RoutingContext request, Set<String> namespaces) {
-        Optional<Future<OidcSession>> found = BearerToken.of(request)
-                .map(token -> provider().compose(known -> known.bearer(token)))
-                .or(() -> session(request).map(session -> renewIfDue(request, session)));
+        Optional<Future<User>> found = BearerToken.of(request)
+                .map(this::bearerUser)
+                .or(() -> session(request).map(session -> browserUser(request, session)));
         if (found.isEmpty()) {
             return Future.succeededFuture(Optional.empty());
         }
-        return found.get()
-                .map(session -> Optional.of(session)
-                        .filter(valid -> valid.isValid(clock.instant()))
-                        .map(valid -> valid.user(settings.grants(), clock.instant())))
-                .recover(failed -> failed instanceof LoginRefused
-                        ? Future.succeededFuture(Optional.empty())
-                        : Future.failedFuture(failed));
+        return found.get().map(Optional::of).recover(failed -> {
+            if (!(failed instanceof LoginRefused refused)) {
+                return Future.failedFuture(failed);
+            }
+            request.put(REFUSAL, refused.getMessage());
+            if (refused.needsLogin() && !request.response().headWritten()) {
+                cookie.remove(request);
+            }
+            return Future.succeededFuture(Optional.empty());
+        });
+    }
+
+    @Override
+    public Optional<String> refusal(RoutingContext request) {
+        return Optional.ofNullable(request.get(REFUSAL));
+    }
+
+    private Future<User> bearerUser(String token) {
+        return provider()
+                .compose(known -> known.bearer(token))
+                .map(session -> session.user(settings, session.expires()))
+                .onFailure(failed -> logRefusal("A bearer token", failed));
+    }
+
+    private void logRefusal(String what, Throwable failed) {
+        if (failed instanceof LoginRefused) {
+            log.warn(what + " was refused. " + failed.getMessage());
+        }
+    }
+
+    private Future<User> browserUser(RoutingContext request, OidcSession stored) {
+        SessionLimits limits = settings.sessions();
+        if (loggedOut.getIfPresent(stored.login().id()) != null) {
+            return Future.failedFuture(LoginRefused.untilNextLogin("You have signed out."));
+        }
+        if (limits.isTooOld(stored, clock.instant())) {
+            return Future.failedFuture(LoginRefused.untilNextLogin("The session has reached its maximum age."));
+        }
+        return renewIfDue(request, limits.shorten(stored)).map(limits::shorten).map(session -> {
+            if (!session.isValid(clock.instant())) {
+                throw session.refreshToken() == null || request.response().headWritten()
+                        ? new LoginRefused("The session has expired.", null)
+                        : new IllegalStateException("The OpenID provider has not named the user's present claims");
+            }
+            return session.user(settings, limits.streamsEnd(session, clock.instant()));
+        });
     }
 
     /**
@@ -170,6 +232,7 @@ final class OidcLogin implements Login {
                 session,
                 unused -> provider()
                         .compose(known -> known.renew(session, token))
+                        .onFailure(failed -> logRefusal("The renewal of a session", failed))
                         .toCompletionStage()
                         .toCompletableFuture());
         return Future.fromCompletionStage(renewal, vertx.getOrCreateContext())
@@ -186,9 +249,10 @@ final class OidcLogin implements Login {
                 });
     }
 
-    private Future<Void> revoke(RoutingContext request) {
-        return session(request)
-                .map(OidcSession::refreshToken)
+    private Future<Void> logOut(RoutingContext request) {
+        Optional<OidcSession> session = session(request);
+        session.ifPresent(ended -> loggedOut.put(ended.login().id(), true));
+        return session.map(OidcSession::refreshToken)
                 .map(token -> provider().compose(known -> known.revoke(token)))
                 .orElse(Future.succeededFuture())
                 .onFailure(failed -> LOG.warn(

@@ -1,189 +1,277 @@
 package io.qonnect.gateway.vertx.login;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import io.qonnect.kb.reader.SafeText;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.http.HttpClient;
-import io.vertx.core.http.HttpClientResponse;
-import io.vertx.core.http.HttpResponseExpectation;
-import io.vertx.core.http.RequestOptions;
-import io.vertx.core.json.JsonObject;
-import io.vertx.ext.auth.JWTOptions;
-import io.vertx.ext.auth.User;
-import io.vertx.ext.auth.oauth2.OAuth2Auth;
-import io.vertx.ext.auth.oauth2.OAuth2AuthorizationURL;
-import io.vertx.ext.auth.oauth2.OAuth2FlowType;
-import io.vertx.ext.auth.oauth2.OAuth2Options;
-import io.vertx.ext.auth.oauth2.Oauth2Credentials;
-import io.vertx.ext.auth.oauth2.providers.OpenIDConnectAuth;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jose4j.jwk.JsonWebKeySet;
 import org.jose4j.lang.JoseException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * An OpenID provider whose endpoints are known. The futures fail with {@link LoginRefused} if the provider rejects a
  * request.
  */
 final class OidcProvider {
-    /**
-     * Matches the RFC 6749 error codes for a rejected authorization code or refresh token, which Vert.x puts at the
-     * start of its message.
-     */
-    private static final Pattern REFUSAL =
-            Pattern.compile("(invalid_grant|invalid_request|invalid_scope|access_denied)\\b");
+    /** The parameters of the login page that the gateway sets itself, or that would replace those. */
+    static final Set<String> OWN_PARAMETERS = Set.of(
+            "response_type",
+            "response_mode",
+            "client_id",
+            "redirect_uri",
+            "scope",
+            "state",
+            "nonce",
+            "code_challenge",
+            "code_challenge_method",
+            "request",
+            "request_uri");
 
-    private static final Logger LOG = LoggerFactory.getLogger(OidcProvider.class);
+    /** The lifetime of a renewed session if the provider states none. */
+    private static final int DEFAULT_LIFETIME_SECONDS = 300;
 
     private final OidcSettings settings;
-    private final OAuth2Options endpoints;
-    private final OAuth2Auth oauth;
+    private final ProviderMetadata metadata;
+    private final ProviderHttpClient http;
+    private final TokenEndpoint endpoint;
     private final JwtVerifier verifier;
+    private final LoginLog log;
     private final InstantSource clock;
 
-    private OidcProvider(
-            Vertx vertx, OidcSettings settings, OAuth2Options endpoints, OAuth2Auth oauth, InstantSource clock) {
-        if (endpoints.getJWTOptions().getIssuer() == null
-                || Stream.of(endpoints.getAuthorizationPath(), endpoints.getTokenPath(), endpoints.getJwkPath())
-                        .anyMatch(url ->
-                                url == null || LoopbackHosts.protectedUrl(url).isEmpty())) {
-            throw new IllegalStateException(
-                    "its configuration must name the issuer, and addresses with https:// for authorization, tokens and keys");
-        }
+    OidcProvider(
+            Vertx vertx,
+            OidcSettings settings,
+            ProviderHttpClient http,
+            ProviderMetadata metadata,
+            LoginLog log,
+            InstantSource clock) {
         this.settings = settings;
-        this.endpoints = endpoints;
-        this.oauth = oauth;
+        this.http = http;
+        this.metadata = metadata;
+        this.log = log;
         this.clock = clock;
-        HttpClient client = vertx.createHttpClient(settings.client());
+        endpoint = new TokenEndpoint(http, metadata, settings, log);
         verifier = new JwtVerifier(
-                endpoints.getJWTOptions().getIssuer(), new CachedResponse<>(vertx, clock, () -> keys(client)), clock);
+                Stream.concat(Stream.of(metadata.issuer()), settings.extraIssuers().stream())
+                        .toList(),
+                new CachedResponse<>(vertx, clock, this::keys),
+                clock);
     }
 
-    static Future<OidcProvider> discover(Vertx vertx, OidcSettings settings, InstantSource clock) {
-        OAuth2Options options = new OAuth2Options()
-                .setSite(settings.issuer().toString())
-                .setClientId(settings.clientId())
-                .setJWTOptions(new JWTOptions().setLeeway(JwtVerifier.SKEW_SECONDS))
-                .setHttpClientOptions(settings.client());
-        if (settings.clientSecret() != null) {
-            // RFC 6749, section 2.3.1, requires the client secret to be URL-encoded, and Vert.x does not encode it.
-            options.setClientSecret(URLEncoder.encode(settings.clientSecret(), StandardCharsets.UTF_8));
-        }
-        return OpenIDConnectAuth.discover(vertx, options)
-                .map(oauth -> new OidcProvider(vertx, settings, options, oauth, clock));
-    }
-
-    private Future<JsonWebKeySet> keys(HttpClient client) {
-        return client.request(new RequestOptions().setAbsoluteURI(endpoints.getJwkPath()))
-                .compose(request ->
-                        request.send().expecting(HttpResponseExpectation.SC_OK).compose(HttpClientResponse::body))
-                .compose(body -> {
+    private Future<JsonWebKeySet> keys() {
+        return http.get(metadata.keys(), Map.of())
+                .compose(reply -> {
                     try {
-                        return Future.succeededFuture(new JsonWebKeySet(body.toString()));
+                        return Future.succeededFuture(
+                                new JsonWebKeySet(reply.expectJson().toString()));
                     } catch (JoseException malformed) {
                         return Future.failedFuture(malformed);
                     }
                 })
-                .onFailure(failed -> LOG.warn(
-                        "The keys of the OpenID provider cannot be read url={} cause={}",
-                        endpoints.getJwkPath(),
-                        failed.toString()));
+                .onFailure(failed -> log.warn(
+                        "The keys of the OpenID provider cannot be read url=" + metadata.keys() + " cause=" + failed));
     }
 
     /** Returns the address of the provider's login page. */
     String loginPage(LoginAttempt attempt) {
-        return oauth.authorizeURL(new OAuth2AuthorizationURL()
-                .setState(attempt.state())
-                .setScopes(settings.scopes())
-                .setAdditionalParameters(Map.of(
-                        "redirect_uri", settings.callback(),
-                        "nonce", attempt.nonce(),
-                        "code_challenge", Digests.text(attempt.verifier()),
-                        "code_challenge_method", "S256")));
+        Map<String, String> query = new TreeMap<>(settings.parameters());
+        query.putAll(Map.of(
+                "response_type",
+                "code",
+                "client_id",
+                settings.clientId(),
+                "redirect_uri",
+                settings.callback(),
+                "scope",
+                String.join(" ", settings.scopes()),
+                "state",
+                attempt.state(),
+                "nonce",
+                attempt.nonce(),
+                "code_challenge",
+                Digests.text(attempt.verifier()),
+                "code_challenge_method",
+                "S256"));
+        return metadata.authorization()
+                + (metadata.authorization().contains("?") ? "&" : "?")
+                + FormEncoding.encode(query);
     }
 
     /** Exchanges the authorization code from the provider's redirect for a session. */
     Future<OidcSession> redeem(String code, LoginAttempt attempt) {
-        return tokens(oauth.authenticate(new Oauth2Credentials()
-                        .setFlow(OAuth2FlowType.AUTH_CODE)
-                        .setCode(code)
-                        .setRedirectUri(settings.callback())
-                        .setCodeVerifier(attempt.verifier())))
-                .compose(tokens -> idClaims(tokens).map(claims -> {
+        return endpoint.redeem(code, attempt.verifier())
+                .compose(tokens -> idClaims(tokens).compose(claims -> {
                     if (!attempt.nonce().equals(claims.path("nonce").asText())) {
                         throw new LoginRefused("The ID token belongs to another login.", null);
                     }
-                    return OidcSession.of(claims, settings, clock.instant(), tokens.getString("refresh_token"));
+                    String refreshToken = tokens.path("refresh_token").textValue();
+                    if (refreshToken == null) {
+                        warnOfMissingRefreshToken();
+                    }
+                    return completedSession(claims, tokens, false)
+                            .map(session -> session.withRefreshToken(refreshToken)
+                                    .withLogin(new OidcSession.Origin(attempt.state(), clock.instant())));
                 }));
     }
 
+    private void warnOfMissingRefreshToken() {
+        String advice;
+        if (!metadata.knowsOfflineAccess()) {
+            advice = "The provider does not list the scope offline_access. For Google, set " + OidcSettings.PARAMETERS
+                    + " to access_type=offline&prompt=consent";
+        } else if (settings.scopes().contains("offline_access")) {
+            advice = "Allow the client the grant refresh_token. Some providers also need prompt=consent in "
+                    + OidcSettings.PARAMETERS;
+        } else {
+            advice = "Add offline_access to " + OidcSettings.SCOPES;
+        }
+        log.warn("The OpenID provider gave no refresh token, so users must log in again when their ID token expires. "
+                + advice);
+    }
+
+    /**
+     * Renews a session with the user's present claims. If the session depends on UserInfo and that does not answer, the
+     * result is the old session with the new refresh token, because the provider may no longer accept the old one.
+     */
     Future<OidcSession> renew(OidcSession session, String refreshToken) {
-        return tokens(oauth.refresh(userWithRefreshToken(refreshToken))).compose(tokens -> {
-            String next = tokens.getString("refresh_token", refreshToken);
-            Instant now = clock.instant();
-            // OpenID Connect Core, section 12.2, lets a provider leave the ID token out of this reply.
-            if (tokens.getString("id_token") == null) {
-                long seconds = Long.parseLong(tokens.getString("expires_in", "300"));
-                return Future.succeededFuture(new OidcSession(
-                        session.subject(), session.name(), session.groups(), now, now.plusSeconds(seconds), next));
+        return endpoint.refresh(refreshToken)
+                .compose(tokens -> (tokens.hasNonNull("id_token")
+                                ? renewByIdToken(session, tokens)
+                                : renewByUserInfo(session, tokens))
+                        .recover(failed -> {
+                            if (failed instanceof LoginRefused) {
+                                return Future.failedFuture(failed);
+                            }
+                            log.warn("A session is not renewed, because the user's present claims are not known cause="
+                                    + failed);
+                            return Future.succeededFuture(session);
+                        })
+                        .map(renewed -> renewed.withRefreshToken(
+                                        tokens.path("refresh_token").asText(refreshToken))
+                                .withLogin(session.login())));
+    }
+
+    private Future<OidcSession> renewByIdToken(OidcSession session, JsonNode tokens) {
+        return idClaims(tokens).compose(claims -> {
+            if (!session.subject().equals(claims.path("sub").asText())) {
+                throw new LoginRefused("The renewed ID token names another user.", null);
             }
-            return idClaims(tokens).map(claims -> {
-                if (!session.subject().equals(claims.path("sub").asText())) {
-                    throw new LoginRefused("The renewed ID token names another user.", null);
-                }
-                return OidcSession.of(claims, settings, now, next);
-            });
+            return completedSession(claims, tokens, session.dependsOnUserInfo());
         });
+    }
+
+    /**
+     * Renews a session from a reply without ID token, which OpenID Connect Core allows in section 12.2. Only UserInfo can
+     * then confirm the groups, and a session whose groups are not confirmed ends.
+     */
+    private Future<OidcSession> renewByUserInfo(OidcSession session, JsonNode tokens) {
+        return userInfo(session.subject(), tokens, !session.groups().isEmpty()).map(userInfo -> {
+            Instant now = clock.instant();
+            Instant expires = now.plusSeconds(tokens.path("expires_in").asInt(DEFAULT_LIFETIME_SECONDS));
+            UserClaims present = new UserClaims(userInfo, settings.claims());
+            if (!present.hasGroups() && session.groups().isEmpty()) {
+                return session.withValidity(now, expires);
+            }
+            if (!present.hasGroups()) {
+                throw LoginRefused.untilNextLogin(
+                        "The OpenID provider renews the session without an ID token, and does not name the groups at UserInfo.");
+            }
+            return session.withGroupsOf(present, settings).withValidity(now, expires);
+        });
+    }
+
+    /**
+     * Returns the session for the claims of an ID token, and asks UserInfo for those that the token lacks.
+     *
+     * @param needsUserInfo whether to fail if UserInfo does not answer
+     */
+    private Future<OidcSession> completedSession(JsonNode idToken, JsonNode tokens, boolean needsUserInfo) {
+        UserClaims own = new UserClaims(idToken, settings.claims());
+        if (!own.isIncomplete(settings.grants().mentionsGroups())) {
+            return Future.succeededFuture(session(own, idToken));
+        }
+        return userInfo(own.subject(), tokens, needsUserInfo).map(userInfo -> {
+            UserClaims all = own.completedBy(userInfo);
+            OidcSession session = session(all, idToken);
+            return all.name().equals(own.name()) && all.groups().equals(own.groups())
+                    ? session
+                    : session.withUserInfoNeeded();
+        });
+    }
+
+    /**
+     * Returns the claims of UserInfo, or a missing node if the provider gives none.
+     *
+     * @param needed whether to fail if the endpoint does not answer. Otherwise its outage must not stop a login, because
+     *     the endpoint may be on a host that the gateway cannot reach, as Microsoft Graph is for Entra ID
+     */
+    private Future<JsonNode> userInfo(String subject, JsonNode tokens, boolean needed) {
+        String url = metadata.userInfo();
+        String accessToken = tokens.path("access_token").asText("");
+        if (url == null || !BearerToken.isWellFormed(accessToken)) {
+            return Future.succeededFuture(MissingNode.getInstance());
+        }
+        return http.get(url, Map.of("Authorization", "Bearer " + accessToken))
+                .map(reply -> {
+                    if (reply.status() == 401 || reply.status() == 403) {
+                        throw new LoginRefused("The OpenID provider refuses its own access token at UserInfo.", null);
+                    }
+                    if (!subject.equals(reply.expectJson().path("sub").asText())) {
+                        throw new LoginRefused("The UserInfo of the OpenID provider names another user.", null);
+                    }
+                    return reply.body();
+                })
+                .recover(failed -> {
+                    log.warn("The UserInfo of the OpenID provider cannot be used url=" + url + " cause=" + failed);
+                    return needed ? Future.failedFuture(failed) : Future.succeededFuture(MissingNode.getInstance());
+                });
     }
 
     /** Identifies an API client by its token. */
     Future<OidcSession> bearer(String token) {
-        return verifier.claims(token, settings.audience())
-                .map(claims -> OidcSession.of(claims, settings, clock.instant(), null));
+        return verifier.claims(token, settings.audiences())
+                .map(claims -> session(new UserClaims(claims, settings.claims()), claims));
     }
 
-    /** Revokes a refresh token, if the provider supports revocation. */
+    private OidcSession session(UserClaims claims, JsonNode token) {
+        OidcSession session = OidcSession.of(
+                claims,
+                settings,
+                clock.instant(),
+                Instant.ofEpochSecond(token.path("exp").asLong()));
+        if (claims.lacksVerification() && !settings.claims().requireVerifiedEmail()) {
+            log.warn(
+                    "An address without email_verified is trusted as a user's name, so whoever can enter another's address at the provider gets that user's rights. Set "
+                            + OidcSettings.REQUIRE_VERIFIED_EMAIL + " to true");
+        }
+        if (session.arrived() != null) {
+            log.warn("No grant applies to the user " + SafeText.quoted(session.name()) + ", who is told: "
+                    + session.arrived());
+        } else if (claims.hasGroupOverage()) {
+            log.warn(
+                    "No group counts for the user " + SafeText.quoted(session.name()) + ". " + claims.describeGroups());
+        }
+        return session;
+    }
+
     Future<Void> revoke(String refreshToken) {
-        String url = endpoints.getRevocationPath();
-        return url == null || LoopbackHosts.protectedUrl(url).isEmpty()
-                ? Future.succeededFuture()
-                : oauth.revoke(userWithRefreshToken(refreshToken), "refresh_token");
+        return endpoint.revoke(refreshToken);
     }
 
-    private Future<JsonNode> idClaims(JsonObject tokens) {
-        return verifier.claims(tokens.getString("id_token", ""), settings.clientId())
+    private Future<JsonNode> idClaims(JsonNode tokens) {
+        return verifier.claims(tokens.path("id_token").asText(""), List.of(settings.clientId()))
                 .map(claims -> {
                     if (!claims.path("azp").asText(settings.clientId()).equals(settings.clientId())) {
                         throw new LoginRefused("The ID token was issued to another client.", null);
                     }
                     return claims;
                 });
-    }
-
-    private static User userWithRefreshToken(String refreshToken) {
-        return User.create(new JsonObject().put("refresh_token", refreshToken));
-    }
-
-    private Future<JsonObject> tokens(Future<User> reply) {
-        return reply.map(User::principal).recover(failed -> {
-            Matcher refusal = REFUSAL.matcher(String.valueOf(failed.getMessage()));
-            if (refusal.lookingAt()) {
-                return Future.failedFuture(
-                        new LoginRefused("The OpenID provider says " + refusal.group() + ".", failed));
-            }
-            LOG.warn(
-                    "The OpenID provider gives no tokens; check it, and the client's ID and secret url={} cause={}",
-                    endpoints.getTokenPath(),
-                    failed.toString());
-            return Future.failedFuture(failed);
-        });
     }
 }

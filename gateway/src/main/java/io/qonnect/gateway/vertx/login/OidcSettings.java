@@ -1,12 +1,17 @@
 package io.qonnect.gateway.vertx.login;
 
 import io.qonnect.gateway.access.Grants;
+import io.qonnect.gateway.access.Rights;
 import io.qonnect.kb.reader.ReadResult;
 import io.vertx.core.http.HttpClientOptions;
 import java.net.URI;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,17 +19,21 @@ import org.jspecify.annotations.Nullable;
  *
  * @param url the address at which browsers reach the gateway
  * @param clientSecret null = the gateway is a public client, protected only by PKCE
- * @param audience the value that the bearer tokens of API clients must have in {@code aud}
+ * @param audiences the values of which the bearer tokens of API clients must have one in {@code aud}
+ * @param extraIssuers further names under which the provider signs tokens with its keys
+ * @param parameters further parameters of the provider's login page
  */
 record OidcSettings(
         URI url,
         URI issuer,
         String clientId,
         @Nullable String clientSecret,
-        String audience,
+        List<String> audiences,
+        List<String> extraIssuers,
         List<String> scopes,
-        String userClaim,
-        String groupsClaim,
+        Map<String, String> parameters,
+        ClaimSettings claims,
+        SessionLimits sessions,
         HttpClientOptions client,
         Grants grants,
         CookieCipher seal) {
@@ -35,6 +44,13 @@ record OidcSettings(
     static final String SCOPES = "QONNECT_GATEWAY_OIDC_SCOPES";
     static final String USER_CLAIM = "QONNECT_GATEWAY_OIDC_USER_CLAIM";
     static final String GROUPS_CLAIM = "QONNECT_GATEWAY_OIDC_GROUPS_CLAIM";
+    static final String EXTRA_AUDIENCES = "QONNECT_GATEWAY_OIDC_EXTRA_AUDIENCES";
+    static final String EXTRA_ISSUERS = "QONNECT_GATEWAY_OIDC_EXTRA_ISSUERS";
+    static final String PARAMETERS = "QONNECT_GATEWAY_OIDC_PARAMETERS";
+    static final String REQUIRE_VERIFIED_EMAIL = "QONNECT_GATEWAY_OIDC_REQUIRE_VERIFIED_EMAIL";
+    static final String RENEW_AFTER = "QONNECT_GATEWAY_OIDC_RENEW_AFTER";
+    static final String MAX_SESSION = "QONNECT_GATEWAY_OIDC_MAX_SESSION";
+    static final String PROXY = "QONNECT_GATEWAY_OIDC_PROXY";
     static final String CA = "QONNECT_GATEWAY_OIDC_CA";
     static final String GRANTS_FILE = "QONNECT_GATEWAY_GRANTS_FILE";
     static final String COOKIE_KEY_FILE = "QONNECT_GATEWAY_COOKIE_KEY_FILE";
@@ -54,6 +70,15 @@ record OidcSettings(
         Optional<Grants> grants = grants(settings);
         Optional<CookieCipher> seal = settings.secret(COOKIE_KEY_FILE).map(CookieCipher::new);
         HttpClientOptions client = settings.clientOptions(CA);
+        settings.proxy(PROXY).ifPresent(client::setProxyOptions);
+        Map<String, String> parameters = parameters(settings);
+        ClaimSettings claims = new ClaimSettings(
+                settings.optional(USER_CLAIM).orElse(UserClaims.EMAIL),
+                settings.optional(GROUPS_CLAIM).orElse("groups"),
+                settings.flag(REQUIRE_VERIFIED_EMAIL));
+        SessionLimits sessions = new SessionLimits(
+                settings.duration(RENEW_AFTER).orElse(null),
+                settings.duration(MAX_SESSION).orElse(null));
         if (url.isEmpty() || issuer.isEmpty() || clientId.isEmpty() || grants.isEmpty() || seal.isEmpty()) {
             return Optional.empty();
         }
@@ -62,15 +87,35 @@ record OidcSettings(
                 issuer.get(),
                 clientId.get(),
                 clientSecret.orElse(null),
-                settings.optional(AUDIENCE).orElse(clientId.get()),
-                Arrays.stream(("openid " + settings.optional(SCOPES).orElse("profile email")).split("[\\s,]+", 0))
-                        .distinct()
+                Stream.concat(
+                                Stream.of(settings.optional(AUDIENCE).orElse(clientId.get())),
+                                words(settings.optional(EXTRA_AUDIENCES).orElse("")).stream())
                         .toList(),
-                settings.optional(USER_CLAIM).orElse("email"),
-                settings.optional(GROUPS_CLAIM).orElse("groups"),
+                words(settings.optional(EXTRA_ISSUERS).orElse("")),
+                words("openid " + settings.optional(SCOPES).orElse("profile email")),
+                parameters,
+                claims,
+                sessions,
                 client,
                 grants.get(),
                 seal.get()));
+    }
+
+    private static List<String> words(String text) {
+        return Arrays.stream(text.split("[\\s,]+", 0))
+                .filter(word -> !word.isEmpty())
+                .distinct()
+                .toList();
+    }
+
+    private static Map<String, String> parameters(LoginSettings settings) {
+        return settings.parse(
+                        PARAMETERS,
+                        "a query such as access_type=offline&prompt=consent, without "
+                                + String.join(", ", new TreeSet<>(OidcProvider.OWN_PARAMETERS)),
+                        text -> FormEncoding.decode(text)
+                                .filter(query -> Collections.disjoint(query.keySet(), OidcProvider.OWN_PARAMETERS)))
+                .orElse(Map.of());
     }
 
     private static Optional<Grants> grants(LoginSettings settings) {
@@ -81,6 +126,28 @@ record OidcSettings(
         grants.ifPresent(
                 read -> read.sentences().forEach(problem -> settings.addProblem(GRANTS_FILE + ": " + problem)));
         return grants.flatMap(ReadResult::value);
+    }
+
+    /** Returns a user's rights. A grant may name the user or the subject, and the case of an address does not count. */
+    Rights rightsOf(String subject, String name, List<String> groups) {
+        boolean isAddress =
+                claims.namesUsersByEmail() && name.contains("@") && !name.startsWith(UserClaims.SUBJECT_PREFIX);
+        return grants.of(
+                granted -> granted.equals(name)
+                        || granted.equals(UserClaims.SUBJECT_PREFIX + subject)
+                        || (isAddress
+                                && !granted.startsWith(UserClaims.SUBJECT_PREFIX)
+                                && lowerAscii(granted).equals(lowerAscii(name))),
+                groups);
+    }
+
+    /** Lowers only the letters A to Z. Unicode's rules would turn the Kelvin sign of another address into a k. */
+    private static String lowerAscii(String text) {
+        StringBuilder lower = new StringBuilder();
+        text.chars()
+                .forEach(letter ->
+                        lower.append((char) (letter >= 'A' && letter <= 'Z' ? Character.toLowerCase(letter) : letter)));
+        return lower.toString();
     }
 
     boolean https() {

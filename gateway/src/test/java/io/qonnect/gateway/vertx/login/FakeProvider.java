@@ -27,8 +27,12 @@ import org.jose4j.jwk.PublicJsonWebKey;
 import org.jose4j.jws.JsonWebSignature;
 import org.jose4j.keys.EllipticCurves;
 import org.jose4j.lang.JoseException;
+import org.jspecify.annotations.Nullable;
 
-/** An OpenID provider with the replies and errors of Keycloak 26.5, set to accept each refresh token once. */
+/**
+ * An OpenID provider with the replies and errors of Keycloak 26.5, set to accept each refresh token once. Tests change
+ * its fields to give it the habits of other providers.
+ */
 final class FakeProvider {
     static final String CLIENT_SECRET = "a+b%c";
     static final Duration LIFETIME = Duration.ofMinutes(4);
@@ -41,6 +45,15 @@ final class FakeProvider {
     volatile Consumer<JsonObject> changeClaims = claims -> {};
     volatile Consumer<JsonObject> changeTokens = tokens -> {};
     volatile int refreshTokenLength = 712;
+    volatile Consumer<JsonObject> changeDiscovery = discovery -> {};
+    /** Replaces the token endpoint; null = the endpoint works. */
+    volatile @Nullable Consumer<RoutingContext> tokenEndpoint;
+    /** The claims of the UserInfo endpoint besides the subject; null = the endpoint is away. */
+    volatile @Nullable JsonObject userInfo = new JsonObject();
+
+    volatile boolean takesSecretInForm;
+    /** The parameters of the last login. */
+    volatile Map<String, String> loginParameters = Map.of();
 
     private final LoginFixture fixture;
     private final Map<String, Map<String, String>> codes = new ConcurrentHashMap<>();
@@ -57,20 +70,26 @@ final class FakeProvider {
             }
         });
         issuer = "http://127.0.0.1:" + fixture.serve(router) + "/realm";
-        router.get("/realm/.well-known/openid-configuration")
-                .handler(request -> request.json(JsonObject.of(
-                        "issuer", issuer,
-                        "authorization_endpoint", issuer + "/auth",
-                        "token_endpoint", issuer + "/token",
-                        "revocation_endpoint", issuer + "/revoke",
-                        "jwks_uri", issuer + "/certs",
-                        "grant_types_supported",
-                                JsonArray.of(
-                                        "authorization_code",
-                                        "client_credentials",
-                                        "implicit",
-                                        "password",
-                                        "refresh_token"))));
+        router.get("/realm/userinfo").handler(this::userInfo);
+        router.get("/realm/.well-known/openid-configuration").handler(request -> {
+            JsonObject discovery = JsonObject.of(
+                    "issuer",
+                    issuer,
+                    "userinfo_endpoint",
+                    issuer + "/userinfo",
+                    "authorization_endpoint",
+                    issuer + "/auth",
+                    "token_endpoint",
+                    issuer + "/token",
+                    "revocation_endpoint",
+                    issuer + "/revoke",
+                    "jwks_uri",
+                    issuer + "/certs",
+                    "grant_types_supported",
+                    JsonArray.of("authorization_code", "client_credentials", "implicit", "password", "refresh_token"));
+            changeDiscovery.accept(discovery);
+            request.json(discovery);
+        });
         router.get("/realm/certs").handler(request -> {
             keyRequests.incrementAndGet();
             request.json(new JsonObject(new JsonWebKeySet(key).toJson()));
@@ -108,16 +127,37 @@ final class FakeProvider {
                 .containsEntry("response_type", "code")
                 .containsEntry("client_id", "qonnect")
                 .containsEntry("scope", "openid profile email");
+        loginParameters = query;
         String code = UUID.randomUUID().toString();
         codes.put(code, query);
         return URI.create(query.getOrDefault("redirect_uri", "")).getPath() + "?state=" + query.get("state") + "&code="
                 + code;
     }
 
+    private void userInfo(RoutingContext request) {
+        JsonObject claims = userInfo;
+        if (claims == null || !"Bearer opaque".equals(request.request().getHeader("Authorization"))) {
+            request.response().setStatusCode(claims == null ? 503 : 401).end();
+        } else {
+            request.json(JsonObject.of("sub", "53b4c738").mergeIn(claims));
+        }
+    }
+
     private void token(RoutingContext request) {
+        Consumer<RoutingContext> replacement = tokenEndpoint;
+        if (replacement != null) {
+            replacement.accept(request);
+            return;
+        }
         MultiMap form = request.request().formAttributes();
         String basic = Base64.getEncoder().encodeToString("qonnect:a%2Bb%25c".getBytes(StandardCharsets.UTF_8));
-        if (!("Basic " + basic).equals(request.request().getHeader("Authorization"))) {
+        String header = request.request().getHeader("Authorization");
+        boolean isClient = takesSecretInForm
+                ? header == null
+                        && "qonnect".equals(form.get("client_id"))
+                        && CLIENT_SECRET.equals(form.get("client_secret"))
+                : ("Basic " + basic).equals(header) && !form.contains("client_secret");
+        if (!isClient) {
             refuse(request, 401, "unauthorized_client", "Invalid client or Invalid client credentials");
         } else if (form.get("grant_type").equals("refresh_token")) {
             renewals.incrementAndGet();
@@ -138,7 +178,7 @@ final class FakeProvider {
         }
     }
 
-    private static void refuse(RoutingContext request, int status, String error, String description) {
+    static void refuse(RoutingContext request, int status, String error, String description) {
         request.response().setStatusCode(status);
         request.json(JsonObject.of("error", error, "error_description", description));
     }

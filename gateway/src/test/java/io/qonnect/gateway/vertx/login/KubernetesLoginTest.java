@@ -3,14 +3,20 @@ package io.qonnect.gateway.vertx.login;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.qonnect.gateway.vertx.GatewayLimits;
+import io.qonnect.gateway.vertx.TrustedProxies;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.handler.BodyHandler;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -29,6 +35,7 @@ class KubernetesLoginTest extends LoginFixture {
 
     private final List<JsonObject> accessReviews = new CopyOnWriteArrayList<>();
     private final Browser browser = new Browser(client, "qonnect.example.org");
+    private final AtomicInteger tokenReviews = new AtomicInteger();
     private volatile String gatewayToken = "first";
 
     @BeforeEach
@@ -43,6 +50,10 @@ class KubernetesLoginTest extends LoginFixture {
             }
         });
         router.post("/apis/authentication.k8s.io/v1/tokenreviews")
+                .handler(request -> {
+                    tokenReviews.incrementAndGet();
+                    request.next();
+                })
                 .handler(request -> request.json(JsonObject.of(
                         "status",
                         request.body()
@@ -106,6 +117,54 @@ class KubernetesLoginTest extends LoginFixture {
                 .startsWith("__Host-")
                 .contains("Secure");
         assertThat(browser.get(replica(), "/user").body()).isEqualTo(PIPELINE);
+    }
+
+    private int status(int port, String token, String forwardedFor) {
+        return browser.with("Authorization", "Bearer " + token)
+                .with("X-Forwarded-For", forwardedFor)
+                .get(port, "/api/v1/session")
+                .status();
+    }
+
+    /** Sends new wrong tokens until one gets status 429, and returns how many were let through. */
+    private long sendWrongTokensUntilLimited(int port, IntFunction<String> forwardedFor) {
+        long admitted = IntStream.range(0, 200)
+                .takeWhile(i -> status(port, "wrong-" + i, forwardedFor.apply(i)) != 429)
+                .count();
+        assertThat(admitted).isLessThan(200);
+        return admitted;
+    }
+
+    @Test
+    void limitsUnknownTokensBeforeTheirReviewAndStillServesKnownUsers() throws IOException {
+        int port = gateway(0, new GatewayLimits(1, 1, 1));
+        assertThat(status(port, "valid", "192.0.2.1")).isEqualTo(200);
+
+        long admitted = sendWrongTokensUntilLimited(port, i -> "192.0.2." + i);
+
+        assertThat(tokenReviews).hasValue((int) admitted + 1);
+        assertThat(status(port, "valid", "192.0.2.1")).isEqualTo(200);
+    }
+
+    @Test
+    void limitsEachClientOfATrustedProxyByItself() throws IOException {
+        int port = gateway(
+                0,
+                new GatewayLimits(1, 1, 1, TrustedProxies.parse("127.0.0.0/8").orElseThrow()));
+
+        sendWrongTokensUntilLimited(port, i -> "198.51.100." + i + ", 192.0.2.1");
+
+        assertThat(IntStream.range(2, 12).map(i -> status(port, "wrong", "192.0.2." + i)))
+                .containsOnly(200);
+    }
+
+    @Test
+    void logsWhyTheApiServerRefusesAToken() {
+        try (CapturedLoginLog log = new CapturedLoginLog()) {
+            browser.with("Authorization", "Bearer wrong").get(replica(), "/user");
+
+            assertThat(log.lines).contains("A token was refused: invalid bearer token");
+        }
     }
 
     @Test

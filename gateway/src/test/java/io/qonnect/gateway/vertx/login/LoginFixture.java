@@ -4,6 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.gateway.access.NamespaceSet;
 import io.qonnect.gateway.access.Rights;
+import io.qonnect.gateway.api.OperationDispatcher;
+import io.qonnect.gateway.api.UserChangeWriter;
+import io.qonnect.gateway.model.GatewayModels;
+import io.qonnect.gateway.vertx.GatewayLimits;
+import io.qonnect.gateway.vertx.GatewayServer;
 import io.qonnect.gateway.vertx.Login;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
@@ -13,6 +18,9 @@ import io.vertx.ext.web.Router;
 import io.vertx.ext.web.handler.HttpException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.reflect.Proxy;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -36,6 +44,7 @@ abstract class LoginFixture {
     final Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(2));
     final Map<String, String> environment = new HashMap<>();
     final HttpClient client = vertx.createHttpClient();
+    private final List<GatewayServer> gateways = new ArrayList<>();
     private final AtomicReference<Instant> now =
             new AtomicReference<>(Instant.now().truncatedTo(ChronoUnit.SECONDS));
 
@@ -44,6 +53,7 @@ abstract class LoginFixture {
 
     @AfterEach
     void stop() {
+        gateways.forEach(GatewayServer::close);
         vertx.close().await();
     }
 
@@ -81,7 +91,8 @@ abstract class LoginFixture {
                         .onFailure(failed -> request.fail(503))
                         .onSuccess(user -> user.ifPresentOrElse(
                                 found -> request.response().end(found.name() + ": " + text(found.rights())),
-                                () -> request.fail(401))));
+                                () -> request.fail(new HttpException(
+                                        401, login.refusal(request).orElse(""))))));
         router.route()
                 .failureHandler(request -> request.response()
                         .setStatusCode(request.statusCode())
@@ -90,6 +101,29 @@ abstract class LoginFixture {
                                         ? refusal.getPayload()
                                         : String.valueOf(request.failure())));
         return serve(router);
+    }
+
+    /**
+     * Starts a gateway of an empty federation with the present environment, and returns its port.
+     *
+     * @param port 0 = any
+     */
+    int gateway(int port, GatewayLimits limits) throws IOException {
+        List<String> problems = new ArrayList<>();
+        GatewayServer server = new GatewayServer(
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), port),
+                limits,
+                own -> LoginFactory.of(own, new LoginSettings(Map.copyOf(environment), problems), true, this::now),
+                this::now);
+        gateways.add(server);
+        assertThat(problems).isEmpty();
+        GatewayModels models = GatewayModels.empty(false);
+        models.present().caughtUp(now());
+        UserChangeWriter noWriter = (UserChangeWriter) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {UserChangeWriter.class}, (proxy, method, arguments) -> {
+                    throw new AssertionError("A login must not write: " + method);
+                });
+        return server.listen(models.present(), new OperationDispatcher(models, noWriter));
     }
 
     private static String text(Rights rights) {

@@ -11,6 +11,21 @@ abstract class OidcFixture extends LoginFixture {
     final FakeProvider provider = new FakeProvider(this);
     final Browser browser = new Browser(client, "qonnect.example.org");
 
+    /** Logs the browser in, and returns the gateway's reply to the callback. */
+    Browser.Reply logIn(int port) {
+        return browser.get(
+                port, provider.logIn(browser.get(port, "/auth/login").headers().get("Location")));
+    }
+
+    /** Returns the browser's user with their rights, or why there is none. */
+    String user(int port) {
+        return browser.get(port, "/user").body();
+    }
+
+    int status(int port) {
+        return browser.get(port, "/user").status();
+    }
+
     @BeforeEach
     void configure() {
         environment.putAll(Map.of(

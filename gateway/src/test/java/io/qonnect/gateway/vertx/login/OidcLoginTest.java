@@ -2,17 +2,16 @@ package io.qonnect.gateway.vertx.login;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.qonnect.gateway.access.Grants;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -25,10 +24,6 @@ class OidcLoginTest extends OidcFixture {
         return provider.logIn(browser.get(port, "/auth/login?next=" + URLEncoder.encode(next, StandardCharsets.UTF_8))
                 .headers()
                 .get("Location"));
-    }
-
-    private Browser.Reply logIn(int port) {
-        return browser.get(port, callback(port, "/"));
     }
 
     @Test
@@ -178,6 +173,7 @@ class OidcLoginTest extends OidcFixture {
         int port = replica();
         logIn(port);
         provider.changeTokens = tokens -> tokens.remove("id_token");
+        provider.userInfo = JsonObject.of("groups", JsonArray.of("shop"));
         pass(FakeProvider.LIFETIME);
 
         assertThat(browser.get(port, "/user").body()).isEqualTo(DEVELOPER);
@@ -268,13 +264,14 @@ class OidcLoginTest extends OidcFixture {
 
     @Test
     void endsEventStreamsWhileTheSessionIsDueAndValid() {
-        OidcSession session =
-                new OidcSession("1", "developer", List.of(), now(), now().plus(FakeProvider.LIFETIME), "refresh");
-        Grants none = Grants.read("grants: []").orElseThrow();
+        OidcSession session = new OidcSession(
+                "1", "developer", List.of(), now(), now().plus(FakeProvider.LIFETIME), "refresh", null, null, null);
 
-        Instant end = Objects.requireNonNull(session.user(none, now()).expires());
+        Instant end = session.streamsEnd(now());
 
         assertThat(session.isRenewalDue(end) && session.isValid(end)).isTrue();
-        assertThat(session.user(none, end).expires()).isEqualTo(session.expires());
+        assertThat(session.streamsEnd(end)).isEqualTo(session.expires());
+        assertThat(new SessionLimits(null, Duration.ofMinutes(1)).streamsEnd(session, now()))
+                .isEqualTo(now().plusSeconds(60));
     }
 }

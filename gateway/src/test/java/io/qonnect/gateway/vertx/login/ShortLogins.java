@@ -1,5 +1,7 @@
 package io.qonnect.gateway.vertx.login;
 
+import io.qonnect.gateway.vertx.GatewayLimits;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -32,6 +34,24 @@ public final class ShortLogins extends OidcFixture implements AutoCloseable {
             provider.refreshTokens.clear();
         };
         return provider.logIn(page);
+    }
+
+    /** Starts a gateway of an empty federation, whose clock only {@link #refuseRenewal} moves. */
+    public void startGateway(int port) throws IOException {
+        gateway(port, new GatewayLimits(1_000, 10, 10));
+    }
+
+    /** Logs in as a member of one group, and returns the path of the callback. */
+    public String logInWithGroup(String page, String group) {
+        provider.tokenEndpoint = null;
+        provider.changeClaims = claims -> claims.put("groups", group);
+        return provider.logIn(page);
+    }
+
+    /** Lets the sessions expire, and answers their renewal with an error. */
+    public void refuseRenewal(int status, String error) {
+        provider.tokenEndpoint = request -> FakeProvider.refuse(request, status, error, "");
+        pass(FakeProvider.LIFETIME);
     }
 
     @Override
