@@ -1,6 +1,7 @@
 package io.qonnect.kb.demand;
 
 import java.util.Collection;
+import java.util.function.LongBinaryOperator;
 
 /**
  * An amount of what a quota limits. Sums and products stop at {@link Long#MAX_VALUE}, so that a huge request cannot
@@ -47,5 +48,29 @@ public record Demand(long pods, long cpuMillis, long memoryBytes, long storageBy
 
     static long product(long amount, long count) {
         return count > 0 && amount > Long.MAX_VALUE / count ? Long.MAX_VALUE : amount * count;
+    }
+
+    /** Returns what this amount has above another, for each resource. */
+    public Demand minus(Demand other) {
+        return combine(other, (one, less) -> Math.max(0, one - less));
+    }
+
+    /** Returns the larger of the two amounts for each resource. */
+    public Demand maxWith(Demand other) {
+        return combine(other, Math::max);
+    }
+
+    /** Returns the smaller of the two amounts for each resource. */
+    public Demand minWith(Demand other) {
+        return combine(other, Math::min);
+    }
+
+    private Demand combine(Demand other, LongBinaryOperator both) {
+        return new Demand(
+                both.applyAsLong(pods, other.pods),
+                both.applyAsLong(cpuMillis, other.cpuMillis),
+                both.applyAsLong(memoryBytes, other.memoryBytes),
+                both.applyAsLong(storageBytes, other.storageBytes),
+                both.applyAsLong(claims, other.claims));
     }
 }

@@ -40,6 +40,8 @@ import org.jspecify.annotations.Nullable;
  * @param actions the newest deletions and similar actions of the agent, oldest first
  * @param requests what the pods of an Available copy request together; null = their number is changing, the copy has
  *     Jobs, or the agent is too old to report it
+ * @param quota how the tenant's quota is enforced in the copy's namespace; null = the agent was not told to enforce it,
+ *     or is too old to do so
  */
 @Value.Builder
 @RecordStyle
@@ -63,7 +65,8 @@ public record ComponentReport(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> claims,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ObjectNote> notes,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ObjectAction> actions,
-        @Nullable Resources requests)
+        @Nullable Resources requests,
+        @Nullable QuotaEnforcement quota)
         implements WithComponentReport {
     /**
      * Reason code of a component that is starting normally. Nothing is wrong, but the time counts towards its start
@@ -73,6 +76,9 @@ public record ComponentReport(
 
     /** Reason code of a component whose source code cannot be parsed, so that it would fail in every cluster. */
     public static final String INVALID_SOURCE = "InvalidSource";
+
+    /** Reason code of a component whose pods the enforced quota of its tenant refuses, as it would in every cluster. */
+    public static final String TENANT_QUOTA = "TenantQuotaExceeded";
 
     public ComponentReport {
         work = BatchJobStatus.NONE.equals(work) ? null : work;
@@ -114,6 +120,7 @@ public record ComponentReport(
                 List.of(),
                 List.of(),
                 List.of(),
+                null,
                 null);
     }
 

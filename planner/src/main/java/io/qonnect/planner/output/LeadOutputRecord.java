@@ -3,7 +3,7 @@ package io.qonnect.planner.output;
 import org.jspecify.annotations.Nullable;
 
 /** A Kafka record that the leader writes to a cluster's command topic or to the {@code placements} topic. */
-public sealed interface LeadOutputRecord permits ComponentOutputRecord, NetworkingOutputRecord {
+public sealed interface LeadOutputRecord permits ComponentOutputRecord, NetworkingOutputRecord, QuotaOutputRecord {
     /** Returns the cluster whose command topic receives the record; null = it goes to the {@code placements} topic. */
     @Nullable
     String cluster();

@@ -26,7 +26,8 @@ public record ReportedCopy(Copy copy, @Nullable ComponentReport report) {
             "CreateContainerConfigError",
             "FailedCreate",
             "ReplicaSetCreateError",
-            "DeploymentPaused");
+            "DeploymentPaused",
+            ComponentReport.TENANT_QUOTA);
 
     /** Discards a report on an earlier command, because it does not describe the state that is desired now. */
     public ReportedCopy {

@@ -36,8 +36,9 @@ final class InputPartitionSelector {
         }
         return switch (topic) {
             // partition 0 is enough: every partition of the cluster profiles topic holds all profiles, and the other
-            // two topics have only one partition
-            case Topics.CLUSTERS, Topics.CLUSTER_PROFILES, Topics.ORDERS -> Set.of(new TopicPartition(topic, 0));
+            // topics have only one partition
+            case Topics.CLUSTERS, Topics.CLUSTER_PROFILES, Topics.ORDERS, Topics.TENANTS ->
+                Set.of(new TopicPartition(topic, 0));
             default ->
                 Topics.clusterOfReports(topic).isPresent()
                                 || Topics.clusterOfCommands(topic).isPresent()

@@ -3,6 +3,7 @@ package io.qonnect.routes.kafka;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.reading.ClusterReader;
+import io.qonnect.kb.command.QuotaPolicy;
 import io.qonnect.kb.decision.Pause;
 import io.qonnect.kb.link.Links;
 import io.qonnect.kb.link.ProbePeers;
@@ -17,6 +18,7 @@ import io.qonnect.kb.record.RecordHeaders;
 import io.qonnect.kb.record.UnreadableRecordException;
 import io.qonnect.kb.report.Report;
 import io.qonnect.kb.score.ScoreSheet;
+import io.qonnect.kb.tenant.Tenant;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.planner.lead.InputArrival;
 import io.qonnect.planner.lead.LeadInput;
@@ -64,7 +66,14 @@ final class RecordDecoder {
         if (topic.equals(Topics.PLACEMENTS)) {
             return Optional.of(new LeadLoopMessage.PlacementTail(componentKey(record), value));
         }
+        if (topic.equals(Topics.TENANTS) && value != null) {
+            return Optional.of(new LeadLoopMessage.TenantRead(Json.read(value, Tenant.class)));
+        }
         Optional<String> commanded = Topics.clusterOfCommands(topic);
+        Optional<String> enforced = commanded.isPresent() ? QuotaPolicy.namespaceOf(key(record)) : Optional.empty();
+        if (commanded.isPresent() && enforced.isPresent()) {
+            return Optional.of(new LeadLoopMessage.QuotaTail(commanded.get(), enforced.get(), value));
+        }
         if (commanded.isPresent() && isLinkKey(key(record))) {
             return Optional.of(new LeadLoopMessage.LinkTail(commanded.get(), key(record), value));
         }

@@ -13,6 +13,7 @@ import io.qonnect.planner.leadership.LeadershipStateMachine.Phase;
 import io.qonnect.planner.output.LinkInputForwarder;
 import io.qonnect.planner.output.LinkReconciler;
 import io.qonnect.planner.output.OutputReconciler;
+import io.qonnect.planner.output.QuotaPolicyReconciler;
 import io.qonnect.routes.metrics.LeadMetrics;
 import io.qonnect.telemetry.Traces;
 import java.time.Duration;
@@ -49,6 +50,7 @@ public final class LeadLoop {
     private final LeadCore core;
     private final OutputReconciler reconciler;
     private final LinkReconciler links = new LinkReconciler();
+    private final QuotaPolicyReconciler quotas = new QuotaPolicyReconciler();
     private final ScoreSheetBatcher sheets = new ScoreSheetBatcher();
     private final OutputSender sender;
     private final LeadMetrics metrics;
@@ -74,7 +76,7 @@ public final class LeadLoop {
         core = new LeadCore(settings);
         metrics = new LeadMetrics(core);
         reconciler = new OutputReconciler();
-        sender = new OutputSender(reconciler, links, adapters.output());
+        sender = new OutputSender(reconciler, links, quotas, adapters.output());
         this.mailbox = mailbox;
         this.adapters = adapters;
         offsetRequestInterval = settings.term().logSilence() / 4;
@@ -172,6 +174,10 @@ public final class LeadLoop {
             reconciler.onCommandTail(tail.cluster(), tail.key(), tail.value());
         } else if (item instanceof LeadLoopMessage.LinkTail tail) {
             links.onTail(tail.cluster(), tail.key(), tail.value());
+        } else if (item instanceof LeadLoopMessage.QuotaTail tail) {
+            quotas.onTail(tail.cluster(), tail.namespace(), tail.value());
+        } else if (item instanceof LeadLoopMessage.TenantRead read) {
+            quotas.onTenant(read.tenant());
         } else if (item instanceof LeadLoopMessage.PlacementTail tail) {
             reconciler.onPlacementTail(tail.key(), tail.value());
         } else if (item instanceof LeadLoopMessage.SendResult sendResult) {
@@ -227,6 +233,7 @@ public final class LeadLoop {
         if (application != null && !core.decisionLog().last().equals(last)) {
             reconciler.onDecision(decision, arrival.trace());
             links.onDecision(decision);
+            quotas.onDecision(decision);
             metrics.decided(before, decision);
         }
         return effects;

@@ -1,6 +1,7 @@
 package io.qonnect.routes.process;
 
 import io.qonnect.kb.name.ComponentKey;
+import io.qonnect.kb.tenant.Tenant;
 import io.qonnect.planner.lead.InputArrival;
 import io.qonnect.planner.lead.LeadInput;
 import io.qonnect.planner.output.LeadOutputRecord;
@@ -51,4 +52,11 @@ public sealed interface LeadLoopMessage {
      * @param anew the clusters among them whose topic is new, or was deleted and created again
      */
     record CommandTopics(Set<String> clusters, Set<String> anew) implements LeadLoopMessage {}
+
+    /** A tenant's {@link QuotaPolicy} as read back from the topic {@code commands.<cluster>}. A null value is a tombstone. */
+    @SuppressWarnings("ArrayRecordComponent") // equals() is never called on this record
+    record QuotaTail(String cluster, String namespace, byte @Nullable [] value) implements LeadLoopMessage {}
+
+    /** A record of the topic {@code tenants}. No decision depends on tenants, only the policies sent to the agents. */
+    record TenantRead(Tenant tenant) implements LeadLoopMessage {}
 }

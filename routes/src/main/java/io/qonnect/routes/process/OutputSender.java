@@ -5,6 +5,8 @@ import io.qonnect.planner.output.LeadOutputRecord;
 import io.qonnect.planner.output.LinkReconciler;
 import io.qonnect.planner.output.NetworkingOutputRecord;
 import io.qonnect.planner.output.OutputReconciler;
+import io.qonnect.planner.output.QuotaOutputRecord;
+import io.qonnect.planner.output.QuotaPolicyReconciler;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -38,6 +40,7 @@ final class OutputSender {
 
     private final OutputReconciler reconciler;
     private final LinkReconciler links;
+    private final QuotaPolicyReconciler quotas;
     private final LeadLoopAdapters.Output output;
     private final Set<String> clusters = new HashSet<>();
 
@@ -63,7 +66,12 @@ final class OutputSender {
     private boolean sending;
     private long notBefore = Long.MIN_VALUE;
 
-    OutputSender(OutputReconciler reconciler, LinkReconciler links, LeadLoopAdapters.Output output) {
+    OutputSender(
+            OutputReconciler reconciler,
+            LinkReconciler links,
+            QuotaPolicyReconciler quotas,
+            LeadLoopAdapters.Output output) {
+        this.quotas = quotas;
         this.links = links;
         this.reconciler = reconciler;
         this.output = output;
@@ -74,6 +82,7 @@ final class OutputSender {
         clusters.addAll(known);
         withNewTopic.forEach(reconciler::onCommandTopic);
         withNewTopic.forEach(links::onCommandTopic);
+        withNewTopic.forEach(quotas::onCommandTopic);
         known.forEach(this::release);
     }
 
@@ -87,6 +96,8 @@ final class OutputSender {
     private void failed(LeadOutputRecord record) {
         if (record instanceof NetworkingOutputRecord link) {
             links.onSendFailed(link);
+        } else if (record instanceof QuotaOutputRecord policy) {
+            quotas.onSendFailed(policy);
         } else if (record instanceof ComponentOutputRecord outgoing) {
             reconciler.onSendFailed(outgoing);
         }
@@ -123,6 +134,7 @@ final class OutputSender {
                 waiting.clear();
                 reconciler.reset();
                 links.reset();
+                quotas.reset();
             }
             reconciler.checkDirty(STANDBY_CHECKS);
             return;
@@ -132,6 +144,8 @@ final class OutputSender {
             // Send the records that connect Services across clusters before the commands that start workloads, so that
             // a starting pod finds the Services that it calls.
             List<LeadOutputRecord> next = new ArrayList<>(links.next(MAX_BATCH_SIZE));
+            // the policy of a quota precedes the commands too, so that the quota counts the first pod
+            next.addAll(quotas.next());
             next.addAll(reconciler.next(MAX_BATCH_SIZE));
             if (next.isEmpty()) {
                 return;
@@ -169,7 +183,8 @@ final class OutputSender {
             return notBefore;
         }
         boolean more = sending
-                ? listsInFlight < MAX_BATCHES_IN_FLIGHT && (reconciler.hasPendingWork() || links.hasPendingWork())
+                ? listsInFlight < MAX_BATCHES_IN_FLIGHT
+                        && (reconciler.hasPendingWork() || links.hasPendingWork() || quotas.hasPendingWork())
                 : reconciler.hasDirtyKeys();
         return more ? now : Long.MAX_VALUE;
     }

@@ -31,6 +31,14 @@ class RecordDecoderTest {
     }
 
     @Test
+    void decodesTombstoneOfQuotaPolicy() throws Exception {
+        assertThat(tombstone(Topics.commands("fog-1"), "quota:shop"))
+                .contains(new LeadLoopMessage.QuotaTail("fog-1", "shop", null));
+        assertThatThrownBy(() -> tombstone(Topics.commands("fog-1"), "quota:No Name"))
+                .isInstanceOf(UnreadableRecordException.class);
+    }
+
+    @Test
     void ignoresOtherReportTombstones() throws Exception {
         assertThat(tombstone(REPORTS, "heartbeat")).isEmpty();
         assertThat(tombstone(REPORTS, "node/n1")).isEmpty();

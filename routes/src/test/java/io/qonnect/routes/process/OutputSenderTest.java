@@ -7,6 +7,7 @@ import io.qonnect.planner.lead.ShopWishes;
 import io.qonnect.planner.output.LeadOutputRecord;
 import io.qonnect.planner.output.LinkReconciler;
 import io.qonnect.planner.output.OutputReconciler;
+import io.qonnect.planner.output.QuotaPolicyReconciler;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -28,7 +29,8 @@ class OutputSenderTest {
     private final LeadFixture lead = new LeadFixture();
     private final OutputReconciler reconciler = new OutputReconciler();
     private final List<List<LeadOutputRecord>> sent = new ArrayList<>();
-    private final OutputSender sender = new OutputSender(reconciler, new LinkReconciler(), sent::add);
+    private final OutputSender sender =
+            new OutputSender(reconciler, new LinkReconciler(), new QuotaPolicyReconciler(), sent::add);
     private int decisions;
     private long now;
 

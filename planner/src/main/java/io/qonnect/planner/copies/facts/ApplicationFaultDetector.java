@@ -20,6 +20,10 @@ public final class ApplicationFaultDetector {
 
     public static boolean isAtFault(DecisionDraft draft, CopyDraft copy) {
         ObservedCopy observed = copy.before == null ? null : draft.input.seen(copy.before);
+        if (observed != null && ComponentReport.TENANT_QUOTA.equals(observed.reason())) {
+            // every cluster derives the same quota from the component, whether or not another copy works now
+            return true;
+        }
         return observed != null
                 && !draft.input.resumed()
                 && reportsFault(observed)

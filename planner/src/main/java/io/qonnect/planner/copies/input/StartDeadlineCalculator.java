@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.report.ComponentReport;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -36,11 +37,11 @@ final class StartDeadlineCalculator {
 
     /**
      * Returns the shortened start deadline of a new copy whose pods the cluster rejects; Long.MAX_VALUE = the pods are
-     * not rejected. The deadline is short because such a rejection rarely ends by itself, and another cluster may
-     * accept the pods.
+     * not rejected. The deadline is short because such a rejection rarely ends by itself, and another cluster may accept the pods. Neither holds for the quota of a tenant.
      */
     static long ofRefused(Copy copy, ObservedCopy observed, CopyLimits limits) {
         boolean refused = copy.state() == CopyState.Preparing
+                && !ComponentReport.TENANT_QUOTA.equals(observed.reason())
                 && observed.text() != null
                 && PODS_REFUSED.matcher(observed.text()).find();
         return refused ? limits.progressDeadline() / REFUSAL_PART : Long.MAX_VALUE;

@@ -135,7 +135,8 @@ final class SimReportDisturbances {
                         List.of(),
                         List.of(),
                         truth.actions(),
-                        null)
+                        null,
+                        truth.quota())
                 .withWork(new BatchJobStatus(work.schedules(), ofCronJobs));
     }
 }
