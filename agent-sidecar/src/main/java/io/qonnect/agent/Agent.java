@@ -143,10 +143,14 @@ final class Agent implements AutoCloseable {
                 settings.cluster(),
                 command -> threads.runInLoop(() -> loop.onCommand(command)),
                 links,
+                (namespace, policy) -> threads.runInLoop(() -> loop.quotas().onPolicy(namespace, policy)),
                 this::takeOver,
                 // the callback is queued in the event loop's thread behind the reports of all nodes, so that the first
                 // heartbeat follows these reports
-                () -> threads.runInLoop(caughtUp::countDown),
+                () -> threads.runInLoop(() -> {
+                    loop.quotas().begin();
+                    caughtUp.countDown();
+                }),
                 traces);
     }
 

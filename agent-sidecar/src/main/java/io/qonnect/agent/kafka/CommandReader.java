@@ -6,6 +6,7 @@ import io.qonnect.connections.LogThrottle;
 import io.qonnect.connections.kafka.AuthFailureExplainer;
 import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import io.qonnect.kb.command.Command;
+import io.qonnect.kb.command.QuotaPolicy;
 import io.qonnect.kb.link.Links;
 import io.qonnect.kb.link.ProbePeers;
 import io.qonnect.kb.name.AppKey;
@@ -54,16 +55,23 @@ public final class CommandReader implements Runnable, AutoCloseable {
     private final TopicPartition partition;
     private final Consumer<Command> commands;
     private final ClusterLinkListener links;
+    private final QuotaListener quotas;
     private final StartGate startGate;
     private final Runnable caughtUp;
     private final CommandTracer traces;
 
     private final PendingCommands pending = new PendingCommands();
     private final Map<AppKey, Links> pendingLinks = new TreeMap<>();
+    private final Map<String, Optional<QuotaPolicy>> pendingQuotas = new TreeMap<>();
     private @Nullable ProbePeers pendingPeers;
     private final CountDownLatch closed = new CountDownLatch(1);
     private final LogThrottle throttle = new LogThrottle();
     private boolean starting = true;
+
+    /** Receives the newest quota policy of a namespace; null = its quota is no longer enforced. */
+    public interface QuotaListener {
+        void onPolicy(String namespace, @Nullable QuotaPolicy policy);
+    }
 
     /** Decides when the first command may be executed. */
     public interface StartGate {
@@ -79,6 +87,7 @@ public final class CommandReader implements Runnable, AutoCloseable {
      *
      * @param commands receives each command, in this reader's thread
      * @param links receives cross-cluster links and peers, before the commands that were read with them
+     * @param quotas receives quota policies, also before the commands
      * @param startGate called once the commands that existed at the start have been read
      * @param caughtUp called once these commands have been passed on
      * @param traces receives the trace of each command
@@ -88,6 +97,7 @@ public final class CommandReader implements Runnable, AutoCloseable {
             String cluster,
             Consumer<Command> commands,
             ClusterLinkListener links,
+            QuotaListener quotas,
             StartGate startGate,
             Runnable caughtUp,
             CommandTracer traces) {
@@ -99,6 +109,7 @@ public final class CommandReader implements Runnable, AutoCloseable {
                 cluster,
                 commands,
                 links,
+                quotas,
                 startGate,
                 caughtUp,
                 traces);
@@ -127,10 +138,12 @@ public final class CommandReader implements Runnable, AutoCloseable {
             String cluster,
             Consumer<Command> commands,
             ClusterLinkListener links,
+            QuotaListener quotas,
             StartGate startGate,
             Runnable caughtUp,
             CommandTracer traces) {
         this.links = links;
+        this.quotas = quotas;
         this.consumer = consumer;
         this.partition = new TopicPartition(Topics.commands(cluster), 0);
         this.commands = commands;
@@ -208,6 +221,8 @@ public final class CommandReader implements Runnable, AutoCloseable {
             links.peers(pendingPeers);
             pendingPeers = null;
         }
+        pendingQuotas.forEach((namespace, policy) -> quotas.onPolicy(namespace, policy.orElse(null)));
+        pendingQuotas.clear();
         pending.drain().forEach(commands);
     }
 
@@ -220,9 +235,21 @@ public final class CommandReader implements Runnable, AutoCloseable {
             String key = record.key();
             if (key != null && (key.equals(ProbePeers.KEY) || key.startsWith(Links.KEY))) {
                 readLinks(key, record);
+            } else if (key != null && key.startsWith(QuotaPolicy.KEY)) {
+                QuotaPolicy.namespaceOf(key).ifPresent(namespace -> readQuota(namespace, record));
             } else if (key != null && record.value() != null) {
                 read(record);
             }
+        }
+    }
+
+    private void readQuota(String namespace, ConsumerRecord<String, byte[]> record) {
+        byte[] value = record.value();
+        try {
+            pendingQuotas.put(
+                    namespace, value == null ? Optional.empty() : Optional.of(Json.read(value, QuotaPolicy.class)));
+        } catch (UnreadableRecordException unreadable) {
+            LOG.warn("dropped an unreadable quota policy offset={} why={}", record.offset(), unreadable.getMessage());
         }
     }
 

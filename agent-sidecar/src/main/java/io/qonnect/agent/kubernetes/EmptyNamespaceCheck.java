@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.agent.kubernetes.client.ApiPathResolver;
 import io.qonnect.agent.kubernetes.client.KubeHttpClient;
 import io.qonnect.agent.reconcile.api.ApiFailure;
+import io.qonnect.kb.command.QuotaPolicy;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
@@ -38,6 +39,9 @@ final class EmptyNamespaceCheck {
             // objects that Kubernetes creates
             "configmaps/kube-root-ca.crt",
             "serviceaccounts/default",
+            // objects that the agent creates for a tenant
+            "limitranges/" + QuotaPolicy.OBJECT_NAME,
+            "resourcequotas/" + QuotaPolicy.OBJECT_NAME,
             // objects that GKE creates
             "resourcequotas/gke-resource-quotas",
             // objects that Istio creates

@@ -242,6 +242,11 @@ public final class KubeMemberClusterApi implements MemberClusterApi {
     }
 
     @Override
+    public Optional<JsonNode> clusterRole(String name) throws ApiFailure {
+        return http.find("/apis/rbac.authorization.k8s.io/v1/clusterroles/" + name);
+    }
+
+    @Override
     public Optional<JsonNode> namespace(String name) throws ApiFailure {
         return http.find(NAMESPACES + name);
     }

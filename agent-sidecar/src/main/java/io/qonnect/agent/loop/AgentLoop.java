@@ -66,6 +66,7 @@ public final class AgentLoop {
     private final ObjectSurveyor surveyor;
     private final RetainedClaimCleanup retainedClaims;
     private final ApplicationHandoverCoordinator handovers;
+    private final TenantQuotaController quotas;
     private final NavigableMap<AppKey, AppInventory> inventories = new TreeMap<>();
     private final NavigableMap<ComponentKey, ComponentState> components = new TreeMap<>();
     private ApplicationReconcileListener listener = application -> {};
@@ -115,6 +116,15 @@ public final class AgentLoop {
                 key -> startWork(key, state(key)));
         this.handovers =
                 new ApplicationHandoverCoordinator(reconciler, taskExecutor, inventories, components, this::runAgain);
+        this.quotas = new TenantQuotaController(
+                reconciler,
+                taskExecutor,
+                clock,
+                observed,
+                nodes::count,
+                inventories,
+                components,
+                this::reportIfChanged);
         this.retainedClaims = new RetainedClaimCleanup(
                 reconciler.retention(), taskExecutor, clock, components, key -> startWork(key, state(key)), key -> {
                     reportIfChanged(key);
@@ -162,6 +172,10 @@ public final class AgentLoop {
 
     public HandoverPartners handoverPartners(AppKey application) {
         return handovers.partnersOf(application);
+    }
+
+    public TenantQuotaController quotas() {
+        return quotas;
     }
 
     public ObservedCluster watched() {
@@ -285,7 +299,8 @@ public final class AgentLoop {
                 droppedObjects.wantedElsewhere(
                         command.component(),
                         known.components().get(command.component().component())),
-                handovers.promisedBy(application)));
+                handovers.promisedBy(application),
+                quotas.raising(application.namespace())));
         Lock shared = namespaceLocks.shared(application.namespace());
         shared.lock();
         try {
@@ -421,6 +436,7 @@ public final class AgentLoop {
         if (!listed || state == null) {
             return;
         }
+        quotas.onChanged(key.application().namespace());
         InventoryEntry entry = inventory(key.application()).components().get(key.component());
         if (entry != null && inspector.isNewlyRemoved(key, state, entry)) {
             recordGone(key, state); // the component is reported once the inventory records it as gone
@@ -445,7 +461,10 @@ public final class AgentLoop {
             reporter.checkLater(key, state);
         }
         if (seen != null) {
-            reporter.report(state, seen.withActions(reconciler.actions().of(key)));
+            reporter.report(
+                    state,
+                    seen.withActions(reconciler.actions().of(key))
+                            .withQuota(quotas.enforcementIn(key.application().namespace())));
             droppedObjects.seen(state, entry, seen);
         }
     }
@@ -530,10 +549,12 @@ public final class AgentLoop {
 
     public void onNode(NodeView seen) {
         nodes.onSeen(seen);
+        quotas.onNodesChanged();
     }
 
     public void onNodeGone(String name) {
         nodes.onGone(name);
+        quotas.onNodesChanged();
     }
 
     /** Schedules a check of the resources requested on a node, after one of its pods has changed. */

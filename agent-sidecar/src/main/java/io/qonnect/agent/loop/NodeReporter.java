@@ -57,6 +57,10 @@ final class NodeReporter {
         nodes.values().forEach(node -> report(node, false));
     }
 
+    int count() {
+        return nodes.size();
+    }
+
     void onSeen(NodeView node) {
         nodes.put(node.name(), node);
         onChanged(node.name());

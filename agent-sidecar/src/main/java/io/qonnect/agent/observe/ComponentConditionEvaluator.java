@@ -149,7 +149,10 @@ public final class ComponentConditionEvaluator {
             }
             if (!up) {
                 healthIssue = HealthIssue.worse(
-                        healthIssue, isCurrent ? podEvaluator.healthIssue() : workload.unsettledAt(stamp));
+                        healthIssue,
+                        isCurrent
+                                ? podEvaluator.healthIssue()
+                                : QuotaRefusal.explained(ref, workload.unsettledAt(stamp)));
             }
         }
         boolean scheduled = settled && scheduled(wanted);

@@ -319,6 +319,11 @@ public final class ObservedCluster {
         return pods.ofApplications();
     }
 
+    /** Returns all pods of a namespace, whoever made them. */
+    Stream<PodView> podsIn(String namespace) {
+        return pods.inNamespace(namespace);
+    }
+
     /** Returns all workloads of applications. */
     Stream<WorkloadView> workloads() {
         return workloads.values().stream();

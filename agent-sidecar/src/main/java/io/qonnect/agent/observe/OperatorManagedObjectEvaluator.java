@@ -106,7 +106,7 @@ public final class OperatorManagedObjectEvaluator {
         if (ofPods != null && (own == null || !own.lasting())) {
             return ofPods.and(operated.hint());
         }
-        return own;
+        return QuotaRefusal.explained(observed.ref(), own);
     }
 
     private @Nullable HealthIssue diagnosis(PodView pod) {

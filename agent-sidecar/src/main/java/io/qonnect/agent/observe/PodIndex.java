@@ -84,6 +84,10 @@ final class PodIndex {
                 .flatMap(group -> group.getValue().values().stream());
     }
 
+    Stream<PodView> inNamespace(String namespace) {
+        return podGroups(namespace).flatMap(group -> group.getValue().values().stream());
+    }
+
     Resources requestedOn(String node) {
         return requestedByNode.getOrDefault(node, Resources.ZERO);
     }

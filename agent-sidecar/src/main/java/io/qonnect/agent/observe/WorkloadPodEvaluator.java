@@ -59,7 +59,7 @@ final class WorkloadPodEvaluator {
      * and the next starts. After a success, the next pod may take its time to start, unless it shows a fault.
      */
     private boolean isJobAtWork() {
-        if (!workload.ref().kind().equals("Job") || workload.finished()) {
+        if (!workload.ref().kind().equals("Job") || workload.finished() || quotaRefusal() != null) {
             return false;
         }
         boolean succeeded = last == null
@@ -82,11 +82,16 @@ final class WorkloadPodEvaluator {
         if (workloadFailure != null && workloadFailure.pausing()) {
             return workloadFailure;
         }
+        HealthIssue refusal = quotaRefusal();
         HealthIssue pods = live.stream()
                 .map(pod -> isNewest(pod) ? PodDiagnoser.of(pod, last, observed) : podsBlockingRollout(pod))
-                .reduce(creationFailure(), HealthIssue::worse);
+                .reduce(refusal == null ? creationFailure() : null, HealthIssue::worse);
         if (last != null && last.at().plus(StabilityPeriod.MAX_DURATION).isAfter(now)) {
             pods = HealthIssue.worse(pods, last.failure());
+        }
+        if (refusal != null) {
+            // a fault of the pods that exist comes first, since another cluster may not have that fault
+            return pods == null || pods.pausing() ? refusal : pods.and(refusal.message());
         }
         if (workloadFailure == null || !workloadFailure.lasting() || pods == null) {
             return HealthIssue.worse(workloadFailure, pods);
@@ -98,8 +103,17 @@ final class WorkloadPodEvaluator {
                 : new HealthIssue(pods.reason(), pods.message(), true).and(workloadFailure.message());
     }
 
-    /**
-     * Returns why no pod can be created. A Deployment has this reason in its conditions; other workloads report the
+    /** Returns the refusal of a pod by the tenant's quota; null = the quota refuses none. */
+    @Nullable
+    HealthIssue quotaRefusal() {
+        if (workload.finished()) {
+            return null;
+        }
+        HealthIssue ofConditions = QuotaRefusal.explain(workload.ref(), workload.failure());
+        return ofConditions == null ? QuotaRefusal.explain(workload.ref(), creationFailure()) : ofConditions;
+    }
+
+    /** Returns why no pod can be created. A Deployment has this reason in its conditions; other workloads report the
      * reason only in Events.
      */
     private @Nullable HealthIssue creationFailure() {
@@ -117,7 +131,7 @@ final class WorkloadPodEvaluator {
     @Nullable
     HealthIssue startFailure() {
         if (live.isEmpty()) {
-            return last == null ? creationFailure() : null;
+            return last == null ? HealthIssue.worse(quotaRefusal(), creationFailure()) : null;
         }
         return live.stream().anyMatch(pod -> pod.runs() || pod.end() != null)
                 ? null

@@ -106,6 +106,10 @@ public final class ComponentReconciler {
         return linked;
     }
 
+    public String systemId() {
+        return objectLabels.systemId();
+    }
+
     public ActionLog actions() {
         return actions;
     }
@@ -186,6 +190,7 @@ public final class ComponentReconciler {
             if (namespaceMissing && !(command.paused() && details.due().isEmpty())) {
                 namespaces.create(namespace);
             }
+            context.preparation().run();
             return run(effective, components.attempt(effective, read, editor, deleter), editor, remover, context);
         } catch (ApiFailure | RuntimeException failure) {
             return failed(ApiFailure.of(failure), editor.inventory(), command);

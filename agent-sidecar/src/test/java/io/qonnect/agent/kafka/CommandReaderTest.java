@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.qonnect.agent.link.ClusterLinkListener;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.command.Command.Action;
+import io.qonnect.kb.command.QuotaPolicy;
 import io.qonnect.kb.link.Links;
 import io.qonnect.kb.link.ProbePeers;
 import io.qonnect.kb.name.AppKey;
@@ -42,6 +43,8 @@ class CommandReaderTest {
                     given.add("peers " + peers.peers().size());
                 }
             },
+            (namespace, policy) ->
+                    given.add("quota " + namespace + " " + (policy == null ? "none" : policy.rolloutPercent())),
             this::mayGive,
             () -> given.add("caught up"),
             new CommandTracer());
@@ -152,5 +155,27 @@ class CommandReaderTest {
         read();
 
         assertThat(given).containsExactly("caught up", "Run 2");
+    }
+
+    @Test
+    void passesOnQuotaPoliciesBeforeCommands() {
+        consumer.schedulePollTask(() -> {
+            append(Action.Run, 1);
+            consumer.addRecord(new ConsumerRecord<>(
+                    partition.topic(), 0, 1, "quota:shop", Json.bytes(new QuotaPolicy("shop", 25))));
+            consumer.addRecord(new ConsumerRecord<>(partition.topic(), 0, 2, "quota:lab", null));
+        });
+        consumer.schedulePollTask(() -> {});
+        consumer.schedulePollTask(() -> {});
+        consumer.schedulePollTask(reader::close);
+        read(3);
+        assertThat(given).containsExactly("quota lab none", "quota shop 25", "Run 1", "caught up");
+    }
+
+    /** An agent of an earlier release reads a policy as a command, and must drop that record as unreadable. */
+    @Test
+    void quotaPolicyIsNoCommand() {
+        assertThat(Json.tryRead(Json.bytes(new QuotaPolicy("shop", 25)), Command.class))
+                .isEmpty();
     }
 }

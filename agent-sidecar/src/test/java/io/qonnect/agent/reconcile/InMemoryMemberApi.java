@@ -588,6 +588,11 @@ public final class InMemoryMemberApi implements MemberClusterApi {
     }
 
     @Override
+    public Optional<JsonNode> clusterRole(String name) {
+        return find(new ObjectRef("rbac.authorization.k8s.io/v1", "ClusterRole", "", name));
+    }
+
+    @Override
     public Optional<JsonNode> namespace(String name) {
         namespaceReads++;
         ObjectNode namespace = Json.mapper().createObjectNode();

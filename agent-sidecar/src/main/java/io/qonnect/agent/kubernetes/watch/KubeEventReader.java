@@ -12,6 +12,7 @@ import io.qonnect.agent.loop.WorkerPools;
 import io.qonnect.agent.observe.EventMessage;
 import io.qonnect.agent.observe.ObjectOwner;
 import io.qonnect.agent.observe.ObservedCluster;
+import io.qonnect.agent.observe.QuotaRefusal;
 import io.qonnect.agent.observe.UnhealthyObjectFinder;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import java.time.Instant;
@@ -173,9 +174,10 @@ public final class KubeEventReader {
             Instant eventTime = ContainerExitDescriber.time(time);
             at = eventTime.isAfter(at) ? eventTime : at;
         }
+        String message = event.path("message").asText();
         return new EventMessage(
                 event.path("reason").asText(),
-                ContainerExitDescriber.abbreviate(event.path("message").asText()),
+                QuotaRefusal.in(message).orElseGet(() -> ContainerExitDescriber.abbreviate(message)),
                 event.path("type").asText().equals("Warning"),
                 at);
     }

@@ -88,6 +88,9 @@ public interface MemberClusterApi {
     /** Returns all persistent volume claims of a namespace, with their kind set. */
     List<JsonNode> claims(String namespace) throws ApiFailure;
 
+    /** Returns a ClusterRole; empty = it does not exist. */
+    Optional<JsonNode> clusterRole(String name) throws ApiFailure;
+
     /** Returns the Namespace object; empty = it does not exist. */
     Optional<JsonNode> namespace(String name) throws ApiFailure;
 

@@ -1,0 +1,151 @@
+package io.qonnect.agent.quota;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.agent.inventory.ObjectRef;
+import io.qonnect.agent.observe.WorkloadUsage;
+import io.qonnect.kb.demand.Demand;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Calculates the hard limits of one namespace, time after time. The limits are the sum of:
+ *
+ * <ul>
+ *   <li>what is placed, with room for roll-outs. An earlier version counts until its pods are gone;
+ *   <li>what is kept: pods that ran when the enforcement began, and claims that exist although they are not placed.
+ * </ul>
+ *
+ * <p>A ResourceQuota cannot reserve a share for one workload, so pods that were not placed may have taken the share of
+ * others. While a workload starts or is refused within its share, the limits are therefore raised to what is used plus
+ * what that workload lacks. Use counts only up to twice the sum above, as other pods can take the raise too (see {@link SlippedPodTracker}). No I/O; not thread safe.
+ */
+final class QuotaCalculator {
+    /** Time for which a kept amount may be unused before it lapses, so that an operator can replace a pod. */
+    static final Duration KEPT_UNUSED = Duration.ofMinutes(10);
+
+    /** What each workload was allowed last, without room; null = nothing was calculated yet. */
+    private @Nullable Map<String, Demand> earlier;
+
+    private @Nullable Object placedClaims;
+    private @Nullable Demand kept;
+
+    /** The largest excess over the placement since {@link #peakSince}. */
+    private Demand peakExcess = Demand.NONE;
+
+    private Instant peakSince = Instant.MIN;
+
+    /** The most use that raises the limits. */
+    private Demand ceiling = Demand.NONE;
+
+    /**
+     * What the cluster says about a namespace.
+     *
+     * @param defaultRequest the request of a container that names none
+     * @param kept what the existing quota keeps; null = there is no quota
+     * @param charged the use in the status of the quota, which admission believes even when it is outdated
+     */
+    record Facts(
+            Demand defaultRequest,
+            List<JsonNode> claims,
+            @Nullable Demand kept,
+            Demand charged) {}
+
+    /**
+     * The result of a calculation.
+     *
+     * @param kept the part of {@code hard} that was not placed
+     * @param raised whether {@code hard} is above the sum, for workloads that lack pods
+     * @param entitled the objects whose pods the quota refuses although they are within their share
+     * @param shares the pods that each placed workload may have, with its room
+     */
+    record Limits(Demand hard, Demand kept, boolean raised, List<ObjectRef> entitled, Map<String, Long> shares) {}
+
+    Limits calculate(NamespaceSnapshot snapshot, int rolloutPercent, Facts facts, Instant now) {
+        List<JsonNode> manifests = snapshot.manifests();
+        List<PlacedWorkload> workloads =
+                PlacedWorkload.allOf(manifests, snapshot.nodes(), rolloutPercent, facts.defaultRequest());
+        boolean first = earlier == null;
+        Map<String, Demand> placed = placedOrLeaving(snapshot, workloads);
+        earlier = placed;
+        updateKept(podExcess(snapshot, placed), new PlacedClaims(manifests, workloads), facts, now);
+
+        Demand keptNow = Objects.requireNonNull(kept);
+        Demand sum =
+                placed.values().stream().reduce(keptNow.plus(PlacedClaims.independentOfPods(manifests)), Demand::plus);
+        Demand lacking = Demand.NONE;
+        List<ObjectRef> entitled = new ArrayList<>();
+        Map<String, Long> shares = new TreeMap<>();
+        for (PlacedWorkload workload : workloads) {
+            WorkloadUsage usage = snapshot.usageOf(workload.name());
+            sum = sum.plus(workload.room(usage));
+            shares.put(
+                    workload.name(),
+                    placed.getOrDefault(workload.name(), Demand.NONE).pods() + workload.roomPods());
+            if ((usage.starting() || !usage.refused().isEmpty())
+                    && workload.lacking(usage).pods() > 0) {
+                lacking = lacking.plus(workload.lacking(usage));
+                entitled.addAll(usage.refused());
+            }
+        }
+        ceiling = ceiling.maxWith(sum.times(2)).maxWith(first ? snapshot.used() : Demand.NONE);
+        Demand used =
+                PlacedClaims.without(snapshot.used().maxWith(facts.charged())).minWith(ceiling);
+        Demand hard = lacking.equals(Demand.NONE) ? sum : sum.maxWith(used.plus(lacking));
+        return new Limits(hard, keptNow, !hard.equals(sum), entitled, shares);
+    }
+
+    /** Returns what each workload may have without room: what is placed now, or was placed for pods that still run. */
+    private Map<String, Demand> placedOrLeaving(NamespaceSnapshot snapshot, List<PlacedWorkload> workloads) {
+        Map<String, Demand> placed = new HashMap<>();
+        workloads.forEach(workload -> placed.put(
+                workload.name(),
+                workload.podAsSeen(snapshot.usageOf(workload.name())).times(workload.pods())));
+        snapshot.usage().forEach((name, usage) -> {
+            if (usage.owned() && usage.used().pods() > 0 && (usage.changing() || !placed.containsKey(name))) {
+                // an agent that has just started does not know the earlier version, so it believes the pods
+                placed.merge(
+                        name,
+                        earlier == null ? usage.used() : earlier.getOrDefault(name, Demand.NONE),
+                        Demand::maxWith);
+            }
+        });
+        return placed;
+    }
+
+    private static Demand podExcess(NamespaceSnapshot snapshot, Map<String, Demand> placed) {
+        return snapshot.usage().entrySet().stream()
+                .map(each -> each.getValue().used().minus(placed.getOrDefault(each.getKey(), Demand.NONE)))
+                .reduce(Demand.NONE, Demand::plus);
+    }
+
+    /**
+     * Measures the kept pods once, and the kept claims whenever other claims are placed, since only then can a claim be
+     * left behind. At all other times the amounts only shrink.
+     */
+    private void updateKept(Demand podExcess, PlacedClaims claims, Facts facts, Instant now) {
+        Demand claimExcess = claims.excessOf(facts.claims());
+        Demand amount = kept == null ? Objects.requireNonNullElse(facts.kept(), podExcess) : kept;
+        if (kept == null) {
+            peakSince = now;
+        }
+        if (!claims.identity().equals(placedClaims)) {
+            placedClaims = claims.identity();
+            amount = PlacedClaims.without(amount).plus(claimExcess);
+        }
+        Demand excess = podExcess.plus(claimExcess);
+        peakExcess = peakExcess.maxWith(excess);
+        if (!now.isBefore(peakSince.plus(KEPT_UNUSED))) {
+            amount = amount.minWith(peakExcess);
+            peakExcess = excess;
+            peakSince = now;
+        }
+        kept = amount;
+    }
+}

@@ -1,0 +1,173 @@
+package io.qonnect.agent.quota;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.agent.inventory.ObjectRef;
+import io.qonnect.agent.reconcile.api.OwnershipLabeler;
+import io.qonnect.kb.command.QuotaPolicy;
+import io.qonnect.kb.demand.Demand;
+import io.qonnect.kb.quantity.KubernetesQuantityParser;
+import io.qonnect.kb.record.Json;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Renders and reads the ResourceQuota and the LimitRange of a tenant's namespace. */
+final class QuotaObjects {
+    static final String QUOTA = "ResourceQuota";
+    static final String LIMIT_RANGE = "LimitRange";
+
+    /** Label whose value names the installation that keeps the object. */
+    static final String LABEL = "qonnect.io/quota";
+
+    /** Annotation of the quota with the part of its limits that was not placed, for the next agent. */
+    private static final String KEPT = "qonnect.io/kept";
+
+    /**
+     * The request of a container that names none. A quota refuses such a container, and a larger default would take
+     * capacity that the placement has not reserved.
+     */
+    private static final Demand SMALLEST_REQUEST = new Demand(0, 1, 1L << 20, 0, 0);
+
+    /** The largest limit that is written, so that every limit can be read back. */
+    private static final Demand LARGEST = new Demand(1, 1, 1, 1, 1).times(1_000_000_000_000_000_000L);
+
+    private QuotaObjects() {}
+
+    static ObjectRef ref(String kind, String namespace) {
+        return new ObjectRef("v1", kind, namespace, QuotaPolicy.OBJECT_NAME);
+    }
+
+    static boolean isOf(JsonNode live, String systemId) {
+        return live.at("/metadata/labels").path(LABEL).asText().equals(systemId);
+    }
+
+    static ObjectNode quota(String namespace, String systemId, QuotaCalculator.Limits limits) {
+        ObjectNode quota = object(QUOTA, namespace, systemId);
+        quota.withObject("/metadata/annotations").put(KEPT, Json.text(limits.kept()));
+        Demand hard = limits.hard().minWith(LARGEST);
+        quota.withObject("/spec/hard")
+                .put("pods", Long.toString(hard.pods()))
+                .put("requests.cpu", hard.cpuMillis() + "m")
+                .put("requests.memory", bytes(hard.memoryBytes()))
+                .put("requests.storage", bytes(hard.storageBytes()))
+                .put("persistentvolumeclaims", Long.toString(hard.claims()));
+        return quota;
+    }
+
+    static ObjectNode limitRange(String namespace, String systemId, Demand defaultRequest) {
+        ObjectNode range = object(LIMIT_RANGE, namespace, systemId);
+        range.withArray("/spec/limits")
+                .addObject()
+                .put("type", "Container")
+                .putObject("defaultRequest")
+                .put("cpu", defaultRequest.cpuMillis() + "m")
+                .put("memory", bytes(defaultRequest.memoryBytes()));
+        return range;
+    }
+
+    private static ObjectNode object(String kind, String namespace, String systemId) {
+        ObjectNode object =
+                Json.mapper().createObjectNode().put("apiVersion", "v1").put("kind", kind);
+        object.putObject("metadata")
+                .put("name", QuotaPolicy.OBJECT_NAME)
+                .put("namespace", namespace)
+                .putObject("labels")
+                .put(OwnershipLabeler.MANAGED_BY, OwnershipLabeler.QONNECT)
+                .put(LABEL, systemId);
+        return object;
+    }
+
+    /** Makes the garbage collector delete an object with a ClusterRole. */
+    static void setOwner(ObjectNode object, JsonNode role) {
+        object.withArray("/metadata/ownerReferences")
+                .addObject()
+                .put("apiVersion", "rbac.authorization.k8s.io/v1")
+                .put("kind", "ClusterRole")
+                .put("name", role.at("/metadata/name").asText())
+                .put("uid", role.at("/metadata/uid").asText());
+    }
+
+    /** Writes whole mebibytes with their unit, which the API server keeps in its messages. */
+    private static String bytes(long amount) {
+        return amount > 0 && amount % (1L << 20) == 0 ? (amount >> 20) + "Mi" : Long.toString(amount);
+    }
+
+    /** Whether a live object has the amounts of a rendered one. The API server rewrites their units. */
+    static boolean matches(JsonNode live, JsonNode rendered) {
+        return amounts(live.at("/spec/hard")).equals(amounts(rendered.at("/spec/hard")))
+                && live.at("/spec/hard").size() == rendered.at("/spec/hard").size()
+                && defaultRequest(live).equals(defaultRequest(rendered))
+                && Objects.equals(kept(live), kept(rendered));
+    }
+
+    /** Returns the amounts of {@code spec.hard}, {@code status.hard} or {@code status.used}. */
+    static Demand amounts(JsonNode list) {
+        return new Demand(
+                units(list.path("pods")),
+                millis(list.path("requests.cpu")),
+                units(list.path("requests.memory")),
+                units(list.path("requests.storage")),
+                units(list.path("persistentvolumeclaims")));
+    }
+
+    /** Whether the quota controller has written a status. Admission ignores a quota without one. */
+    static boolean isInForce(JsonNode quota) {
+        return !quota.at("/status/hard").isEmpty();
+    }
+
+    /** Whether admission still applies lower limits than the spec has, since it reads the limits from the status. */
+    static boolean isStatusBehind(JsonNode quota) {
+        return isInForce(quota)
+                && !amounts(quota.at("/spec/hard"))
+                        .minus(amounts(quota.at("/status/hard")))
+                        .equals(Demand.NONE);
+    }
+
+    /** Whether admission still applies higher limits than the spec has. */
+    static boolean isStatusAbove(JsonNode quota) {
+        return !amounts(quota.at("/status/hard"))
+                .minus(amounts(quota.at("/spec/hard")))
+                .equals(Demand.NONE);
+    }
+
+    /** Returns what a quota keeps; null = the quota does not say. */
+    static @Nullable Demand kept(JsonNode quota) {
+        byte[] text = quota.at("/metadata/annotations").path(KEPT).asText().getBytes(StandardCharsets.UTF_8);
+        return Json.tryRead(text, Demand.class)
+                .map(kept -> kept.maxWith(Demand.NONE))
+                .orElse(null);
+    }
+
+    /**
+     * Returns the default request for a namespace that has other LimitRanges. Kubernetes does not say whose default
+     * wins, so the agent's LimitRange repeats the largest.
+     */
+    static Demand defaultRequestBeside(List<JsonNode> others) {
+        Demand largest = others.stream().map(QuotaObjects::defaultRequest).reduce(Demand.NONE, Demand::maxWith);
+        return new Demand(
+                0,
+                largest.cpuMillis() > 0 ? largest.cpuMillis() : SMALLEST_REQUEST.cpuMillis(),
+                largest.memoryBytes() > 0 ? largest.memoryBytes() : SMALLEST_REQUEST.memoryBytes(),
+                0,
+                0);
+    }
+
+    /** Reads a default request. The API server has derived it from the default limit, the maximum or the minimum. */
+    private static Demand defaultRequest(JsonNode range) {
+        return range.at("/spec/limits")
+                .valueStream()
+                .map(limit -> limit.path("defaultRequest"))
+                .map(request -> new Demand(0, millis(request.path("cpu")), units(request.path("memory")), 0, 0))
+                .reduce(Demand.NONE, Demand::maxWith);
+    }
+
+    private static long millis(JsonNode quantity) {
+        return KubernetesQuantityParser.millis(quantity.asText()).value().orElse(0L);
+    }
+
+    private static long units(JsonNode quantity) {
+        return KubernetesQuantityParser.units(quantity.asText()).value().orElse(0L);
+    }
+}
