@@ -143,6 +143,33 @@ metadata:
   annotations: {kubernetes.io/service-account.name: qonnect-agent}
 type: kubernetes.io/service-account-token
 ---
+# The quotas of tenants. Deleting this role deletes them too.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata: {name: qonnect-agent-quotas}
+rules:
+# The two objects that enforce a tenant's quota, and no others of these kinds.
+- apiGroups: [""]
+  resources: ["limitranges", "resourcequotas"]
+  resourceNames: ["qonnect-tenant"]
+  verbs: ["get", "create", "patch", "delete"]
+# The default requests of other LimitRanges, and quotas that are no longer wanted.
+- apiGroups: [""]
+  resources: ["limitranges", "resourcequotas"]
+  verbs: ["list"]
+# This role owns the objects, so that they do not outlast an agent that can update them.
+- apiGroups: ["rbac.authorization.k8s.io"]
+  resources: ["clusterroles"]
+  resourceNames: ["qonnect-agent-quotas"]
+  verbs: ["get"]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata: {name: qonnect-agent-quotas}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: qonnect-agent-quotas}
+subjects:
+- {kind: ServiceAccount, name: qonnect-agent, namespace: qonnect-system}
+---
 # The watchdog, which stops exclusive components when the agent is not heard. Not needed without such.
 apiVersion: v1
 kind: ServiceAccount

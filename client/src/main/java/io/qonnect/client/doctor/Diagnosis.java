@@ -42,6 +42,7 @@ public record Diagnosis(List<Finding> findings) {
             findings.addAll(ApplicationChecks.of(snapshot));
             findings.addAll(firstOfEachCause(ApplicationStatusChecks.of(snapshot)));
             findings.addAll(firstOfEachCause(ofHubs(snapshot).values()));
+            findings.addAll(firstOfEachCause(QuotaEnforcementChecks.of(snapshot.view())));
             findings.addAll(VersionChecks.of(snapshot));
         }
         return new Diagnosis(findings);

@@ -3,6 +3,7 @@ package io.qonnect.client.doctor;
 import com.fasterxml.jackson.annotation.JsonValue;
 import io.qonnect.kb.decision.PendingComponent;
 import io.qonnect.kb.event.EventReasons;
+import io.qonnect.kb.report.ComponentReport;
 import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Optional;
@@ -45,6 +46,7 @@ public enum RunbookEntry {
     OPEN_LOAD_BALANCERS("Load balancers are open to anybody"),
     PAUSED(PendingComponent.PAUSED),
     POLICY_ELSEWHERE("PolicyElsewhere"),
+    QUOTA_NOT_ENFORCED("A quota is not enforced"),
     READING_REFUSED(EventReasons.READING_REFUSED),
     SOURCE_SILENT("A source is silent"),
     SOURCE_UNMATCHED("A source reaches no cluster"),
@@ -56,6 +58,7 @@ public enum RunbookEntry {
     RESOURCE_GONE("An application has lost its resource"),
     RUN_CANNOT_START("RunCannotStart"),
     SPEC_REFUSED(EventReasons.SPEC_REFUSED),
+    TENANT_QUOTA(ComponentReport.TENANT_QUOTA),
     TERMINATING("Terminating"),
     TERM_ENDED(EventReasons.TERM_ENDED),
     UNLISTED_CLAIM("UnlistedClaim"),
@@ -67,7 +70,13 @@ public enum RunbookEntry {
      * component.
      */
     private static final Set<RunbookEntry> COMPONENT_RUNBOOKS = EnumSet.of(
-            AGENT_FAULT, ALREADY_EXISTS, INVENTORY_UNREADABLE, KIND_NOT_SERVED, NAMESPACE_NOT_ALLOWED, TERMINATING);
+            AGENT_FAULT,
+            ALREADY_EXISTS,
+            INVENTORY_UNREADABLE,
+            KIND_NOT_SERVED,
+            NAMESPACE_NOT_ALLOWED,
+            TENANT_QUOTA,
+            TERMINATING);
 
     private final String heading;
 

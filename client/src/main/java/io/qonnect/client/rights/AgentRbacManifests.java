@@ -1,6 +1,7 @@
 package io.qonnect.client.rights;
 
 import io.qonnect.admission.manifest.AllowedKind;
+import io.qonnect.kb.command.QuotaPolicy;
 import io.qonnect.kb.link.ConnectivityDriverType;
 import io.qonnect.kb.link.LinkObjectKind;
 import java.util.ArrayList;
@@ -37,11 +38,16 @@ public final class AgentRbacManifests {
 
     private AgentRbacManifests() {}
 
-    /** One rule of a role. */
-    private record Rule(String why, List<String> groups, List<String> resources, List<String> verbs) {
+    /** One rule of a role. Without {@code names}, the rule holds for all objects of its resources. */
+    private record Rule(
+            String why, List<String> groups, List<String> resources, List<String> names, List<String> verbs) {
+        Rule(String why, List<String> groups, List<String> resources, List<String> verbs) {
+            this(why, groups, resources, List.of(), verbs);
+        }
+
         String text() {
-            return "# " + why + "\n- apiGroups: " + list(groups) + "\n  resources: " + list(resources) + "\n  verbs: "
-                    + list(verbs) + "\n";
+            return "# " + why + "\n- apiGroups: " + list(groups) + "\n  resources: " + list(resources)
+                    + (names.isEmpty() ? "" : "\n  resourceNames: " + list(names)) + "\n  verbs: " + list(verbs) + "\n";
         }
 
         private static String list(List<String> items) {
@@ -63,6 +69,8 @@ public final class AgentRbacManifests {
             """.formatted(NAMESPACE)
                 + "---\n# The agent.\n"
                 + account(NAME, clusterRules(), namespaceRules())
+                + addedRole(
+                        QuotaPolicy.ROLE, "The quotas of tenants. Deleting this role deletes them too", quotaRules())
                 + "---\n"
                 + "# The watchdog, which stops exclusive components when the agent is not heard. Not needed without"
                 + " such.\n"
@@ -110,7 +118,7 @@ public final class AgentRbacManifests {
             rules.add(new Rule(why, List.of("gateway.networking.k8s.io"), List.of("gateways", "httproutes"), WRITE));
             rules.add(new Rule(why, List.of("networking.istio.io"), List.of("gateways", "virtualservices"), WRITE));
         }
-        return addedRole("connectivity", "The connectivity driver " + driver.id(), rules);
+        return addedRole(NAME + "-connectivity", "The connectivity driver " + driver.id(), rules);
     }
 
     /**
@@ -123,25 +131,25 @@ public final class AgentRbacManifests {
                 .map(name -> name.split("\\.", 2))
                 .map(parts -> new Rule("Objects of applications.", List.of(parts[1]), List.of(parts[0]), WRITE))
                 .toList();
-        return rules.isEmpty() ? "" : addedRole("custom-resources", "Custom resources", rules);
+        return rules.isEmpty() ? "" : addedRole(NAME + "-custom-resources", "Custom resources", rules);
     }
 
-    private static String addedRole(String suffix, String title, List<Rule> rules) {
+    private static String addedRole(String role, String title, List<Rule> rules) {
         return """
             ---
             # %3$s.
             apiVersion: rbac.authorization.k8s.io/v1
             kind: ClusterRole
-            metadata: {name: %2$s-%5$s}
+            metadata: {name: %5$s}
             rules:
             %4$s---
             apiVersion: rbac.authorization.k8s.io/v1
             kind: ClusterRoleBinding
-            metadata: {name: %2$s-%5$s}
-            roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: %2$s-%5$s}
+            metadata: {name: %5$s}
+            roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: %5$s}
             subjects:
             - {kind: ServiceAccount, name: %2$s, namespace: %1$s}
-            """.formatted(NAMESPACE, NAME, title, text(rules), suffix);
+            """.formatted(NAMESPACE, NAME, title, text(rules), role);
     }
 
     /**
@@ -203,6 +211,29 @@ public final class AgentRbacManifests {
                         List.of("configmaps"),
                         List.of("get", "list", "create", "update", "delete")),
                 leaseRule());
+    }
+
+    /** Returns the rights to the agent's own quotas. RBAC can limit a creation to a name, as the agent creates by applying. */
+    private static List<Rule> quotaRules() {
+        List<String> kinds = List.of("limitranges", "resourcequotas");
+        return List.of(
+                new Rule(
+                        "The two objects that enforce a tenant's quota, and no others of these kinds.",
+                        List.of(""),
+                        kinds,
+                        List.of(QuotaPolicy.OBJECT_NAME),
+                        List.of("get", "create", "patch", "delete")),
+                new Rule(
+                        "The default requests of other LimitRanges, and quotas that are no longer wanted.",
+                        List.of(""),
+                        kinds,
+                        List.of("list")),
+                new Rule(
+                        "This role owns the objects, so that they do not outlast an agent that can update them.",
+                        List.of("rbac.authorization.k8s.io"),
+                        List.of("clusterroles"),
+                        List.of(QuotaPolicy.ROLE),
+                        List.of("get")));
     }
 
     private static Rule leaseRule() {

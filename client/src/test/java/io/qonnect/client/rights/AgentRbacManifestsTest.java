@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.admission.manifest.AllowedKind;
+import io.qonnect.kb.command.QuotaPolicy;
 import io.qonnect.kb.reader.LocatedValue;
 import io.qonnect.kb.reader.StrictDocumentParser;
 import java.nio.charset.StandardCharsets;
@@ -32,6 +33,8 @@ class AgentRbacManifestsTest {
                         "Role",
                         "RoleBinding",
                         "Secret",
+                        "ClusterRole",
+                        "ClusterRoleBinding",
                         "ServiceAccount",
                         "ClusterRole",
                         "ClusterRoleBinding",
@@ -42,8 +45,8 @@ class AgentRbacManifestsTest {
 
     @Test
     void letWatchdogOnlyStopWorkloads() {
-        assertThat(objects.get(8).at("/metadata/name").asText()).isEqualTo("qonnect-watchdog");
-        JsonNode rules = objects.get(8).path("rules");
+        assertThat(objects.get(10).at("/metadata/name").asText()).isEqualTo("qonnect-watchdog");
+        JsonNode rules = objects.get(10).path("rules");
         assertThat(rules.valueStream().flatMap(rule -> rule.path("resources").valueStream()))
                 .extracting(JsonNode::asText)
                 .containsExactly("deployments", "statefulsets", "integrations", "pipes");
@@ -51,11 +54,22 @@ class AgentRbacManifestsTest {
                 .allSatisfy(rule -> assertThat(rule.path("verbs"))
                         .extracting(JsonNode::asText)
                         .containsExactly("list", "patch"));
-        assertThat(objects.get(10).path("rules"))
+        assertThat(objects.get(12).path("rules"))
                 .singleElement()
                 .satisfies(rule -> assertThat(rule.path("resources"))
                         .extracting(JsonNode::asText)
                         .containsExactly("leases"));
+    }
+
+    @Test
+    void letAgentChangeOnlyItsOwnQuotas() {
+        assertThat(objects.stream().flatMap(object -> object.path("rules").valueStream()))
+                .filteredOn(rule -> rule.path("resources").toString().contains("resourcequotas")
+                        && rule.path("verbs").toString().contains("patch"))
+                .singleElement()
+                .satisfies(rule -> assertThat(rule.path("resourceNames"))
+                        .extracting(JsonNode::asText)
+                        .containsExactly(QuotaPolicy.OBJECT_NAME));
     }
 
     @Test

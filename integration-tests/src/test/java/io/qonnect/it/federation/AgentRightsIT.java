@@ -46,11 +46,13 @@ class AgentRightsIT {
                 * *: list
                 /configmaps: create delete get list patch update watch
                 /events: create list patch
+                /limitranges: create delete get list patch
                 /namespaces: create delete get
                 /nodes: list watch
                 /persistentvolumeclaims: create delete get list patch watch
                 /pods: delete get list watch
                 /pods/log: get
+                /resourcequotas: create delete get list patch
                 /secrets: create delete get list patch watch
                 /serviceaccounts: create delete get list patch watch
                 /services: create delete get list patch watch
@@ -73,6 +75,7 @@ class AgentRightsIT {
                 networking.k8s.io/ingresses: create delete get list patch watch
                 networking.k8s.io/networkpolicies: create delete get list patch watch
                 policy/poddisruptionbudgets: create delete get list patch watch
+                rbac.authorization.k8s.io/clusterroles: get
                 rbac.authorization.k8s.io/rolebindings: create delete get list patch watch
                 rbac.authorization.k8s.io/roles: create delete get list patch watch
                 """);
