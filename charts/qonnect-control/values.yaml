@@ -31,6 +31,8 @@ systemId: qonnect
 partitions: 12
 # Whether nodes of AWS, Google Cloud and Azure count as rented, and get estimates of power and carbon (docs/clouds.md).
 cloudEstimates: false
+# Whether only declared labels satisfy the selector of a component with Secrets, and none that a cluster reports (docs/security.md).
+requireDeclaredLabels: false
 
 lead:
   # One replica leads; the others are hot standbys and take over within seconds.

@@ -31,6 +31,9 @@ spec:
             {{- if .Values.cloudEstimates }}
             - {name: QONNECT_CLOUD_ESTIMATES, value: "true"}
             {{- end }}
+            {{- if .Values.requireDeclaredLabels }}
+            - {name: QONNECT_REQUIRE_DECLARED_LABELS, value: "true"}
+            {{- end }}
             {{- with .Values.extraEnv }}
             {{- toYaml . | nindent 12 }}
             {{- end }}

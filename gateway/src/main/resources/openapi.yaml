@@ -1309,7 +1309,7 @@ components:
       type: object
       required: [kind, component, object, message]
       properties:
-        kind: {type: string, description: "`UnlistedClaim`, `ClaimElsewhere` or `PolicyElsewhere`. Later releases may add kinds"}
+        kind: {type: string, description: "`UnlistedClaim`, `ClaimElsewhere`, `PolicyElsewhere`, `UndeclaredCopy` or `UndeclaredLabel`. Later releases may add kinds"}
         component: {type: string}
         object: {type: string, description: "such as `NetworkPolicy/deny-all`"}
         message: {type: string}
@@ -1405,7 +1405,7 @@ components:
       required: [cluster, code, text]
       properties:
         cluster: {type: string, description: name of the cluster}
-        code: {type: string, description: "stable CamelCase code: `TierMismatch`, `NotInAffinity`, `Cordoned`, `NotReady`, `InsufficientCapacity`, `ConstraintViolated`, `ValueUnknown`, `NotRegistered`, `PassedOver`"}
+        code: {type: string, description: "stable CamelCase code: `TierMismatch`, `NotInAffinity`, `LabelNotDeclared`, `Cordoned`, `NotReady`, `InsufficientCapacity`, `ConstraintViolated`, `ValueUnknown`, `NotRegistered`, `PassedOver`"}
         text: {type: string, description: one sentence with names and values}
     ReservedShare:
       description: "The shares of a cluster's CPU and memory that pods request, from 0 to 1."

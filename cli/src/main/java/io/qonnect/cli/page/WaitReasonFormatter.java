@@ -136,7 +136,10 @@ final class WaitReasonFormatter {
                 .flatMap(d -> d.pending().stream())
                 .filter(p -> p.component().equals(component))
                 .toList();
-        if (pending.stream().anyMatch(p -> PlacementBlockers.awaitsFence(p) || PlacementBlockers.isPinnedByData(p))) {
+        if (pending.stream()
+                .anyMatch(p -> PlacementBlockers.awaitsFence(p)
+                        || PlacementBlockers.isPinnedByData(p)
+                        || PlacementBlockers.withholdsSecrets(p))) {
             return List.of();
         }
         Optional<HoldKind> hold =
@@ -166,6 +169,8 @@ final class WaitReasonFormatter {
         return switch (code) {
             case TIER_MISMATCH -> "name its tier in the component's tiers";
             case NOT_IN_AFFINITY -> "let the component's clusterAffinity take it";
+            case LABEL_NOT_DECLARED ->
+                "if the label is true, declare it: " + commands.of("set cluster " + cluster + " label.KEY=VALUE");
             case CORDONED -> commands.of("uncordon " + cluster);
             case NOT_READY -> "its agent and nodes must report that they are ready";
             case INSUFFICIENT_CAPACITY -> "free that much there, or request less";

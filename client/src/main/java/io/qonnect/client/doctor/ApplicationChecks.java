@@ -72,6 +72,14 @@ final class ApplicationChecks {
     }
 
     private static Finding pending(String app, Decision decision, PendingComponent pending, DiagnosisInput snapshot) {
+        if (PlacementBlockers.withholdsSecrets(pending)) {
+            return Finding.warning(
+                    Area.applications,
+                    app + ": " + DisplayFormatter.plain(pending.message()),
+                    "Look into that cluster before you decide. Then publish the changed application, or use `"
+                            + snapshot.commands().of("set cluster") + "`.",
+                    RunbookEntry.SECRETS_WITHHELD);
+        }
         if (PlacementBlockers.awaitsFence(pending)) {
             return Finding.warning(
                     Area.applications,

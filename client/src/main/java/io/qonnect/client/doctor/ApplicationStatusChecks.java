@@ -83,6 +83,18 @@ final class ApplicationStatusChecks {
                         "Allow both components in one cluster, and publish it again. If the claim is SameEverywhere,"
                                 + " say so under spec.claims.",
                         RunbookEntry.CLAIM_ELSEWHERE);
+            case UndeclaredCopy ->
+                Finding.warning(
+                        Area.applications,
+                        found,
+                        "If the copy is not yours or not needed, exclude that cluster under the component's clusterAffinity. If it has the data, name only that cluster there.",
+                        RunbookEntry.SECRETS_WITHHELD);
+            case UndeclaredLabel ->
+                Finding.warning(
+                        Area.applications,
+                        found,
+                        "If the label is true, declare it with `set cluster NAME label.KEY=VALUE`. If not, exclude the cluster and change the Secrets.",
+                        RunbookEntry.UNDECLARED_LABEL);
             case PolicyElsewhere ->
                 Finding.warning(
                         Area.applications,

@@ -57,10 +57,12 @@ public enum RunbookEntry {
     DATA_LOST("DataLost"),
     RESOURCE_GONE("An application has lost its resource"),
     RUN_CANNOT_START("RunCannotStart"),
+    SECRETS_WITHHELD(PendingComponent.SECRETS_WITHHELD),
     SPEC_REFUSED(EventReasons.SPEC_REFUSED),
     TENANT_QUOTA(ComponentReport.TENANT_QUOTA),
     TERMINATING("Terminating"),
     TERM_ENDED(EventReasons.TERM_ENDED),
+    UNDECLARED_LABEL("UndeclaredLabel"),
     UNLISTED_CLAIM("UnlistedClaim"),
     UNSCHEDULABLE(EventReasons.UNSCHEDULABLE),
     VERSIONS_DIFFER("Versions differ");

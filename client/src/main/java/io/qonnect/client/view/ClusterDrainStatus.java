@@ -20,7 +20,7 @@ public final class ClusterDrainStatus {
     private final String cluster;
     private final List<PlacedCopy> entries = new ArrayList<>();
 
-    /** One line for each component that left volume claims on the cluster. */
+    /** One line for each component that left volume claims on the cluster, or has an undeclared copy there. */
     private final List<String> retainedClaimLines = new ArrayList<>();
 
     /** A component's copy in this cluster, and the placement decision that lists it. */
@@ -41,6 +41,10 @@ public final class ClusterDrainStatus {
                     .filter(k -> k.cluster().equals(cluster))
                     .forEach(k -> retainedClaimLines.add(DisplayFormatter.app(application) + " " + k.component()
                             + " left its data there, in its claims " + k.claims()));
+            decision.undeclared().stream()
+                    .filter(copy -> copy.cluster().equals(cluster))
+                    .forEach(copy -> retainedClaimLines.add(DisplayFormatter.app(application) + " " + copy.component()
+                            + " is reported there outside its declaration, and may have data there"));
         });
     }
 

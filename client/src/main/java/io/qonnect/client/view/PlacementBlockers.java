@@ -2,6 +2,7 @@ package io.qonnect.client.view;
 
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.decision.UndeclaredCopy;
 import io.qonnect.kb.event.Event;
 import io.qonnect.kb.event.EventReasons;
 import java.util.ArrayList;
@@ -44,8 +45,22 @@ public final class PlacementBlockers {
         return pending.has(PendingComponent.FENCE_AWAITED);
     }
 
-    /**
-     * Whether a component is kept in its cluster because of its data or results, although it should move or cannot run.
+    /** Whether a component waits because a cluster that has or claims it must not get its Secrets. */
+    public static boolean withholdsSecrets(PendingComponent pending) {
+        return pending.has(PendingComponent.SECRETS_WITHHELD);
+    }
+
+    /** Whether an undeclared copy is the one that its component's Pending reason names. */
+    static boolean isAwaited(Decision decision, UndeclaredCopy copy) {
+        return decision.copiesOf(copy.component()).stream()
+                        .noneMatch(other -> other.state().runs())
+                && decision.undeclared().stream()
+                        .filter(other -> other.component().equals(copy.component()))
+                        .findFirst()
+                        .equals(Optional.of(copy));
+    }
+
+    /** Whether a component is kept in its cluster because of its data or results, although it should move or cannot run.
      */
     public static boolean isPinnedByData(PendingComponent pending) {
         return pending.has(PendingComponent.DATA_KEPT);

@@ -5,7 +5,7 @@ package io.qonnect.client.view;
  *
  * @param kind the kind of risk; programs depend on the kind, never on the message
  * @param component name of the component
- * @param object the claim or policy, such as {@code NetworkPolicy/deny-all}
+ * @param object the claim, policy or cluster, such as {@code NetworkPolicy/deny-all}
  * @param message the risk in words
  */
 public record PlacementRisk(Kind kind, String component, String object, String message) {
@@ -17,6 +17,10 @@ public record PlacementRisk(Kind kind, String component, String object, String m
         /** Two components that use one claim run in different clusters. */
         ClaimElsewhere,
         /** A network policy, disruption budget or autoscaler is not in the cluster of the pods that it applies to. */
-        PolicyElsewhere
+        PolicyElsewhere,
+        /** A cluster outside the declaration of a component with Secrets reports a copy, while the component runs elsewhere. */
+        UndeclaredCopy,
+        /** A component with Secrets runs in a cluster that matches its selector only by a label that nobody declared. */
+        UndeclaredLabel
     }
 }

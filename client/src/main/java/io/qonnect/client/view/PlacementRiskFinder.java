@@ -26,6 +26,7 @@ final class PlacementRiskFinder {
     private final FederationView view;
     private final AppKey application;
     private final ApplicationSpec spec;
+    private final Decision decision;
     private final ClaimUsage usage;
     private final Map<String, String> clusters = new HashMap<>();
     private final List<PlacementRisk> risks = new ArrayList<>();
@@ -34,6 +35,7 @@ final class PlacementRiskFinder {
         this.view = view;
         this.application = application;
         this.spec = spec;
+        this.decision = decision;
         this.usage = new ClaimUsage(spec);
         decision.choices().forEach(choice -> clusters.put(choice.component(), choice.cluster()));
     }
@@ -58,6 +60,7 @@ final class PlacementRiskFinder {
                 }
             }
         }
+        risks.addAll(SecretRiskFinder.of(view, spec, decision));
         return List.copyOf(risks);
     }
 

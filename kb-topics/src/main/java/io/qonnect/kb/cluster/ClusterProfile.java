@@ -32,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param incarnation id of the agent process whose reports the profile includes; empty = none yet
  * @param sequence the highest sequence number among that agent's reports that the profile includes
  * @param pools the kinds of nodes, tainted ones included; empty = all nodes are alike, and {@link #facts} says all about them
+ * @param untrustedLabels the keys of the labels that do not count for a component with Secrets, because only the cluster reports them; empty unless Streams requires declared labels
  */
 @Value.Builder
 @RecordStyle
@@ -49,12 +50,16 @@ public record ClusterProfile(
         Capacity capacity,
         String incarnation,
         long sequence,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<NodePool> pools)
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<NodePool> pools,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> untrustedLabels)
         implements WithClusterProfile {
     public ClusterProfile {
         labels = labels == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(labels));
         facts = facts == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(facts));
         pools = pools == null ? List.of() : List.copyOf(pools);
+        untrustedLabels = untrustedLabels == null
+                ? List.of()
+                : untrustedLabels.stream().sorted().toList();
     }
 
     /** Creates the profile of a cluster whose nodes are all alike. */
@@ -86,6 +91,7 @@ public record ClusterProfile(
                 capacity,
                 incarnation,
                 sequence,
+                List.of(),
                 List.of());
     }
 
@@ -105,7 +111,8 @@ public record ClusterProfile(
             @JsonProperty("capacity") Capacity capacity,
             @JsonProperty("incarnation") String incarnation,
             @JsonProperty("sequence") long sequence,
-            @JsonProperty("pools") @Nullable List<NodePool> pools) {
+            @JsonProperty("pools") @Nullable List<NodePool> pools,
+            @JsonProperty("untrustedLabels") @Nullable List<String> untrustedLabels) {
         return new ClusterProfile(
                 cluster,
                 registered,
@@ -120,7 +127,8 @@ public record ClusterProfile(
                 capacity,
                 incarnation,
                 sequence,
-                pools == null ? List.of() : pools);
+                pools == null ? List.of() : pools,
+                untrustedLabels == null ? List.of() : untrustedLabels);
     }
 
     @JsonProperty("facts")

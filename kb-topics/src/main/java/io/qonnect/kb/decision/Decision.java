@@ -51,6 +51,7 @@ import org.jspecify.annotations.Nullable;
  * @param trials the moves that were tried for components that missed their service levels, by component
  * @param pause the order that has paused the application; null = it is not paused
  * @param traffic the valid measurements of the traffic between components
+ * @param undeclared the copies that clusters report outside their components' declarations, ordered by component, then cluster
  */
 @Value.Builder
 @RecordStyle
@@ -78,7 +79,8 @@ public record Decision(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, LastMove> moves,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, TrialMove> trials,
         @Nullable Pause pause,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<MeasuredTraffic> traffic) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<MeasuredTraffic> traffic,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<UndeclaredCopy> undeclared) {
     /** Kinds of decision records. */
     public enum Kind {
         /**
@@ -106,6 +108,7 @@ public record Decision(
         pending = pending == null ? List.of() : List.copyOf(pending);
         choices = choices == null ? List.of() : List.copyOf(choices);
         traffic = traffic == null ? List.of() : List.copyOf(traffic);
+        undeclared = undeclared == null ? List.of() : List.copyOf(undeclared);
         kept = kept == null ? List.of() : List.copyOf(kept);
         objects = objects == null ? List.of() : List.copyOf(objects);
         homes = homes == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(homes));
@@ -156,7 +159,8 @@ public record Decision(
                 .objects(List.of())
                 .moves(Map.of())
                 .trials(Map.of())
-                .traffic(List.of());
+                .traffic(List.of())
+                .undeclared(List.of());
     }
 
     /**

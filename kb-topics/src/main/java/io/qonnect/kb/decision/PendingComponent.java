@@ -25,6 +25,9 @@ public record PendingComponent(String component, Map<String, Integer> reasons, S
      */
     public static final String DATA_KEPT = EventReasons.DATA_KEPT;
 
+    /** Reason code: the component has Secrets, and what is declared of the cluster that has or claims it does not allow them there. */
+    public static final String SECRETS_WITHHELD = EventReasons.SECRETS_WITHHELD;
+
     /** Reason code: the component should move, and waits until its Job has finished. */
     public static final String JOB_RUNS = "JobRuns";
 

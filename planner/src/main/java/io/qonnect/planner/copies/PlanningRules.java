@@ -8,6 +8,7 @@ import io.qonnect.planner.copies.rules.choice.EndedHoldRule;
 import io.qonnect.planner.copies.rules.choice.MeasuredTrafficRule;
 import io.qonnect.planner.copies.rules.choice.MoveWithdrawalRule;
 import io.qonnect.planner.copies.rules.choice.RunningCopyAdoptionRule;
+import io.qonnect.planner.copies.rules.choice.WithheldSecretsRule;
 import io.qonnect.planner.copies.rules.data.ApplicationTakeOverRule;
 import io.qonnect.planner.copies.rules.data.ClaimUseRule;
 import io.qonnect.planner.copies.rules.data.DataExpiryRule;
@@ -114,6 +115,7 @@ final class PlanningRules {
                     ClusterChoiceRule::apply,
                     TrialOutcomeRule::apply,
                     EntryPlacementRule::apply),
+            phase(When.SCORED, WithheldSecretsRule::apply),
 
             // Decide which copies start, and which serve again.
             phase(When.EXCLUSIVE, ExclusiveStartRule::apply),

@@ -2,12 +2,15 @@ package io.qonnect.planner.lead;
 
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.ClusterRegistration;
+import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.link.Connectivity;
 import io.qonnect.planner.connectivity.driver.ClusterNetwork;
 import io.qonnect.planner.selection.ExclusionReason;
 import io.qonnect.planner.selection.LeaveReason;
+import io.qonnect.qos.filter.ClusterAttributes;
 import io.qonnect.qos.filter.RejectionCode;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -22,6 +25,9 @@ final class ClusterDirectory {
     private final Map<String, ClusterNetwork> profiled = new TreeMap<>();
 
     private final Map<String, ClusterNetwork> networks = new TreeMap<>();
+
+    /** Each cluster's tier and labels as its profile has them. */
+    private final Map<String, ClusterAttributes> profiledAttributes = new TreeMap<>();
 
     /**
      * Applies a cluster's registration; null removes the registration. Returns whether the change can affect
@@ -40,11 +46,12 @@ final class ClusterDirectory {
     }
 
     /**
-     * Stores the gateway address from a {@link ClusterProfile}. Returns whether this changes how other clusters reach
+     * Stores the gateway address and the labels from a {@link ClusterProfile}. Returns whether this changes how other clusters reach
      * the cluster.
      */
     boolean profile(ClusterProfile profile) {
         String cluster = profile.cluster();
+        profiledAttributes.put(cluster, ClusterAttributes.of(profile));
         profiled.put(cluster, new ClusterNetwork(cluster, profile.gatewayAddress(), Connectivity.NONE));
         return updateNetwork(cluster);
     }
@@ -102,5 +109,13 @@ final class ClusterDirectory {
     boolean forced(String cluster) {
         ClusterRegistration registration = registrations.get(cluster);
         return registration != null && registration.draining() && registration.forced();
+    }
+
+    /** Returns the tier and the labels of a cluster; empty = it is not registered. */
+    Optional<ClusterAttributes> attributes(String cluster) {
+        return Optional.ofNullable(registrations.get(cluster))
+                .map(registration -> profiledAttributes
+                        .getOrDefault(cluster, new ClusterAttributes(cluster, Tier.UNKNOWN, Map.of(), List.of()))
+                        .with(registration));
     }
 }

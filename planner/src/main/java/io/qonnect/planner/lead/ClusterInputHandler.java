@@ -24,10 +24,12 @@ import io.qonnect.planner.lead.events.LivenessEventFactory;
 import io.qonnect.planner.lead.events.ObjectEventFactory;
 import io.qonnect.planner.liveness.ClusterLivenessTracker;
 import io.qonnect.planner.liveness.LivenessChange;
+import io.qonnect.qos.filter.ClusterAttributes;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -76,11 +78,13 @@ final class ClusterInputHandler {
     List<Event> registration(Instant at, LeadInput.RegistrationRead read) {
         String cluster = read.cluster();
         boolean monitored = clusters.registered(cluster) || unregisteredClusters.remove(cluster);
+        Optional<ClusterAttributes> attributes = clusters.attributes(cluster);
         if (clusters.register(cluster, read.registration())) {
             planningLoop.onRegistration(cluster);
             // a cluster that was removed as gone and now joins again may still run its old copies
             clusters.running(cluster).forEach(component -> addIfStray(component, cluster, clusters.nanos()));
         }
+        replanIfChanged(cluster, attributes);
         if (read.registration() != null) {
             return monitored ? List.of() : startMonitoring(at, cluster);
         }
@@ -139,8 +143,18 @@ final class ClusterInputHandler {
     }
 
     void onProfile(LeadInput.ProfileRead read) {
+        String cluster = read.profile().cluster();
+        Optional<ClusterAttributes> attributes = clusters.attributes(cluster);
         if (clusters.profile(read.profile())) {
-            applications.markDirtyOn(read.profile().cluster());
+            applications.markDirtyOn(cluster);
+        }
+        replanIfChanged(cluster, attributes);
+    }
+
+    /** Plans the applications whose Secrets are withheld, if a cluster's tier or labels are no longer those of {@code before}. */
+    private void replanIfChanged(String cluster, Optional<ClusterAttributes> before) {
+        if (!clusters.attributes(cluster).equals(before)) {
+            applications.markWaitingDirty(AwaitedChange.CLUSTER_ATTRIBUTES);
         }
     }
 

@@ -24,6 +24,7 @@ import io.qonnect.planner.liveness.ClusterLivenessTracker;
 import io.qonnect.planner.liveness.ClusterState;
 import io.qonnect.planner.selection.ExclusionReason;
 import io.qonnect.planner.selection.LeaveReason;
+import io.qonnect.qos.filter.ClusterAttributes;
 import io.qonnect.qos.filter.RejectionCode;
 import java.util.Collections;
 import java.util.List;
@@ -94,7 +95,7 @@ final class ClusterStore implements PlanningContext {
     }
 
     /**
-     * Stores the gateway address from a {@link ClusterProfile}. Returns whether this changes how other clusters reach
+     * Stores the gateway address and the labels from a {@link ClusterProfile}. Returns whether this changes how other clusters reach
      * the cluster.
      */
     boolean profile(ClusterProfile profile) {
@@ -433,5 +434,10 @@ final class ClusterStore implements PlanningContext {
     public long sequence(String cluster) {
         ClusterReports clusterReports = reports.get(cluster);
         return clusterReports == null ? -1 : clusterReports.sequence();
+    }
+
+    @Override
+    public Optional<ClusterAttributes> attributes(String cluster) {
+        return directory.attributes(cluster);
     }
 }

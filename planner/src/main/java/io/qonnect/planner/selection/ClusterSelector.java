@@ -171,6 +171,14 @@ public final class ClusterSelector {
                 .findFirst();
     }
 
+    /** Whether the score sheet rejects a cluster for the component's tiers or affinity. */
+    public static boolean isOutsideDeclaration(ComponentScores scores, String cluster) {
+        return scores.rejections().stream()
+                .anyMatch(no -> no.cluster().equals(cluster)
+                        && (no.code().equals(RejectionCode.TIER_MISMATCH.text())
+                                || no.code().equals(RejectionCode.NOT_IN_AFFINITY.text())));
+    }
+
     /**
      * Whether pods of the component may go on running in a cluster. The cluster must be a candidate, or be rejected for
      * a reason that applies only to new placements.

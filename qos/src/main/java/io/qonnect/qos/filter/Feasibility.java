@@ -1,5 +1,7 @@
 package io.qonnect.qos.filter;
 
+import java.util.Optional;
+
 /** Result of a filter for one component and one cluster. */
 public sealed interface Feasibility {
     /** The cluster may take the component, as far as this filter is concerned. */
@@ -7,6 +9,11 @@ public sealed interface Feasibility {
 
     static Feasibility no(RejectionCode code, String text) {
         return new Infeasible(code, text);
+    }
+
+    /** Returns the refusal if there is one, else {@link #FEASIBLE}. */
+    static Feasibility unless(Optional<Infeasible> refusal) {
+        return refusal.isPresent() ? refusal.get() : FEASIBLE;
     }
 
     /** The cluster can take the component. */

@@ -10,6 +10,8 @@ public enum RejectionCode {
     NOT_REGISTERED("NotRegistered", Scope.ALL, true),
     TIER_MISMATCH("TierMismatch", Scope.ALL),
     NOT_IN_AFFINITY("NotInAffinity", Scope.ALL),
+    /** The component has Secrets, and the cluster matches its selector only by a label that nobody declared. */
+    LABEL_NOT_DECLARED("LabelNotDeclared", Scope.NEW),
     CORDONED("Cordoned", Scope.NEW, true),
     NOT_READY("NotReady", Scope.NEW, true),
     CONSTRAINT_VIOLATED("ConstraintViolated", Scope.ALL),

@@ -8,15 +8,10 @@ import io.qonnect.kb.cluster.Tier;
  * all.
  */
 public final class TierFilter implements StaticAttributeFilter {
+
     @Override
     public Feasibility check(FilterInput c) {
-        return rank(c.component(), c.cluster().tier()) >= 0
-                ? Feasibility.FEASIBLE
-                : Feasibility.no(
-                        RejectionCode.TIER_MISMATCH,
-                        c.name() + " is in tier " + c.cluster().tier() + "; "
-                                + c.component().name() + " may be in "
-                                + c.component().tiers() + ".");
+        return Feasibility.unless(ClusterAttributes.of(c.cluster()).tierMismatch(c.component()));
     }
 
     /**

@@ -327,7 +327,10 @@ public final class AssessCore {
         ClusterProfile reported = ClusterProfileAssembler.of(state, settings, now);
         ClusterProfile whole = meters.track(ReadingMerger.of(reported, readings.ofClusters(), wallTime), wallTime);
         ClusterProfile pooled = NodePoolAssembler.of(whole, state, readings.ofNodes(), wallTime);
-        return settings.cloudEstimates() ? CloudEstimator.addTo(pooled) : pooled;
+        ClusterProfile estimated = settings.cloudEstimates() ? CloudEstimator.addTo(pooled) : pooled;
+        return settings.requireDeclaredLabels()
+                ? ClusterProfileAssembler.markUntrustedLabels(estimated, state.registration())
+                : estimated;
     }
 
     /**

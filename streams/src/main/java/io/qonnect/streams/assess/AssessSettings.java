@@ -11,17 +11,23 @@ import java.time.Duration;
  * @param staleAfter how long a measured value stays valid after it was reported
  * @param band relative change of a measured value that is too small to publish a new profile
  * @param cloudEstimates whether values that nothing states are estimated for the nodes of known clouds
+ * @param requireDeclaredLabels whether only declared labels satisfy the selector of a component with Secrets
  */
-public record AssessSettings(Duration silentAfter, Duration staleAfter, double band, boolean cloudEstimates) {
+public record AssessSettings(
+        Duration silentAfter, Duration staleAfter, double band, boolean cloudEstimates, boolean requireDeclaredLabels) {
     private static final double BAND = 0.02;
 
-    /** Creates settings without estimates for clouds. */
+    /** Creates settings with the options turned off. */
     public AssessSettings(Duration silentAfter, Duration staleAfter, double band) {
-        this(silentAfter, staleAfter, band, false);
+        this(silentAfter, staleAfter, band, false, false);
     }
 
     public AssessSettings withCloudEstimates(boolean wanted) {
-        return new AssessSettings(silentAfter, staleAfter, band, wanted);
+        return new AssessSettings(silentAfter, staleAfter, band, wanted, requireDeclaredLabels);
+    }
+
+    public AssessSettings withRequireDeclaredLabels(boolean wanted) {
+        return new AssessSettings(silentAfter, staleAfter, band, cloudEstimates, wanted);
     }
 
     /**

@@ -88,6 +88,13 @@ final class ClusterProfileAssembler {
                 : profile;
     }
 
+    /** Marks the labels that the registration does not declare, whether nodes report them or Assess derived them. */
+    static ClusterProfile markUntrustedLabels(ClusterProfile profile, @Nullable ClusterRegistration registration) {
+        return profile.withUntrustedLabels(profile.labels().keySet().stream()
+                .filter(key -> registration == null || !registration.labels().containsKey(key))
+                .toList());
+    }
+
     private static @Nullable String notReady(ClusterState state, Capacity capacity, AssessSettings settings) {
         Heartbeat heartbeat = state.heartbeat();
         if (heartbeat == null) {

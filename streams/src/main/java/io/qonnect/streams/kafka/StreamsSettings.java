@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param stateDir QONNECT_STATE_DIR, a directory that no other instance uses
  * @param readyFile QONNECT_READY_FILE, a file that exists while both applications run; null = no file
  * @param cloudEstimates QONNECT_CLOUD_ESTIMATES; default false
+ * @param requireDeclaredLabels QONNECT_REQUIRE_DECLARED_LABELS; default false
  */
 public record StreamsSettings(
         KafkaConnectionSettings kafka,
@@ -34,7 +35,8 @@ public record StreamsSettings(
         int partitions,
         Path stateDir,
         @Nullable Path readyFile,
-        boolean cloudEstimates) {
+        boolean cloudEstimates,
+        boolean requireDeclaredLabels) {
     /**
      * The pattern of a valid instance name. The name is restricted because it becomes part of the group instance id and
      * of client ids, which Kafka limits, and Kafka Streams appends its own suffixes.
@@ -62,22 +64,30 @@ public record StreamsSettings(
         int partitions = PartitionCountSetting.read(reader);
         Path state = reader.path("QONNECT_STATE_DIR").orElse(Path.of("target", "qonnect-" + name));
         Path ready = reader.readyFile();
-        boolean estimates = reader.parse(
-                        "QONNECT_CLOUD_ESTIMATES",
+        boolean estimates = isOn(reader, "QONNECT_CLOUD_ESTIMATES");
+        boolean declaredLabels = isOn(reader, "QONNECT_REQUIRE_DECLARED_LABELS");
+        if (!problems.isEmpty()) {
+            return new ParseResult(null, problems);
+        }
+        return new ParseResult(
+                new StreamsSettings(kafka, name, profile, partitions, state, ready, estimates, declaredLabels),
+                problems);
+    }
+
+    private static boolean isOn(EnvironmentReader reader, String variable) {
+        return reader.parse(
+                        variable,
                         "true or false",
                         text -> Optional.of(text)
                                 .filter(Set.of("true", "false")::contains)
                                 .map(Boolean::valueOf))
                 .orElse(false);
-        if (!problems.isEmpty()) {
-            return new ParseResult(null, problems);
-        }
-        return new ParseResult(
-                new StreamsSettings(kafka, name, profile, partitions, state, ready, estimates), problems);
     }
 
     public AssessSettings assess() {
-        return profile.choose(AssessSettings.defaults(), AssessSettings.fast()).withCloudEstimates(cloudEstimates);
+        return profile.choose(AssessSettings.defaults(), AssessSettings.fast())
+                .withCloudEstimates(cloudEstimates)
+                .withRequireDeclaredLabels(requireDeclaredLabels);
     }
 
     /**

@@ -18,6 +18,7 @@ import java.nio.file.Path;
  * @param links whether agents route Service calls between clusters; applies only to {@link ClusterKind#real}
  * @param servers number of Kafka brokers, and of etcd servers for leader election
  * @param cloudEstimates whether Streams estimates power and carbon for the nodes of known clouds
+ * @param requireDeclaredLabels whether only declared labels satisfy the selector of a component with Secrets
  */
 public record FederationOptions(
         Path folder,
@@ -31,7 +32,8 @@ public record FederationOptions(
         boolean metrics,
         boolean links,
         int servers,
-        boolean cloudEstimates) {
+        boolean cloudEstimates,
+        boolean requireDeclaredLabels) {
     public FederationOptions {
         if (members < 1 || leads < 0 || streams < 0) {
             throw new IllegalArgumentException("a federation needs a member, and no number may be negative");
@@ -45,12 +47,24 @@ public record FederationOptions(
      */
     public static FederationOptions paper(Path folder) {
         return new FederationOptions(
-                folder, 9, 3, 2, true, "fast", KubeOptions.TEST, ClusterKind.kube, false, true, 1, false);
+                folder, 9, 3, 2, true, "fast", KubeOptions.TEST, ClusterKind.kube, false, true, 1, false, false);
     }
 
     public FederationOptions withMembers(int n) {
         return new FederationOptions(
-                folder, n, leads, streams, agents, profile, kube, clusterKind, metrics, links, servers, cloudEstimates);
+                folder,
+                n,
+                leads,
+                streams,
+                agents,
+                profile,
+                kube,
+                clusterKind,
+                metrics,
+                links,
+                servers,
+                cloudEstimates,
+                requireDeclaredLabels);
     }
 
     public FederationOptions withLeads(int n) {
@@ -66,12 +80,25 @@ public record FederationOptions(
                 metrics,
                 links,
                 servers,
-                cloudEstimates);
+                cloudEstimates,
+                requireDeclaredLabels);
     }
 
     public FederationOptions withStreams(int n) {
         return new FederationOptions(
-                folder, members, leads, n, agents, profile, kube, clusterKind, metrics, links, servers, cloudEstimates);
+                folder,
+                members,
+                leads,
+                n,
+                agents,
+                profile,
+                kube,
+                clusterKind,
+                metrics,
+                links,
+                servers,
+                cloudEstimates,
+                requireDeclaredLabels);
     }
 
     public FederationOptions withProfile(String name) {
@@ -87,7 +114,8 @@ public record FederationOptions(
                 metrics,
                 links,
                 servers,
-                cloudEstimates);
+                cloudEstimates,
+                requireDeclaredLabels);
     }
 
     public FederationOptions withKube(KubeOptions options) {
@@ -103,12 +131,25 @@ public record FederationOptions(
                 metrics,
                 links,
                 servers,
-                cloudEstimates);
+                cloudEstimates,
+                requireDeclaredLabels);
     }
 
     public FederationOptions withClusterKind(ClusterKind other) {
         return new FederationOptions(
-                folder, members, leads, streams, agents, profile, kube, other, metrics, links, servers, cloudEstimates);
+                folder,
+                members,
+                leads,
+                streams,
+                agents,
+                profile,
+                kube,
+                other,
+                metrics,
+                links,
+                servers,
+                cloudEstimates,
+                requireDeclaredLabels);
     }
 
     public FederationOptions withMetrics(boolean served) {
@@ -124,7 +165,8 @@ public record FederationOptions(
                 served,
                 links,
                 servers,
-                cloudEstimates);
+                cloudEstimates,
+                requireDeclaredLabels);
     }
 
     public FederationOptions withoutLinks() {
@@ -140,16 +182,58 @@ public record FederationOptions(
                 metrics,
                 false,
                 servers,
-                cloudEstimates);
+                cloudEstimates,
+                requireDeclaredLabels);
     }
 
     public FederationOptions withServers(int n) {
         return new FederationOptions(
-                folder, members, leads, streams, agents, profile, kube, clusterKind, metrics, links, n, cloudEstimates);
+                folder,
+                members,
+                leads,
+                streams,
+                agents,
+                profile,
+                kube,
+                clusterKind,
+                metrics,
+                links,
+                n,
+                cloudEstimates,
+                requireDeclaredLabels);
     }
 
     public FederationOptions withCloudEstimates(boolean wanted) {
         return new FederationOptions(
-                folder, members, leads, streams, agents, profile, kube, clusterKind, metrics, links, servers, wanted);
+                folder,
+                members,
+                leads,
+                streams,
+                agents,
+                profile,
+                kube,
+                clusterKind,
+                metrics,
+                links,
+                servers,
+                wanted,
+                requireDeclaredLabels);
+    }
+
+    public FederationOptions withRequireDeclaredLabels(boolean wanted) {
+        return new FederationOptions(
+                folder,
+                members,
+                leads,
+                streams,
+                agents,
+                profile,
+                kube,
+                clusterKind,
+                metrics,
+                links,
+                servers,
+                cloudEstimates,
+                wanted);
     }
 }

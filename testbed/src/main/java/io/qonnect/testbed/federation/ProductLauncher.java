@@ -37,8 +37,6 @@ record ProductLauncher(Distribution distribution, Path folder, Map<String, Strin
                 etcdEndpoints,
                 "QONNECT_PROFILE",
                 options.profile(),
-                "QONNECT_CLOUD_ESTIMATES",
-                Boolean.toString(options.cloudEstimates()),
                 "QONNECT_SYSTEM_ID",
                 "qonnect",
                 // set to empty values, so that the processes do not inherit settings for another federation from this
@@ -55,6 +53,8 @@ record ProductLauncher(Distribution distribution, Path folder, Map<String, Strin
                 "",
                 "QONNECT_ETCD_PASSWORD_FILE",
                 ""));
+        settings.put("QONNECT_CLOUD_ESTIMATES", Boolean.toString(options.cloudEstimates()));
+        settings.put("QONNECT_REQUIRE_DECLARED_LABELS", Boolean.toString(options.requireDeclaredLabels()));
         settings.putAll(kafka);
         return settings;
     }

@@ -44,7 +44,10 @@ final class SimulatedProfileFactory {
                         growth),
                 original.incarnation(),
                 original.sequence(),
-                original.pools());
+                original.pools(),
+                original.untrustedLabels().stream()
+                        .filter(key -> !next.labels().containsKey(key))
+                        .toList());
     }
 
     static ClusterProfile silent(ClusterProfile profile) {
@@ -76,6 +79,7 @@ final class SimulatedProfileFactory {
                 capacity,
                 original.incarnation(),
                 original.sequence(),
-                original.pools());
+                original.pools(),
+                original.untrustedLabels());
     }
 }

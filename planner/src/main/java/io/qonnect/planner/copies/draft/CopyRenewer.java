@@ -15,7 +15,8 @@ public final class CopyRenewer {
     public static void renew(DecisionDraft draft, ComponentSpec component, CopyDraft copy) {
         String target = copy.cluster;
         long newest = draft.input.wish().generation();
-        boolean renderable = draft.input.usableSheet() != null;
+        boolean renderable =
+                draft.input.usableSheet() != null && draft.input.secrets().allows(component, target);
         Copy before = copy.before;
         if (copy.is(CopyState.Retired) && before != null && before.state() == CopyState.Serving) {
             copy.cancelRetirement("it is wanted again in " + target);

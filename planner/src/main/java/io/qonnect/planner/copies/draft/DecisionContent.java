@@ -11,6 +11,7 @@ import io.qonnect.kb.decision.Pause;
 import io.qonnect.kb.decision.PendingComponent;
 import io.qonnect.kb.decision.RetainedVolumeClaims;
 import io.qonnect.kb.decision.TrialMove;
+import io.qonnect.kb.decision.UndeclaredCopy;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -33,7 +34,8 @@ public record DecisionContent(
         List<CopyObjects> objects,
         Map<String, TrialMove> trials,
         @Nullable Pause pause,
-        List<MeasuredTraffic> traffic) {
+        List<MeasuredTraffic> traffic,
+        List<UndeclaredCopy> undeclared) {
     public static DecisionContent of(Decision decision) {
         return new DecisionContent(
                 decision.generation(),
@@ -47,7 +49,8 @@ public record DecisionContent(
                 decision.objects(),
                 decision.trials(),
                 decision.pause(),
-                decision.traffic());
+                decision.traffic(),
+                decision.undeclared());
     }
 
     /** Sets this content in a decision that is being built. */
@@ -64,7 +67,8 @@ public record DecisionContent(
                 .objects(objects)
                 .trials(trials)
                 .pause(pause)
-                .traffic(traffic);
+                .traffic(traffic)
+                .undeclared(undeclared);
     }
 
     private <T> Map<String, Map<String, T>> ofFailures(Function<Failure, T> part) {

@@ -11,6 +11,7 @@ import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.DecisionTrigger;
 import io.qonnect.kb.decision.MeasuredTraffic;
 import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.decision.UndeclaredCopy;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.planner.connectivity.CallGraph;
@@ -64,6 +65,7 @@ public final class DecisionDraft {
     private final TreeSet<String> mayStay = new TreeSet<>();
     private @Nullable CallGraph calls;
     private List<MeasuredTraffic> traffic = List.of();
+    private List<UndeclaredCopy> undeclared = List.of();
 
     public DecisionDraft(PlanningInput input) {
         this.input = input;
@@ -75,13 +77,13 @@ public final class DecisionDraft {
         trials = new TrialLog(
                 current == null || input.wish().deleted() ? Map.of() : current.trials(),
                 step -> causes.putIfAbsent(DecisionCause.ServiceLevel, step));
-        boolean exclusive = !input.wish().deleted() && input.spec().isExclusive();
-        remainingCapacity = new RemainingCapacity(
-                new ApplicationClusterAvailability(input.application(), exclusive, input.facts()), this::oldCopy);
+
+        remainingCapacity = new RemainingCapacity(ApplicationClusterAvailability.of(input), this::oldCopy);
         if (current != null) {
             current.copies().forEach(copy -> index(new CopyDraft(copy)));
             current.choices().forEach(this::setChoice);
             current.pending().forEach(this::markPending);
+            undeclared = current.undeclared();
         }
     }
 
@@ -363,6 +365,21 @@ public final class DecisionDraft {
         traffic = List.copyOf(measured);
     }
 
+    /** Returns the copies that clusters report outside their components' declarations, and that get no command. */
+    public List<UndeclaredCopy> undeclared() {
+        return undeclared;
+    }
+
+    public void setUndeclared(List<UndeclaredCopy> copies) {
+        undeclared = List.copyOf(copies);
+    }
+
+    /** Whether a component gets no cluster, because a copy outside its declaration may be the real one. */
+    public boolean awaitsOperator(String component) {
+        return copiesOf(component).stream().noneMatch(copy -> copy.state().runs())
+                && undeclared.stream().anyMatch(copy -> copy.component().equals(component));
+    }
+
     public void addCause(DecisionCause cause, String detail) {
         causes.putIfAbsent(cause, detail);
     }
@@ -500,6 +517,7 @@ public final class DecisionDraft {
                 objects.finish(finished, data.kept()),
                 trials.all(),
                 deleted ? null : input.pause(),
-                traffic);
+                traffic,
+                deleted ? List.of() : undeclared);
     }
 }

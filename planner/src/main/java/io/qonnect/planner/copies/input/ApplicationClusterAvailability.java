@@ -16,9 +16,18 @@ import org.jspecify.annotations.Nullable;
  * @param exclusive whether a component must never run in two clusters; it may then start only in a cluster with a
  *     watchdog, the process that stops its pods when the cluster's agent falls silent
  */
-public record ApplicationClusterAvailability(AppKey application, boolean exclusive, PlanningContext facts)
+public record ApplicationClusterAvailability(
+        AppKey application, boolean exclusive, PlanningContext facts, SecretClearance secrets)
         implements ClusterAvailability {
     private static final String NO_WATCHDOG = "NoWatchdog";
+
+    public static ApplicationClusterAvailability of(PlanningInput input) {
+        return new ApplicationClusterAvailability(
+                input.application(),
+                !input.wish().deleted() && input.spec().isExclusive(),
+                input.facts(),
+                input.secrets());
+    }
 
     @Override
     public @Nullable ExclusionReason closed(String cluster) {
@@ -41,7 +50,10 @@ public record ApplicationClusterAvailability(AppKey application, boolean exclusi
             return new ExclusionReason(
                     NO_WATCHDOG, cluster + " has a watchdog that lacks the version or the rights to stop integrations");
         }
-        return missingRequirement;
+        // the scores may be older than the cluster's registration
+        return missingRequirement != null
+                ? missingRequirement
+                : secrets.refusal(component, cluster).orElse(null);
     }
 
     private boolean isWatched(String cluster) {

@@ -10,13 +10,16 @@ import org.jspecify.annotations.Nullable;
 public record AwaitedChange(Kind kind, @Nullable String cluster) {
     public static final AwaitedChange ROUND_TRIP_TIMES = new AwaitedChange(Kind.RoundTripTimes, null);
     public static final AwaitedChange NETWORK_PATHS = new AwaitedChange(Kind.NetworkPaths, null);
+    public static final AwaitedChange CLUSTER_ATTRIBUTES = new AwaitedChange(Kind.ClusterAttributes, null);
 
     /** What changes. */
     public enum Kind {
         /** A cluster has more capacity, or accepts copies again. */
         Cluster,
         RoundTripTimes,
-        NetworkPaths
+        NetworkPaths,
+        /** A cluster has another tier or other labels, or has joined or left. */
+        ClusterAttributes
     }
 
     public static AwaitedChange of(String cluster) {

@@ -13,6 +13,7 @@ import io.qonnect.planner.joint.RoundTripTime;
 import io.qonnect.planner.liveness.ClusterState;
 import io.qonnect.planner.selection.ExclusionReason;
 import io.qonnect.planner.selection.LeaveReason;
+import io.qonnect.qos.filter.ClusterAttributes;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -74,6 +75,9 @@ public interface PlanningContext {
      * then, the last known report of a copy may be outdated.
      */
     boolean isCaughtUp(String cluster);
+
+    /** Returns the tier and the labels of a cluster; empty = it is not registered. */
+    Optional<ClusterAttributes> attributes(String cluster);
 
     /** Whether the cluster was removed for good. */
     boolean forgotten(String cluster);

@@ -92,6 +92,10 @@ public record PlanningInput(
         return Objects.requireNonNull(claimUsage);
     }
 
+    public SecretClearance secrets() {
+        return new SecretClearance(this);
+    }
+
     public OtherApplication other(String name) {
         return others.getOrDefault(name, OtherApplication.UNKNOWN);
     }

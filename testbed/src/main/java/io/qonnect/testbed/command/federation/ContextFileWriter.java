@@ -39,6 +39,9 @@ final class ContextFileWriter {
         if (options.cloudEstimates()) {
             content.put("cloudEstimates", true);
         }
+        if (options.requireDeclaredLabels()) {
+            content.put("requireDeclaredLabels", true);
+        }
         if (!sources.isEmpty()) {
             content.put("signals", sources);
         }

@@ -77,6 +77,7 @@ public final class FederationProcess {
                 .withStreams(Integer.parseInt(args[12]))
                 .withServers(Integer.parseInt(args[13]))
                 .withCloudEstimates(Boolean.parseBoolean(args[14]))
+                .withRequireDeclaredLabels(Boolean.parseBoolean(args[15]))
                 .withProfile(args[4])
                 .withClusterKind(ClusterKind.valueOf(args[5]))
                 .withMetrics(Boolean.parseBoolean(args[7]));

@@ -53,6 +53,9 @@ public record RunningFederationOptions(FederationContext context) {
         options.put(
                 "--cloud-estimates",
                 Boolean.toString(context.content().path("cloudEstimates").asBoolean()));
+        options.put(
+                "--require-declared-labels",
+                Boolean.toString(context.content().path("requireDeclaredLabels").asBoolean()));
         options.put("--hub", Boolean.toString(context.content().has("hub")));
         options.put("--no-gateway", Boolean.toString(parts("gateway") == 0));
         options.put("--watchdog", Boolean.toString(parts("watchdog") > 0));

@@ -78,6 +78,11 @@ public final class UpCommand extends TestbedCommand.Up {
     boolean cloudEstimates;
 
     @Option(
+            names = "--require-declared-labels",
+            description = "Let only declared labels satisfy the selector of a component with Secrets.")
+    boolean requireDeclaredLabels;
+
+    @Option(
             names = "--signals",
             paramLabel = "FILE",
             description = "Also poll the sources of readings that this YAML file lists.")
@@ -243,7 +248,8 @@ public final class UpCommand extends TestbedCommand.Up {
                 Boolean.toString(hub),
                 Integer.toString(options.streams()),
                 Integer.toString(options.servers()),
-                Boolean.toString(cloudEstimates)));
+                Boolean.toString(cloudEstimates),
+                Boolean.toString(requireDeclaredLabels)));
         return new ProcessBuilder(command)
                 .redirectOutput(log.toFile())
                 .redirectErrorStream(true)

@@ -122,7 +122,8 @@ final class ClusterChoiceRecorder {
                         .map(cluster -> remainingCapacity.missingRequirement(cluster, component))
                         .filter(Objects::nonNull)
                         .limit(MAX_NAMED_LACKS)
-                        .map(missingRequirement -> " " + missingRequirement.text() + ".")
+                        .map(missingRequirement ->
+                                " " + missingRequirement.text().replaceFirst("\\.$", "") + ".")
                         .collect(Collectors.joining());
     }
 

@@ -18,6 +18,7 @@ import io.qonnect.planner.copies.facts.EntryReachabilityCheck;
 import io.qonnect.planner.copies.facts.Fences;
 import io.qonnect.planner.copies.facts.MoveHold;
 import io.qonnect.planner.copies.facts.SharedClaims;
+import io.qonnect.planner.copies.facts.WithheldSecrets;
 import io.qonnect.planner.copies.input.MoveReason;
 import io.qonnect.planner.copies.input.PlanningInput;
 import io.qonnect.planner.selection.ClusterSelector;
@@ -26,6 +27,7 @@ import io.qonnect.planner.selection.FailedPlacementAttempts;
 import io.qonnect.planner.selection.LeaveReason;
 import io.qonnect.planner.selection.RemainingCapacity;
 import io.qonnect.planner.selection.SelectionResult;
+import io.qonnect.qos.filter.RejectionCode;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -274,7 +276,7 @@ final class ComponentClusterChooser {
     }
 
     /**
-     * Returns the breakage, the shared claim, the missed service level or the drain for which a copy must leave its
+     * Returns the breakage, the shared claim, the missed service level, the drain or the undeclared label for which a copy must leave its
      * cluster. A drain does not count while the limit on simultaneous moves delays it.
      */
     private Optional<LeaveReason> reasonToLeave(CopyDraft present) {
@@ -286,7 +288,10 @@ final class ComponentClusterChooser {
                         .map(partner -> new LeaveReason(LeaveReason.Kind.SharedClaim, partner.describe(name))))
                 .or(() -> Optional.ofNullable(draft.trials.request(name))
                         .map(request -> new LeaveReason(LeaveReason.Kind.ServiceLevel, request.reason())))
-                .or(() -> input.facts().leaving(present.cluster).filter(drain -> !awaitMovePermit.contains(name)));
+                .or(() -> input.facts().leaving(present.cluster).filter(drain -> !awaitMovePermit.contains(name)))
+                .or(() -> WithheldSecrets.from(draft, name, present.cluster)
+                        .filter(refusal -> refusal.code().equals(RejectionCode.LABEL_NOT_DECLARED.text()))
+                        .map(refusal -> new LeaveReason(LeaveReason.Kind.Excluded, refusal.text())));
     }
 
     /** Whether the component must stay in its cluster, for its data, a shared claim or a {@link MoveHold}. */

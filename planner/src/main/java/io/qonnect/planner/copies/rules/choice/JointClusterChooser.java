@@ -136,8 +136,7 @@ final class JointClusterChooser {
             }
         }
         spec.addresses().forEach(address -> members.add(JointPlacementComponent.at(address)));
-        ApplicationClusterAvailability clusters =
-                new ApplicationClusterAvailability(input.application(), spec.isExclusive(), input.facts());
+        ApplicationClusterAvailability clusters = ApplicationClusterAvailability.of(input);
         return new JointClusterSelector(members, table, unreachable, traffic, clusters, spec.minImprovementPercent())
                 .choose(destination -> draft.triggers.hasMovePermit(MoveReason.Offer, destination));
     }

@@ -1,24 +1,33 @@
 package io.qonnect.planner.copies.rules.choice;
 
 import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.decision.UndeclaredCopy;
 import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.planner.copies.draft.CopyDraft;
+import io.qonnect.planner.copies.draft.DecisionCause;
 import io.qonnect.planner.copies.draft.DecisionDraft;
+import io.qonnect.planner.copies.facts.UndeclaredCopies;
+import io.qonnect.planner.copies.input.AwaitedChange;
 import io.qonnect.planner.copies.input.ObservedCopy;
 import io.qonnect.planner.copies.input.PlanningContext;
 import io.qonnect.planner.copies.input.PlanningInput;
 import io.qonnect.planner.copies.input.StrayCopy;
+import io.qonnect.planner.selection.ClusterSelector;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 
-/**
- * Keeps components in the clusters where they already run if their application has no decision, as after a restore into
- * an empty Kafka. The next decision checks these placements like any other. If a component that must never run twice is
- * found in several clusters, none of its copies is adopted.
- */
+/** Keeps components in the clusters where they already run if their application has no decision, as after a restore into an empty Kafka. The next decision checks these placements like any other. If a component that must never run twice is found in several clusters, none of its copies is adopted.
+ *
+ * <p>Adopting a copy sends it a command, so a copy in a cluster that must not get the component's Secrets is only recorded, as an {@link UndeclaredCopy}. Such a copy may be a false report, or may have the data. Unless another copy is adopted, the component waits until an operator allows or excludes the cluster. The record outlasts a silence of the cluster and a change of lead. */
 public final class RunningCopyAdoptionRule {
     /** Ranks the copies of one component: Available ones are best, and among them the one decided last. */
     private static final Comparator<ObservedCopy> FITNESS = Comparator.comparing(
@@ -28,23 +37,100 @@ public final class RunningCopyAdoptionRule {
     private RunningCopyAdoptionRule() {}
 
     public static void apply(DecisionDraft draft) {
-        if (draft.input.current() == null && draft.input.usableSheet() != null) {
-            draft.input.spec().components().forEach(component -> adopt(draft, component));
+        if (draft.input.usableSheet() == null) {
+            return;
+        }
+        List<UndeclaredCopy> undeclared = new ArrayList<>();
+        for (ComponentSpec component : draft.input.spec().components()) {
+            if (draft.input.current() == null || draft.awaitsOperator(component.name())) {
+                undeclared.addAll(adoptOrWait(draft, component));
+            } else {
+                undeclared.addAll(
+                        UndeclaredCopies.among(draft, component, UndeclaredCopies.recordedClusters(draft, component)));
+            }
+        }
+        undeclared.sort(Comparator.comparing(UndeclaredCopy::component).thenComparing(UndeclaredCopy::cluster));
+        if (!undeclared.equals(draft.undeclared())) {
+            draft.addCause(
+                    DecisionCause.CopyReported,
+                    "the copies that clusters report outside their declarations have changed");
+            draft.setUndeclared(undeclared);
+        }
+        if (!undeclared.isEmpty()) {
+            draft.triggers.await(AwaitedChange.CLUSTER_ATTRIBUTES);
+            draft.triggers.awaitClusters(
+                    undeclared.stream().map(UndeclaredCopy::cluster).toList());
         }
     }
 
-    private static void adopt(DecisionDraft draft, ComponentSpec component) {
+    /** Adopts a copy of a component that no decision has placed, or lets it wait. Returns the copies that stay undeclared. */
+    private static List<UndeclaredCopy> adoptOrWait(DecisionDraft draft, ComponentSpec component) {
         String name = component.name();
+        Set<String> recorded = UndeclaredCopies.recordedClusters(draft, component);
         Map<String, ObservedCopy> running = running(draft.input, name);
-        if (running.isEmpty() || (draft.input.spec().isExclusive() && running.size() > 1)) {
-            return;
+        Set<String> reporting = new TreeSet<>(running.keySet());
+        reporting.addAll(recorded);
+        List<UndeclaredCopy> undeclared = UndeclaredCopies.among(draft, component, reporting);
+        running.keySet()
+                .removeIf(cluster -> !draft.input.secrets().allows(component, cluster)
+                        || (recorded.contains(cluster) && isScoredAsOutside(draft, name, cluster)));
+        if (draft.awaitsOperator(name)) {
+            draft.clearPending(name);
+            draft.data.forgetHomes((pinned, cluster) -> pinned.equals(name));
         }
-        String cluster = Collections.max(running.entrySet(), Map.Entry.comparingByValue(FITNESS))
-                .getKey();
+        boolean ambiguous = draft.input.spec().isExclusive() && running.size() + undeclared.size() > 1;
+        // an operator has accepted a copy, and its report or its new scores have yet to arrive
+        Optional<String> accepted = recorded.stream()
+                .filter(cluster -> draft.input.secrets().allows(component, cluster))
+                .findFirst();
+        if (!running.isEmpty() && !ambiguous) {
+            adopt(
+                    draft,
+                    component,
+                    Collections.max(running.entrySet(), Map.Entry.comparingByValue(FITNESS))
+                            .getKey());
+        } else if (!undeclared.isEmpty()) {
+            waitFor(
+                    draft,
+                    undeclared.get(0),
+                    undeclared.get(0).describe() + " " + undeclared.get(0).remedy());
+        } else if (running.isEmpty() && accepted.isPresent()) {
+            UndeclaredCopy awaited = new UndeclaredCopy(
+                    name,
+                    accepted.get(),
+                    "It is allowed now, and is adopted once " + accepted.get() + " reports and is scored.");
+            waitFor(draft, awaited, awaited.describe());
+            return List.of(awaited);
+        }
+        return undeclared;
+    }
+
+    private static boolean isScoredAsOutside(DecisionDraft draft, String component, String cluster) {
+        return Stream.ofNullable(draft.input.usableSheet())
+                .flatMap(sheet -> sheet.component(component).stream())
+                .anyMatch(scores -> ClusterSelector.isOutsideDeclaration(scores, cluster));
+    }
+
+    private static void adopt(DecisionDraft draft, ComponentSpec component, String cluster) {
+        String name = component.name();
         draft.chooseCluster(name, cluster, 0, List.of(name + " -> " + cluster + ": it runs there already."));
         draft.put(
                 new CopyDraft(component, cluster, draft.input.wish().generation(), "found running; not yet confirmed"));
+        // pins a copy with claims before it is confirmed, or scores that rule its cluster out would replace it by an
+        // empty one
+        draft.data.setHome(name, cluster);
         draft.settle(name);
+    }
+
+    /**
+     * Keeps a component from starting anywhere. The cluster is also recorded as the home of its data, so that a lead of an
+     * earlier release, which does not know undeclared copies, lets a component with claims wait too.
+     */
+    private static void waitFor(DecisionDraft draft, UndeclaredCopy copy, String message) {
+        draft.settle(copy.component());
+        draft.removeChoice(copy.component());
+        draft.data.setHome(copy.component(), copy.cluster());
+        draft.markPending(copy.component(), PendingComponent.SECRETS_WITHHELD, message);
     }
 
     /**

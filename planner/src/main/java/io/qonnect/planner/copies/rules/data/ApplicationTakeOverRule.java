@@ -103,6 +103,7 @@ public final class ApplicationTakeOverRule {
                 .filter(source -> draft.input.facts().state(source.cluster()).reachable()
                         && draft.copy(name, source.cluster()) == null
                         && !draft.failures.hasFailed(name, source.cluster()))
+                .filter(source -> draft.input.secrets().allows(component, source.cluster()))
                 .max(Comparator.comparing(Source::relevance));
         if (usable.isPresent()) {
             start(usable.get());

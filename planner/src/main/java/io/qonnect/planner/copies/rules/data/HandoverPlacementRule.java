@@ -59,6 +59,7 @@ public final class HandoverPlacementRule {
                 .filter(donor ->
                         !draft.failures.hasFailed(name, donor.cluster()) && draft.copy(name, donor.cluster()) == null)
                 .filter(donor -> !inherited(donor, component).isEmpty())
+                .filter(donor -> draft.input.secrets().allows(component, donor.cluster()))
                 .flatMap(donor -> Stream.ofNullable(draft.copy(donor.component(), donor.cluster())))
                 .filter(copy -> copy.state().runs() && draft.isReachable(copy))
                 .max(Comparator.comparing((CopyDraft copy) -> copy.is(CopyState.Serving))

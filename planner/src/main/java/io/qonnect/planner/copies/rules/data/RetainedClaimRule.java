@@ -4,11 +4,10 @@ import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.ObjectIds;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.report.ExpiringClaim;
-import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.kb.score.ScoreSheet;
 import io.qonnect.planner.copies.draft.DecisionDraft;
 import io.qonnect.planner.copies.facts.ComponentData;
-import io.qonnect.qos.filter.RejectionCode;
+import io.qonnect.planner.selection.ClusterSelector;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -21,8 +20,6 @@ import java.util.stream.Stream;
  * starts there, empty.
  */
 public final class RetainedClaimRule {
-    private static final Set<String> UNWANTED =
-            Set.of(RejectionCode.TIER_MISMATCH.text(), RejectionCode.NOT_IN_AFFINITY.text());
 
     private RetainedClaimRule() {}
 
@@ -38,7 +35,7 @@ public final class RetainedClaimRule {
                         .filter(cluster -> !draft.input.facts().forgotten(cluster)
                                 && ComponentData.wantsDataIn(component, cluster))
                         .filter(cluster -> sheet.component(component.name())
-                                .filter(scores -> isWanted(scores, cluster))
+                                .filter(scores -> !ClusterSelector.isOutsideDeclaration(scores, cluster))
                                 .isPresent())
                         .findFirst()
                         .ifPresent(cluster -> draft.data.setHome(component.name(), cluster));
@@ -96,10 +93,5 @@ public final class RetainedClaimRule {
                 && draft.objects.wantedBy(component.name()).stream()
                         .anyMatch(id -> ObjectIds.isCustom(id) && !ObjectIds.isShareable(id))
                 && draft.input.spec().components().stream().noneMatch(other -> uses(draft, other, claim.name()));
-    }
-
-    private static boolean isWanted(ComponentScores scores, String cluster) {
-        return scores.rejections().stream()
-                .noneMatch(no -> no.cluster().equals(cluster) && UNWANTED.contains(no.code()));
     }
 }

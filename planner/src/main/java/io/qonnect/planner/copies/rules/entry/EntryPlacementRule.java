@@ -33,7 +33,7 @@ public final class EntryPlacementRule {
         }
         for (ComponentSpec component : draft.input.spec().components()) {
             EntrySpec entry = component.entry();
-            if (entry != null && Entries.hasOwnPlacement(draft, component)) {
+            if (entry != null && Entries.hasOwnPlacement(draft, component) && !draft.awaitsOperator(component.name())) {
                 draft.clearPending(component.name());
                 String parentComponent = entry.of();
                 if (entry.policy() == EntrySpec.Policy.Follows && parentComponent != null) {

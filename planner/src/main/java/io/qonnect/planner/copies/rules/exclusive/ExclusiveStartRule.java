@@ -72,6 +72,7 @@ public final class ExclusiveStartRule {
         if (copy != null && copy.state().runs()) {
             CopyRenewer.renew(draft, component, copy);
         } else if (copy == null
+                && draft.input.secrets().allows(component, target)
                 && !ComponentData.waitsForData(draft, component.name())
                 && draft.copiesOf(component.name()).stream().noneMatch(c -> Fences.mayRun(draft, c))) {
             long newest = draft.input.wish().generation();

@@ -70,7 +70,7 @@ public final class CopyStartRule {
             return;
         }
         if (copy == null) {
-            if (renderable) {
+            if (renderable && draft.input.secrets().allows(component, target)) {
                 int replicas = InitialReplicaCalculator.replicas(draft, component);
                 draft.put(new CopyDraft(component, replicas, target, newest, "chosen; not yet Available"));
             }

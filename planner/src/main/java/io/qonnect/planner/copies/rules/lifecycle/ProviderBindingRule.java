@@ -60,7 +60,9 @@ public final class ProviderBindingRule {
             }
             // capacity for the newest wish is reserved only in the chosen cluster; a copy elsewhere must
             // reserve it now
-            if (!mayRunNewest(consumer) || !(draft.isTarget(consumer) || draft.canGrow(consumer, component))) {
+            if (!mayRunNewest(consumer)
+                    || !draft.input.secrets().allows(component, consumer.cluster)
+                    || !(draft.isTarget(consumer) || draft.canGrow(consumer, component))) {
                 explainBroken(consumer);
                 return;
             }

@@ -44,7 +44,10 @@ public final class StrayCopyRule {
     private void stopIfDue(StrayCopy stray) {
         String component = stray.component();
         ObservedCopy observed = seen(stray);
-        if (observed == null || draft.copy(component, stray.cluster()) != null || !runs(stray, observed)) {
+        if (observed == null
+                || draft.copy(component, stray.cluster()) != null
+                || !runs(stray, observed)
+                || awaitsOperator(stray)) {
             return;
         }
         boolean desired =
@@ -85,5 +88,14 @@ public final class StrayCopyRule {
     private boolean isPastDeadline(ObservedCopy observed) {
         return draft.triggers.hasPassed(
                 observed.history().since() + input.limits().progressDeadline());
+    }
+
+    /** Whether an operator has yet to say if this copy, or another one of its component, is the real one. */
+    private boolean awaitsOperator(StrayCopy stray) {
+        return !input.wish().deleted()
+                && (draft.awaitsOperator(stray.component())
+                        || draft.undeclared().stream()
+                                .anyMatch(copy -> copy.component().equals(stray.component())
+                                        && copy.cluster().equals(stray.cluster())));
     }
 }

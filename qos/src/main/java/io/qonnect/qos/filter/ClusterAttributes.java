@@ -1,0 +1,89 @@
+package io.qonnect.qos.filter;
+
+import io.qonnect.kb.application.ClusterAffinity;
+import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.cluster.ClusterProfile;
+import io.qonnect.kb.cluster.ClusterRegistration;
+import io.qonnect.kb.cluster.Tier;
+import io.qonnect.qos.filter.Feasibility.Infeasible;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * The attributes of a cluster that a component's tiers and cluster affinity are matched against. Score and the lead
+ * both match with this record, so they agree on which clusters a component's declaration allows.
+ *
+ * @param untrustedLabels see {@link ClusterProfile#untrustedLabels()}
+ */
+public record ClusterAttributes(String name, Tier tier, Map<String, String> labels, List<String> untrustedLabels) {
+    public static ClusterAttributes of(ClusterProfile profile) {
+        return new ClusterAttributes(profile.cluster(), profile.tier(), profile.labels(), profile.untrustedLabels());
+    }
+
+    /** Returns these attributes with the tier and the labels of a registration, which may be newer than the profile. */
+    public ClusterAttributes with(ClusterRegistration registration) {
+        Map<String, String> all = new TreeMap<>(labels);
+        all.putAll(registration.labels());
+        return new ClusterAttributes(
+                name,
+                registration.tier(),
+                all,
+                untrustedLabels.stream()
+                        .filter(key -> !registration.labels().containsKey(key))
+                        .toList());
+    }
+
+    /** Returns why the cluster must not get Secrets by a component's declaration; empty = it may. */
+    public Optional<Infeasible> mismatchForSecrets(ComponentSpec component) {
+        return tierMismatch(component).or(() -> affinityMismatch(component)).or(() -> untrustedMatch(component));
+    }
+
+    Optional<Infeasible> tierMismatch(ComponentSpec component) {
+        return TierFilter.rank(component, tier) >= 0
+                ? Optional.empty()
+                : Optional.of(new Infeasible(
+                        RejectionCode.TIER_MISMATCH,
+                        name + " is in tier " + tier + "; " + component.name() + " may be in " + component.tiers()
+                                + "."));
+    }
+
+    Optional<Infeasible> affinityMismatch(ComponentSpec component) {
+        ClusterAffinity affinity = component.affinity();
+        if (affinity.exclude().contains(name)) {
+            return outsideAffinity(component, "is excluded by name");
+        }
+        if (!affinity.allows(name)) {
+            return outsideAffinity(component, "is not one of the named clusters");
+        }
+        for (Map.Entry<String, String> label : affinity.matchLabels().entrySet()) {
+            String found = labels.get(label.getKey());
+            if (found == null) {
+                return outsideAffinity(component, "has no label " + label.getKey() + ", wanted is " + label.getValue());
+            }
+            if (!label.getValue().equals(found)) {
+                return outsideAffinity(
+                        component, "has label " + label.getKey() + "=" + found + ", wanted is " + label.getValue());
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Optional<Infeasible> outsideAffinity(ComponentSpec component, String why) {
+        return Optional.of(new Infeasible(
+                RejectionCode.NOT_IN_AFFINITY, name + " " + why + " (clusterAffinity of " + component.name() + ")."));
+    }
+
+    /** Returns the first label of a component's selector that only the cluster's own reports satisfy, as a refusal. */
+    public Optional<Infeasible> untrustedMatch(ComponentSpec component) {
+        return component.affinity().matchLabels().entrySet().stream()
+                .filter(label -> untrustedLabels.contains(label.getKey())
+                        && label.getValue().equals(labels.get(label.getKey())))
+                .findFirst()
+                .map(label -> new Infeasible(
+                        RejectionCode.LABEL_NOT_DECLARED,
+                        name + " only reports the label " + label.getKey() + "=" + label.getValue()
+                                + "; the Secrets of " + component.name() + " need a declared label."));
+    }
+}
