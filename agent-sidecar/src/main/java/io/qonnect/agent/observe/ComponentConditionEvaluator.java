@@ -120,7 +120,7 @@ public final class ComponentConditionEvaluator {
      * appended.
      */
     private @Nullable HealthIssue healthIssue(ObjectView seen) {
-        HealthIssue own = seen.issue();
+        HealthIssue own = QuotaRefusal.explained(seen.ref(), seen.issue());
         List<EventMessage> events = seen.isClaimWithoutPod() ? observed.eventsFor(seen.ref()) : List.of();
         return own == null || events.isEmpty() ? own : own.and(events.get(0).message());
     }

@@ -83,11 +83,32 @@ public final class NamespaceQuotaWriter {
             if (policy != null && failure.isRetriable() && mayWait(now)) {
                 return Result.WAITING;
             }
+            dropOutdatedQuota();
             String problem = failure.lacksPermission()
                     ? "the agent lacks the ClusterRole " + QuotaPolicy.ROLE
                             + ", which its chart and `qonnect rbac` provide"
                     : "the agent cannot write the quota: " + failure.getMessage();
             return new Result(new QuotaEnforcement(problem, 0), false, !failure.isRetriable());
+        }
+    }
+
+    /** Deletes a quota that cannot be updated, as it would refuse what is placed here from now on. */
+    private void dropOutdatedQuota() {
+        try {
+            deleteOwn(QuotaObjects.QUOTA);
+        } catch (ApiFailure failure) {
+            LOG.debug(
+                    "a quota that is not updated cannot be deleted namespace={} why={}",
+                    namespace,
+                    failure.getMessage());
+        }
+    }
+
+    private void deleteOwn(String kind) throws ApiFailure {
+        ObjectRef ref = QuotaObjects.ref(kind, namespace);
+        Optional<JsonNode> live = api.get(ref).filter(object -> QuotaObjects.isOf(object, systemId));
+        if (live.isPresent()) {
+            api.delete(ref, live.get());
         }
     }
 
@@ -190,13 +211,8 @@ public final class NamespaceQuotaWriter {
 
     private Result remove(NamespaceSnapshot snapshot, Instant now) throws ApiFailure {
         // the quota goes first, because it refuses containers that get no default requests
-        for (String kind : List.of(QuotaObjects.QUOTA, QuotaObjects.LIMIT_RANGE)) {
-            ObjectRef ref = QuotaObjects.ref(kind, namespace);
-            Optional<JsonNode> live = api.get(ref).filter(object -> QuotaObjects.isOf(object, systemId));
-            if (live.isPresent()) {
-                api.delete(ref, live.get());
-            }
-        }
+        deleteOwn(QuotaObjects.QUOTA);
+        deleteOwn(QuotaObjects.LIMIT_RANGE);
         calculator = new QuotaCalculator();
         slippedPods.onSettled();
         waitingSince = null;

@@ -58,6 +58,15 @@ class QuotaRefusalTest {
     }
 
     @Test
+    void customResourceIsExplainedIfItsOperatorQuotesTheRefusal() {
+        cluster.object(
+                "example.org/v1",
+                "Database",
+                "conditions: [{type: Ready, status: 'False', reason: Waiting, message: \"" + REFUSAL + "\"}]");
+        assertRefused("Database");
+    }
+
+    @Test
     void quotaOfAnOperatorKeepsItsReason() {
         cluster.workload(
                 "apps/v1",

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.observe.NodeView;
+import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.command.QuotaPolicy;
@@ -326,6 +327,61 @@ class TenantQuotaTest {
         cluster.loop.quotas().onPolicy("shop", null);
         cluster.settle();
         assertThat(cluster.api.writes).contains("patch Deployment shop/worker");
+    }
+
+    @Test
+    void terminatingPodsDoNotKeepTheirReplacementsOut() {
+        enforce(25);
+        ObjectNode web = deployment("web", 1, "100m");
+        cluster.send(Manifests.run(1, web));
+        startPods("web", 2, "100m");
+        Stream.of(0, 1).forEach(number -> cluster.api.holdDeleted(ObjectRef.of(pod("web", number, "100m"))));
+        cluster.edit(web, "status: {" + REFUSED + "}");
+        assertThat(hard("pods")).isEqualTo("4");
+    }
+
+    @Test
+    void runsOfACronJobAndPodsOfAnIntegrationCountAsPlaced() {
+        ObjectNode nightly = Manifests.object(
+                "batch/v1",
+                "CronJob",
+                "nightly",
+                "spec: {schedule: '0 3 * * *', concurrencyPolicy: Forbid, jobTemplate: {spec: {template: {spec: {"
+                        + requesting("100m") + "}}}}}");
+        cluster.send(
+                Manifests.run(1, nightly, Manifests.object("camel.apache.org/v1", "Integration", "route", "spec: {}")));
+        cluster.make(Manifests.pod("nightly-29000000-a", "nightly-29000000", "", requesting("100m"), ""));
+        cluster.make(Manifests.object(
+                "v1",
+                "Pod",
+                "route-1-a",
+                "metadata: {labels: {camel.apache.org/integration: route}}, spec: {" + requesting("100m") + "}"));
+        enforce(25);
+        assertThat(hard("pods")).isEqualTo("4");
+        assertThat(reported().keptPods()).isZero();
+    }
+
+    @Test
+    void renamedWorkloadStartsBesideTheOldOne() {
+        enforce(25);
+        cluster.send(Manifests.run(1, deployment("web", 4, "100m")));
+        startPods("web", 4, "100m");
+        cluster.send(Manifests.run(2, deployment("front", 4, "100m")));
+        assertThat(hard("pods")).isEqualTo("9");
+    }
+
+    @Test
+    void dropsAQuotaThatCannotBeRaised() {
+        enforce(25);
+        cluster.send(Manifests.run(1, deployment("web", 1, "100m")));
+        cluster.api.refuseObject(
+                ObjectRef.of(QUOTA), new ApiFailure(500, "InternalError", "a webhook does not answer"));
+        ObjectNode worker = deployment("worker", 1, "100m");
+        cluster.send(Manifests.run(WORKER, 2, 2, worker));
+        cluster.pass(Duration.ofSeconds(4));
+        assertThat(cluster.has(worker)).isTrue();
+        assertThat(cluster.has(QUOTA)).isFalse();
+        assertThat(reported().problem()).contains("a webhook does not answer");
     }
 
     @Test

@@ -114,6 +114,11 @@ public final class InMemoryMemberApi implements MemberClusterApi {
         refuseAfter(0, answer);
     }
 
+    /** Refuses to apply one object from now on. */
+    public void refuseObject(ObjectRef ref, ApiFailure answer) {
+        refusing.put(ref, answer);
+    }
+
     /** Allows this number of further writes, then refuses every write with this response. */
     public void refuseAfter(int writes, @Nullable ApiFailure answer) {
         refusal = answer;
