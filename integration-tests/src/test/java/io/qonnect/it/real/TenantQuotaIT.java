@@ -105,8 +105,7 @@ class TenantQuotaIT {
             assertThat(second.list(ApiResource.PODS, SHOP, null))
                     .as("nothing has moved")
                     .isEmpty();
-            System.out.println(
-                    "[quota] pods after the roll-out: " + pods(first, null).size());
+            real.await("pods that slipped in are gone", () -> pods(first, null).size() <= 4);
             assertThat(first.get(QUOTAS, SHOP, "admins")
                             .orElseThrow()
                             .at("/spec/hard")
