@@ -52,7 +52,7 @@ class TenantChartTest {
     }
 
     private static List<String> refusals(Application application) {
-        return TenantObjectCheck.violations(ShopTenant.DEFAULT_LIMITS, application.spec()).stream()
+        return TenantCheck.violations(ShopTenant.DEFAULT_LIMITS, application.spec()).stream()
                 .map(violation ->
                         violation.problem().path() + " " + violation.problem().found())
                 .toList();

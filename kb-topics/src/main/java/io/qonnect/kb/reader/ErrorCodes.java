@@ -285,8 +285,8 @@ public final class ErrorCodes {
     public static final String TENANT_HOST = "TENANT_HOST";
 
     @Doc(
-            meaning = "An object could divert the traffic of another tenant, or is of a kind that the tenant lacks.",
-            remedy = "Remove the named object or field, or ask an operator for the kind.")
+            meaning = "An object uses something beyond its namespace that no list of the tenant allows.",
+            remedy = "Remove the named object or field, or ask an operator to extend the list.")
     public static final String TENANT_OBJECT = "TENANT_OBJECT";
 
     // Codes for errors in record keys and reports
