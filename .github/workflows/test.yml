@@ -35,4 +35,5 @@ jobs:
         with: {distribution: temurin, java-version: '17', cache: maven}
       - run: ./qonnect simulate --seeds random:5000
       - run: ./qonnect simulate --scenario load --seeds random:1000
+      - run: ./qonnect simulate --scenario reports --seeds random:1000
       - run: ./qonnect simulate --mutants

@@ -357,3 +357,61 @@
     - source: io/qonnect/qos/pool/PoolMix.java
       find: 'elastic ? 1 : Math.max(1, pool.nodes())'
       put: 'Math.max(1, pool.nodes())'
+
+# Which clusters get a Secret
+
+- name: report-clears-a-cluster
+  breaks: 'a cluster outside a declaration gets the Secrets of a copy that it reports'
+  scenario: reports
+  patches:
+    - source: io/qonnect/planner/copies/input/SecretClearance.java
+      find: 'ComponentSecrets.hasAny(component) && !isEntrusted(component, cluster)'
+      put: 'ComponentSecrets.hasAny(component) && input.current() != null && !isEntrusted(component, cluster)'
+
+- name: any-copy-is-trusted
+  breaks: 'a copy that was adopted without Secrets gets those of a later version'
+  scenario: reports
+  patches:
+    - source: io/qonnect/planner/copies/input/SecretClearance.java
+      find: 'objects.all().isEmpty() || hasSecrets(objects, component)'
+      put: 'true'
+
+- name: hand-over-clears-a-cluster
+  breaks: 'a renamed component takes its Secrets to a cluster that only claimed its data'
+  scenario: reports
+  patches:
+    - source: io/qonnect/planner/copies/rules/data/HandoverPlacementRule.java
+      find: 'draft.input.secrets().allows(component, donor.cluster())'
+      put: 'true'
+
+- name: entry-allows-every-cluster
+  breaks: 'a cluster that reports an entry gets its TLS Secret'
+  scenario: reports
+  patches:
+    - source: io/qonnect/planner/copies/input/SecretClearance.java
+      find: '.filter(pods -> !isEntrusted(pods, cluster))'
+      put: '.filter(pods -> false)'
+
+- name: excluded-cluster-stays-trusted
+  breaks: 'a cluster that a user has excluded keeps getting Secrets by reporting a Job'
+  scenario: reports
+  patches:
+    - source: io/qonnect/planner/copies/input/SecretClearance.java
+      find: 'if (!component.affinity().asWritten().allows(cluster)) {'
+      put: 'if (false) {'
+
+- name: reported-label-is-trusted
+  breaks: 'a reported label satisfies a selector although declared labels are required'
+  scenario: reports
+  patches:
+    - source: io/qonnect/streams/assess/ClusterProfileAssembler.java
+      find: 'registration == null || !registration.labels().containsKey(key)'
+      put: 'registration == null'
+
+- name: undeclared-copy-is-replaced
+  breaks: 'a restored database outside its declaration is replaced by an empty one'
+  scenario: reports
+  patches:
+    - source: io/qonnect/planner/copies/rules/choice/RunningCopyAdoptionRule.java
+      find: '} else if (!undeclared.isEmpty()) {'
+      put: '} else if (false) {'

@@ -16,6 +16,7 @@ import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.DecisionBuilder;
 import io.qonnect.kb.decision.Pause;
 import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.decision.UndeclaredCopy;
 import io.qonnect.kb.event.EventReasons;
 import io.qonnect.kb.fixture.Bookinfo;
 import io.qonnect.kb.name.AppKey;
@@ -219,5 +220,19 @@ class ApplicationStatusChecksTest {
 
     private void report(ComponentReport body) {
         fixture.put(Topics.reports("fog-cost"), Report.COMPONENT_KEY + body.component(), Report.of("i", 2, body));
+    }
+
+    @Test
+    void namesAnUndeclaredCopyBesideTheOneThatServes() {
+        wish(spec("", component("details", "", deployment("details"))));
+        decide(decision("details", "fog-cost")
+                .undeclared(List.of(
+                        new UndeclaredCopy("details", "fog-energy", "fog-energy is not one of the named clusters."))));
+
+        assertThat(fixture.complaints())
+                .singleElement()
+                .asString()
+                .contains("fog-energy reports a copy of details")
+                .endsWith("[SecretsWithheld]");
     }
 }

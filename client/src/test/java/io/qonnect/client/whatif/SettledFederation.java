@@ -52,6 +52,7 @@ final class SettledFederation {
     private final Map<String, Resources> sizes = new TreeMap<>();
     private final Map<AppKey, Wish> wishes = new TreeMap<>();
     private final Map<ComponentKey, BatchJobStatus> work = new TreeMap<>();
+    private final Map<String, Map<String, String>> reportedLabels = new TreeMap<>();
     private Map<AppKey, Decision> decisions = Map.of();
 
     /** Adds a cluster of the tier fog, with declared values such as {@code price=1 EUR/h}. */
@@ -59,6 +60,12 @@ final class SettledFederation {
         registrations.put(name, ClusterRegistration.open(name, Tier.fog, null, null, Map.of(), Map.of()));
         sizes.put(name, new Resources(cores * 1000L, (long) cores << 32, 1L << 40, 1000));
         return set(name, values);
+    }
+
+    /** Gives a cluster a label that only its nodes report, in a federation that requires declared labels. */
+    SettledFederation reporting(String cluster, String key, String value) {
+        reportedLabels.put(cluster, Map.of(key, value));
+        return this;
     }
 
     /** Declares values, without letting the lead decide. */
@@ -175,23 +182,27 @@ final class SettledFederation {
         Capacity capacity = ClusterCapacityCalculator.of(
                 List.of(node),
                 NodeAutoscalingLimitsReader.maxCapacity(registration).orElse(null));
+        Map<String, String> reported = reportedLabels.getOrDefault(name, Map.of());
+        Map<String, String> labels = new TreeMap<>(reported);
+        labels.putAll(registration.labels());
         return new ClusterRecords(
                 name,
                 registration,
                 new ClusterProfile(
-                        name,
-                        true,
-                        registration.tier(),
-                        null,
-                        null,
-                        registration.labels(),
-                        registration.closed(),
-                        true,
-                        null,
-                        facts,
-                        capacity,
-                        "a",
-                        0),
+                                name,
+                                true,
+                                registration.tier(),
+                                null,
+                                null,
+                                labels,
+                                registration.closed(),
+                                true,
+                                null,
+                                facts,
+                                capacity,
+                                "a",
+                                0)
+                        .withUntrustedLabels(List.copyOf(reported.keySet())),
                 reports.stream()
                         .map(report -> new ClusterRecords.TimestampedReport(report, NOW))
                         .toList(),

@@ -98,4 +98,14 @@ class StreamsSettingsTest {
         assertThat(with.apply("aws").problems())
                 .containsExactly("QONNECT_CLOUD_ESTIMATES is \"aws\"; it must be true or false.");
     }
+
+    @Test
+    void requiresDeclaredLabelsOnlyWhenAsked() {
+        StreamsSettings on = StreamsSettings.of(
+                        Map.of("QONNECT_BOOTSTRAP_SERVERS", "kafka:9092", "QONNECT_REQUIRE_DECLARED_LABELS", "true"))
+                .settings();
+
+        assertThat(settings("fast").assess().requireDeclaredLabels()).isFalse();
+        assertThat(Objects.requireNonNull(on).assess().requireDeclaredLabels()).isTrue();
+    }
 }

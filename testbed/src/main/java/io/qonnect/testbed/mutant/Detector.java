@@ -3,7 +3,8 @@ package io.qonnect.testbed.mutant;
 /** The simulations that can look for a planted bug. */
 public enum Detector {
     faults("io.qonnect.testbed.simulation.SimulationSeeds"),
-    load("io.qonnect.testbed.simulation.load.LoadSeeds");
+    load("io.qonnect.testbed.simulation.load.LoadSeeds"),
+    reports("io.qonnect.testbed.simulation.reports.FalseReportSeeds");
 
     private final String runner;
 

@@ -81,5 +81,9 @@ public enum Invariant {
     /** A cluster's value for a component is what the component adds there. It does not depend on whether the component runs there. */
     OwnLoad,
     /** A component moves for a better value only if its true value gets better, and passes over no clear and lasting gain. */
-    Gain
+    Gain,
+    /** A cluster gets no Secret outside the declaration of its component, whatever it reports. */
+    Secrets,
+    /** After a restore, a copy with Secrets outside its declaration is neither stopped nor replaced before its user answers. */
+    Undeclared
 }

@@ -23,7 +23,9 @@ class PlantedBugsTest {
         "blip-ends-a-wait, Blip",
         "charged-the-present-watts, OwnLoad",
         "charged-the-manifests-pods, OwnLoad",
-        "growing-pools-weigh-more, Gain"
+        "growing-pools-weigh-more, Gain",
+        "report-clears-a-cluster, Secrets",
+        "undeclared-copy-is-replaced, Undeclared"
     })
     void isFoundByItsInvariant(String name, String invariant) {
         Mutant mutant = MutantDefinitionReader.read().stream()

@@ -4,6 +4,8 @@ import io.qonnect.cli.command.TestbedCommand;
 import io.qonnect.cli.console.Console;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.testbed.command.federation.ReportFileWriter;
+import io.qonnect.testbed.simulation.load.LoadSimulation;
+import io.qonnect.testbed.simulation.reports.FalseReportSimulation;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +35,7 @@ public final class SimulateCommand extends TestbedCommand.Simulate {
     enum Kind {
         faults,
         load,
+        reports,
         week
     }
 
@@ -42,6 +45,7 @@ public final class SimulateCommand extends TestbedCommand.Simulate {
             defaultValue = "faults",
             description =
                     "What to simulate. faults (the default): processes and networks fail. load: power and prices respond to load."
+                            + " reports: an agent lies to attract Secrets."
                             + " week: report is compared with an independent ledger, for the seeds 1..20 by default.")
     Kind scenario = Kind.faults;
 
@@ -107,7 +111,9 @@ public final class SimulateCommand extends TestbedCommand.Simulate {
         if (mutants == null) {
             return switch (scenario) {
                 case faults -> SimulationBatchRunner.simulate(request, console);
-                case load -> LoadBatchRunner.simulate(request, console);
+                case load -> ScenarioBatchRunner.simulate(scenario.name(), LoadSimulation::run, request, console);
+                case reports ->
+                    ScenarioBatchRunner.simulate(scenario.name(), FalseReportSimulation::run, request, console);
                 case week -> WeekBatchRunner.simulate(request, console);
             };
         }

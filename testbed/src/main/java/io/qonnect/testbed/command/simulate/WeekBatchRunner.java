@@ -12,6 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
 
 /** Implements {@code qonnect simulate --scenario week}. */
 final class WeekBatchRunner {
@@ -29,7 +30,8 @@ final class WeekBatchRunner {
                             console.message(
                                     weeks.size() + " of " + request.seeds().count() + " weeks");
                             if (request.replay()) {
-                                LoadBatchRunner.printReplay(week.scenario(), week.trace(), console);
+                                ScenarioBatchRunner.printReplay(
+                                        Stream.concat(week.scenario().describe(), week.trace().stream()), console);
                                 week.accounts().forEach(account -> console.data(account.toString()));
                             }
                             return week.agrees() || !request.stopOnFirst();

@@ -1,5 +1,6 @@
 package io.qonnect.testbed.simulation.controlplane;
 
+import io.qonnect.admission.tenant.TenantDocumentCodec;
 import io.qonnect.client.view.TopicRecord;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.cluster.ClusterProfile;
@@ -39,9 +40,12 @@ public final class ModelledControlPlane {
     /** Receives what leaves the control plane. */
     public interface Listener {
         /** Takes the command for a copy. */
-        void command(ComponentKey component, Copy copy);
+        default void command(ComponentKey component, Copy copy) {}
 
-        void placement(Placement placement);
+        /** Takes the command as its agent reads it from the topic. */
+        default void commandRecord(String cluster, byte[] value) {}
+
+        default void placement(Placement placement) {}
 
         /** Takes an event of Streams or of the lead. */
         void event(String reason, String message);
@@ -50,12 +54,14 @@ public final class ModelledControlPlane {
     private final Duration tick;
     private final Listener listener;
     private final StoredState state;
-    private final ModelledLead lead;
+
     private final Set<String> clusters = new TreeSet<>();
     private final Queue<Object> published = new ArrayDeque<>();
     private final List<TopicRecord> history = new ArrayList<>();
     private InputArrival now;
     private ModelledStreams streams;
+    private ModelledLead lead;
+    private boolean requireDeclaredLabels;
 
     public ModelledControlPlane(Instant start, Duration tick, StoredState state, Listener listener) {
         this.tick = tick;
@@ -94,6 +100,24 @@ public final class ModelledControlPlane {
         lead.lead(epoch, clusters);
     }
 
+    /** Makes {@link #replaceLead} possible. Must be called before any record is written. */
+    public void keepRecords() {
+        lead.keepRecords();
+    }
+
+    /** Replaces the lead with a process that reads all topics from their start, and sends every command again. */
+    public void replaceLead(long epoch) {
+        lead = lead.successor();
+        elect(epoch);
+    }
+
+    /** Restarts Streams with the setting {@code QONNECT_REQUIRE_DECLARED_LABELS}. The modelled Intake forgets its tenants. */
+    public void requireDeclaredLabels() {
+        requireDeclaredLabels = true;
+        restartStreams();
+        streams.republishProfiles();
+    }
+
     /** Replaces Streams with a process that has only the stored state. */
     public void restartStreams() {
         streams = startStreams();
@@ -102,7 +126,8 @@ public final class ModelledControlPlane {
     private ModelledStreams startStreams() {
         AssessSettings defaults = AssessSettings.defaults();
         return new ModelledStreams(
-                new AssessSettings(tick.multipliedBy(3), defaults.staleAfter(), defaults.band()),
+                new AssessSettings(tick.multipliedBy(3), defaults.staleAfter(), defaults.band())
+                        .withRequireDeclaredLabels(requireDeclaredLabels),
                 state,
                 () -> now,
                 published::add);
@@ -115,7 +140,11 @@ public final class ModelledControlPlane {
     }
 
     public void publish(AppKey application, byte[] document) {
-        streams.spec(application, document);
+        streams.spec(application.toString(), document);
+    }
+
+    public void publishTenant(String namespace, byte[] document) {
+        streams.spec(TenantDocumentCodec.key(namespace), document);
     }
 
     public void reading(Instant arrival, byte[] document) {
@@ -172,6 +201,9 @@ public final class ModelledControlPlane {
         byte[] value = record.value();
         if (cluster != null) {
             lead.copy(record.key(), cluster).ifPresent(copy -> listener.command(record.key(), copy));
+            if (value != null) {
+                listener.commandRecord(cluster, value);
+            }
         } else if (value != null) {
             Placement placement = Json.tryRead(value, Placement.class).orElseThrow();
             listener.placement(placement);

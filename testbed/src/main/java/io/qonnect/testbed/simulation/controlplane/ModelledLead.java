@@ -15,22 +15,54 @@ import io.qonnect.planner.output.OutputReconciler;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** A {@link LeadCore} that holds the lease for ever, with its {@link OutputReconciler} and a log in memory. */
 public final class ModelledLead {
+    private final LeadCoreSettings settings;
     private final LeadCore core;
     private final OutputReconciler output = new OutputReconciler();
     private final Supplier<InputArrival> clock;
     private final Consumer<LeadEffect> observer;
+    private @Nullable List<LeadInput> records;
 
     /** Creates a lead that passes each of its effects to {@code observer}, and answers those that concern Kafka by itself. */
     public ModelledLead(LeadCoreSettings settings, Supplier<InputArrival> clock, Consumer<LeadEffect> observer) {
+        this.settings = settings;
         this.core = new LeadCore(settings);
         this.clock = clock;
         this.observer = observer;
+    }
+
+    /** Keeps every record that this lead reads from now on, so that {@link #successor} can read them again. */
+    void keepRecords() {
+        records = new ArrayList<>();
+    }
+
+    /** Returns a new process that has read the kept records, and knows of no command that was sent. */
+    ModelledLead successor() {
+        ModelledLead next = new ModelledLead(settings, clock, observer);
+        next.keepRecords();
+        for (LeadInput record : Objects.requireNonNull(records, "this lead has kept no records")) {
+            next.handle(
+                    record instanceof LeadInput.ReportRead read
+                            ? new LeadInput.ReportRead(read.cluster(), read.report(), true)
+                            : record);
+        }
+        return next;
+    }
+
+    private static boolean isRecord(LeadInput input) {
+        return input instanceof LeadInput.WishRead
+                || input instanceof LeadInput.SheetRead
+                || input instanceof LeadInput.ProfileRead
+                || input instanceof LeadInput.RegistrationRead
+                || input instanceof LeadInput.ReportRead
+                || input instanceof LeadInput.DecisionRead;
     }
 
     /** Makes this replica the leader. It must have read the reports of the given clusters. */
@@ -46,6 +78,9 @@ public final class ModelledLead {
      * Passes an input to the {@link LeadCore}. Each resulting decision is acknowledged and fed back at once, in place of a round trip through Kafka. It is still written and parsed as JSON, so that this CPU time is measured.
      */
     public void handle(LeadInput input) {
+        if (records != null && isRecord(input)) {
+            records.add(input);
+        }
         if (input instanceof LeadInput.WishRead read) {
             output.onWish(read.wish());
         }

@@ -2,7 +2,6 @@ package io.qonnect.testbed.simulation.controlplane;
 
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.cluster.ClusterProfile;
-import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.placement.Placement;
 import io.qonnect.kb.score.RescoreRequest;
 import io.qonnect.kb.topic.Topics;
@@ -64,8 +63,8 @@ public final class ModelledStreams {
         return score.core();
     }
 
-    void spec(AppKey application, byte[] document) {
-        execute(new StoredState.Store(), intake.spec(incoming(Topics.SPECS, application.toString(), document)));
+    void spec(String key, byte[] document) {
+        execute(new StoredState.Store(), intake.spec(incoming(Topics.SPECS, key, document)));
     }
 
     void registration(String cluster, byte[] document) {
@@ -94,6 +93,11 @@ public final class ModelledStreams {
         } else if (record instanceof RescoreRequest request) {
             execute(state.score, score.onRescore(request));
         }
+    }
+
+    /** Publishes every profile again, as Assess does when it has started. */
+    void republishProfiles() {
+        execute(state.assess, assess.republishAll(nanos()));
     }
 
     /** Counts the time since the last sample in the history. */

@@ -1,12 +1,13 @@
 package io.qonnect.testbed.simulation.load;
 
+import io.qonnect.testbed.simulation.ScenarioOutcome;
 import io.qonnect.testbed.simulation.truth.Scenario;
 import io.qonnect.testbed.simulation.truth.ScenarioGenerator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 
 /** Runs a federation whose power and prices respond to load, and checks its values and moves with {@link ChargeRules}. The same seed gives the same run. */
 public final class LoadSimulation {
@@ -20,20 +21,6 @@ public final class LoadSimulation {
     private final MeterExposure meters;
     private final Map<String, ChargeRules> rules = new TreeMap<>();
     private final Map<String, Long> counts = new TreeMap<>();
-
-    /**
-     * The result of one run.
-     *
-     * @param seconds the simulated time at which the run ended
-     * @param failure an {@link InvariantViolation}, or another exception that points to a bug; null = all invariants hold
-     * @param trace the events of the run
-     */
-    public record Outcome(
-            Scenario scenario,
-            long seconds,
-            Map<String, Long> counts,
-            @Nullable RuntimeException failure,
-            List<String> trace) {}
 
     private LoadSimulation(Scenario scenario) {
         federation = new LoadedFederation(scenario);
@@ -51,12 +38,12 @@ public final class LoadSimulation {
                                         path -> counts.merge(path, 1L, Long::sum)))));
     }
 
-    public static Outcome run(long seed) {
+    public static ScenarioOutcome run(long seed) {
         return run(ScenarioGenerator.underLoad(seed));
     }
 
     /** Runs a scenario to its end or to the first violation. */
-    public static Outcome run(Scenario scenario) {
+    public static ScenarioOutcome run(Scenario scenario) {
         LoadSimulation simulation = new LoadSimulation(scenario);
         RuntimeException failure = null;
         try {
@@ -64,12 +51,13 @@ public final class LoadSimulation {
         } catch (RuntimeException thrown) {
             failure = thrown;
         }
-        return new Outcome(
-                scenario,
+        return new ScenarioOutcome(
+                scenario.seed(),
                 simulation.federation.world.second(),
                 simulation.counts,
                 failure,
-                simulation.federation.trace());
+                Stream.concat(scenario.describe(), simulation.federation.trace().stream())
+                        .toList());
     }
 
     private void check(List<LoadedFederation.Move> moves) {

@@ -1,6 +1,7 @@
 package io.qonnect.testbed.simulation.truth;
 
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,5 +46,10 @@ public record Scenario(
 
     private static boolean covers(Absence absence, String cluster, long second) {
         return absence.cluster().equals(cluster) && absence.from() <= second && second < absence.until();
+    }
+
+    /** Returns one line for each cluster and each application. */
+    public Stream<String> describe() {
+        return Stream.concat(clusters.stream(), applications.stream()).map(Object::toString);
     }
 }

@@ -3,6 +3,7 @@ package io.qonnect.testbed.simulation.load;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.kb.fixture.Seeds;
+import io.qonnect.testbed.simulation.ScenarioOutcome;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
@@ -41,8 +42,8 @@ class LoadSimulationTest {
         assertThat(reached).containsAll(LoadSimulation.PATHS);
     }
 
-    private static LoadSimulation.Outcome run(long seed) {
-        LoadSimulation.Outcome outcome = LoadSimulation.run(seed);
+    private static ScenarioOutcome run(long seed) {
+        ScenarioOutcome outcome = LoadSimulation.run(seed);
         if (outcome.failure() != null) {
             throw new AssertionError("./qonnect simulate --scenario load --replay " + seed, outcome.failure());
         }

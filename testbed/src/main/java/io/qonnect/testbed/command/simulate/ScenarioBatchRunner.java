@@ -5,14 +5,16 @@ import io.qonnect.cli.render.Table;
 import io.qonnect.client.SuggestedCommandFormatter;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.testbed.simulation.InvariantViolation;
-import io.qonnect.testbed.simulation.load.LoadSimulation;
-import io.qonnect.testbed.simulation.truth.Scenario;
+import io.qonnect.testbed.simulation.ScenarioOutcome;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.LongFunction;
+import java.util.stream.Stream;
 
-/** Implements {@code qonnect simulate --scenario load}. */
-final class LoadBatchRunner implements ParallelSeedRunner.Observer<LoadSimulation.Outcome> {
+/** Implements {@code qonnect simulate} for the scenarios {@code load} and {@code reports}. */
+final class ScenarioBatchRunner implements ParallelSeedRunner.Observer<ScenarioOutcome> {
+    private final String scenario;
     private final SimulationRequest request;
     private final Console console;
     private final Map<String, Long> times = new TreeMap<>();
@@ -21,16 +23,19 @@ final class LoadBatchRunner implements ParallelSeedRunner.Observer<LoadSimulatio
     private long violations;
     private long defects;
 
-    private LoadBatchRunner(SimulationRequest request, Console console) {
+    private ScenarioBatchRunner(String scenario, SimulationRequest request, Console console) {
+        this.scenario = scenario;
         this.request = request;
         this.console = console;
     }
 
     /** Runs the seeds and prints the results. The exit codes are those of {@link SimulationBatchRunner#simulate}. */
-    static int simulate(SimulationRequest request, Console console) throws InterruptedException {
+    static int simulate(
+            String scenario, LongFunction<ScenarioOutcome> simulation, SimulationRequest request, Console console)
+            throws InterruptedException {
         console.message("Running the seeds " + request.seeds() + ".");
-        LoadBatchRunner batch = new LoadBatchRunner(request, console);
-        new ParallelSeedRunner<>(request.seeds().from(), request.seeds().to(), LoadSimulation::run, batch)
+        ScenarioBatchRunner batch = new ScenarioBatchRunner(scenario, request, console);
+        new ParallelSeedRunner<>(request.seeds().from(), request.seeds().to(), simulation, batch)
                 .run(request.threads());
         Table table = new Table(List.of("PATH", "TIMES", "SEEDS"));
         batch.times.forEach((path, count) ->
@@ -41,17 +46,17 @@ final class LoadBatchRunner implements ParallelSeedRunner.Observer<LoadSimulatio
     }
 
     @Override
-    public boolean ended(LoadSimulation.Outcome outcome) {
+    public boolean ended(ScenarioOutcome outcome) {
         runs++;
         outcome.counts().forEach((path, count) -> {
             times.merge(path, count, Long::sum);
             seeds.merge(path, 1L, Long::sum);
         });
         if (request.replay()) {
-            printReplay(outcome.scenario(), outcome.trace(), console);
+            printReplay(outcome.trace().stream(), console);
         }
         RuntimeException failure = outcome.failure();
-        long seed = outcome.scenario().seed();
+        long seed = outcome.seed();
         if (failure instanceof InvariantViolation) {
             violations++;
             console.data("seed " + seed + " after " + outcome.seconds() + " s: Violated: " + failure.getMessage());
@@ -60,8 +65,8 @@ final class LoadBatchRunner implements ParallelSeedRunner.Observer<LoadSimulatio
             console.data("seed " + seed + ": " + SimulationBatchRunner.describeDefect(failure));
         }
         if (failure != null && !request.replay()) {
-            console.data(
-                    "  replay: " + SuggestedCommandFormatter.PROGRAM + " simulate --scenario load --replay " + seed);
+            console.data("  replay: " + SuggestedCommandFormatter.PROGRAM + " simulate --scenario " + scenario
+                    + " --replay " + seed);
         }
         if (runs % 100 == 0 && runs < request.seeds().count()) {
             console.message(progress());
@@ -69,14 +74,11 @@ final class LoadBatchRunner implements ParallelSeedRunner.Observer<LoadSimulatio
         return failure == null || !request.stopOnFirst();
     }
 
-    /** Prints the clusters and applications of a run, and its events. */
-    static void printReplay(Scenario scenario, List<String> trace, Console console) {
-        scenario.clusters().forEach(cluster -> console.data(cluster.toString()));
-        scenario.applications().forEach(application -> console.data(application.toString()));
-        trace.forEach(line -> console.data("  " + DisplayFormatter.plain(line)));
-    }
-
     private String progress() {
         return runs + " of " + request.seeds().count() + " seeds: " + violations + " violated, " + defects + " failed.";
+    }
+
+    static void printReplay(Stream<String> lines, Console console) {
+        lines.forEach(line -> console.data(DisplayFormatter.plain(line)));
     }
 }
