@@ -22,7 +22,7 @@ class TrustedProxiesTest {
             10.244.3.1 | 203.0.113.9, unknown                | 10.244.3.1
             10.244.3.1 | 1:2                                 | 10.244.3.1
             10.244.3.1 | ''                                  | 10.244.3.1
-            fd00::1    | [2001:db8::1]:443                   | 2001:db8:0:0:0:0:0:1
+            fd00::1    | [2001:db8::1]:443                   | 2001:db8::1
             fe00::1    | 203.0.113.9                         | fe00::1
             """)
     void takesTheLastAddressThatIsNoTrustedProxy(String peer, String headers, String client) {

@@ -60,4 +60,14 @@ public final class AddressRange {
         IPAddress[] blocks = ofOneFamily.stream().map(range -> range.block).toArray(IPAddress[]::new);
         return blocks[0].mergeToPrefixBlocks(blocks)[0].isFullRange();
     }
+
+    /** Parses a range, or an address as the range of that address alone; empty = the text is neither. */
+    public static Optional<AddressRange> parseRangeOrAddress(String text) {
+        return parse(text).or(() -> IpAddressParser.parse(text).map(address -> new AddressRange(text, address)));
+    }
+
+    /** Whether a text is an address in this range. */
+    public boolean contains(String address) {
+        return IpAddressParser.parse(address).filter(block::contains).isPresent();
+    }
 }

@@ -46,4 +46,9 @@ public final class IpAddressParser {
                 .filter(address -> !address.getSegment(0).isZero() && !address.isLoopback() && !address.isLinkLocal())
                 .isPresent();
     }
+
+    /** Returns the usual spelling of an address; empty = the text is no single address. */
+    public static Optional<String> canonical(String text) {
+        return parse(text).map(IPAddress::toCanonicalString);
+    }
 }
