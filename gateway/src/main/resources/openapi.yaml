@@ -945,7 +945,7 @@ components:
         to: {type: string, description: "the component that answers, or else the name that is called"}
         service: {type: string}
         fromCluster: {type: string}
-        toCluster: {type: string, description: "absent = no copy answers"}
+        toCluster: {type: string, description: "absent = no copy answers, or the user may not view the Service"}
         state: {$ref: "#/components/schemas/CallState"}
         detail: {type: string, description: "the way that the calls take, or what is in their way"}
     ComponentExplanation:

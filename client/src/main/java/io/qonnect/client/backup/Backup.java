@@ -31,6 +31,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -49,13 +50,15 @@ import org.jspecify.annotations.Nullable;
  * @param owners the owners of those applications that have one
  * @param tenants the namespaces that have limits
  * @param confinedTo for each application that a tenant has confined, the clusters
+ * @param needConsent for each application that has any, its {@link ApplicationSpec#callsNeedingConsent}
  */
 public record Backup(
         List<ClusterRegistration> clusters,
         Map<AppKey, JsonNode> applications,
         Map<AppKey, String> owners,
         List<Tenant> tenants,
-        Map<AppKey, List<String>> confinedTo) {
+        Map<AppKey, List<String>> confinedTo,
+        Map<AppKey, List<String>> needConsent) {
     private static final String KIND = "Backup";
 
     public Backup {
@@ -64,11 +67,12 @@ public record Backup(
         owners = Map.copyOf(owners);
         tenants = List.copyOf(tenants);
         confinedTo = Map.copyOf(confinedTo);
+        needConsent = Map.copyOf(needConsent);
     }
 
     /** Creates a backup without owners and tenants. */
     public Backup(List<ClusterRegistration> clusters, Map<AppKey, JsonNode> applications) {
-        this(clusters, applications, Map.of(), List.of(), Map.of());
+        this(clusters, applications, Map.of(), List.of(), Map.of(), Map.of());
     }
 
     private record Header(
@@ -79,8 +83,10 @@ public record Backup(
             @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> owners,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) List<JsonNode> tenants,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, List<String>> confinedTo,
-            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<BackupTenants.Entry> extendedTenants) {
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<BackupTenants.Entry> extendedTenants,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, List<String>> needConsent) {
         Header {
+            needConsent = needConsent == null ? Map.of() : needConsent;
             extendedTenants = extendedTenants == null ? List.of() : extendedTenants;
             confinedTo = confinedTo == null ? Map.of() : confinedTo;
             owners = owners == null ? Map.of() : owners;
@@ -92,43 +98,46 @@ public record Backup(
         Map<AppKey, JsonNode> applications = new TreeMap<>();
         Map<AppKey, String> owners = new HashMap<>();
         Map<AppKey, List<String>> confinedTo = new HashMap<>();
+        Map<AppKey, List<String>> needConsent = new HashMap<>();
         view.wishes().values().stream().filter(wish -> !wish.deleted()).forEach(wish -> {
             AppKey key = wish.application();
             ApplicationSpec spec = ApplicationExporter.written(view, wish);
             applications.put(key, ApplicationExporter.document(key, spec));
             Optional.ofNullable(wish.owner()).ifPresent(owner -> owners.put(key, owner));
             confinedTo.put(key, ClusterLimit.of(spec).clusters());
+            needConsent.put(key, wish.wanted().orElseThrow().callsNeedingConsent());
         });
         confinedTo.values().removeIf(List::isEmpty);
+        needConsent.values().removeIf(List::isEmpty);
         return new Backup(
                 List.copyOf(view.clusters().values()),
                 applications,
                 owners,
                 TenantResolver.allDeclared(view.tenants()).toList(),
-                confinedTo);
+                confinedTo,
+                needConsent);
     }
 
     /** Returns the headers with which an application of this backup is published again. */
     public ChangeHeaders headers(AppKey application, @Nullable String author) {
         return ChangeHeaders.by(author)
                 .ownedBy(owners.get(application))
-                .restoringTo(confinedTo.getOrDefault(application, List.of()));
+                .restoringTo(confinedTo.getOrDefault(application, List.of()))
+                .withNeedConsent(needConsent.getOrDefault(application, List.of()));
     }
 
     public String text() {
-        Map<String, String> ownersByName = new TreeMap<>();
-        owners.forEach((key, owner) -> ownersByName.put(key.toString(), owner));
-        Map<String, List<String>> confinedByName = new TreeMap<>();
-        confinedTo.forEach((key, names) -> confinedByName.put(key.toString(), names));
+
         Header header = new Header(
                 ApplicationReader.API_VERSION,
                 KIND,
                 clusters.size(),
                 applications.size(),
-                ownersByName,
+                byName(owners),
                 BackupTenants.basic(tenants),
-                confinedByName,
-                BackupTenants.extended(tenants));
+                byName(confinedTo),
+                BackupTenants.extended(tenants),
+                byName(needConsent));
         return Stream.of(List.of(header), clusters, applications.values())
                 .flatMap(Collection::stream)
                 .map(document -> new String(Json.bytes(document), StandardCharsets.UTF_8) + "\n")
@@ -179,23 +188,33 @@ public record Backup(
                         upgraded);
             }
         }
-        Map<AppKey, String> owners = new HashMap<>();
-        applications
-                .keySet()
-                .forEach(key -> Optional.ofNullable(header.owners().get(key.toString()))
-                        .ifPresent(owner -> owners.put(key, owner)));
+
         List<Tenant> tenants = BackupTenants.merge(header.tenants(), header.extendedTenants()).stream()
                 .map(entry -> valid(
                                 1,
                                 TenantDocumentCodec.read(StrictDocumentParser.inspect(Json.bytes(entry.document())), 0))
                         .ownedBy(entry.owner()))
                 .toList();
-        Map<AppKey, List<String>> confinedTo = new HashMap<>();
-        applications
-                .keySet()
-                .forEach(key -> Optional.ofNullable(header.confinedTo().get(key.toString()))
-                        .ifPresent(names -> confinedTo.put(key, names)));
-        return new Backup(clusters, applications, owners, tenants, confinedTo);
+        Set<AppKey> keys = applications.keySet();
+        return new Backup(
+                clusters,
+                applications,
+                byKey(header.owners(), keys),
+                tenants,
+                byKey(header.confinedTo(), keys),
+                byKey(header.needConsent(), keys));
+    }
+
+    private static <T> Map<String, T> byName(Map<AppKey, T> values) {
+        Map<String, T> byName = new TreeMap<>();
+        values.forEach((key, value) -> byName.put(key.toString(), value));
+        return byName;
+    }
+
+    private static <T> Map<AppKey, T> byKey(Map<String, T> values, Set<AppKey> keys) {
+        Map<AppKey, T> byKey = new HashMap<>();
+        keys.forEach(key -> Optional.ofNullable(values.get(key.toString())).ifPresent(value -> byKey.put(key, value)));
+        return byKey;
     }
 
     /**

@@ -9,8 +9,12 @@ import io.qonnect.admission.application.ApplicationReader;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.TopicRecord;
 import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.reader.StrictDocumentParser;
 import io.qonnect.kb.record.Json;
+import io.qonnect.kb.record.RecordHeaders;
+import io.qonnect.kb.topic.Topics;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -88,5 +92,28 @@ class BackupTest {
                 .containsExactly("waiting for Streams and the agents of edge-1", "waiting for a lead");
         assertThat(RestorePreconditions.unmet(released(), List.of("fog-energy")))
                 .isEmpty();
+    }
+
+    @Test
+    void tellsIntakeWhichCallsNeededConsent() throws IOException {
+        FederationView view = released();
+        Wish old = view.wishes().values().stream()
+                .filter(wish -> !wish.deleted())
+                .findFirst()
+                .orElseThrow();
+        AppKey key = old.application();
+        assertThat(Backup.parse(Backup.of(view).text()).headers(key, null).needConsent())
+                .isEmpty();
+
+        Wish marked =
+                old.withSpec(old.wanted().orElseThrow().withCallsNeedingConsent(List.of("db.bank", "vault.bank")));
+        view.accept(new TopicRecord(Topics.APPLICATIONS, 0, 0, 0, key.toString(), Json.bytes(marked)));
+        var sent = new org.apache.kafka.common.header.internals.RecordHeaders();
+        Backup.parse(Backup.of(view).text())
+                .headers(key, null)
+                .byName()
+                .forEach((name, value) -> sent.add(name, value.getBytes(StandardCharsets.UTF_8)));
+
+        assertThat(RecordHeaders.change(sent).needConsent()).containsExactly("db.bank", "vault.bank");
     }
 }

@@ -294,4 +294,14 @@ class LinkReconcilerTest {
                 .orElseThrow()
                 .value();
     }
+
+    @Test
+    void linksNothingForACallThatNeedsConsentAndHasNone() {
+        Wish shop = shopCallsReviews();
+        readBack(next());
+
+        links.onWish(shop.withSpec(shop.wanted().orElseThrow().withCallsNeedingConsent(List.of("reviews.bookinfo"))));
+
+        assertThat(next()).isEmpty();
+    }
 }
