@@ -3,6 +3,7 @@ package io.qonnect.admission.change;
 import io.qonnect.admission.tenant.KeptVersions;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.CrossAppServiceRef;
+import io.qonnect.kb.application.ObjectIds;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.record.ChangeHeaders;
 import java.util.List;
@@ -34,7 +35,7 @@ final class CallConsent {
      * Returns a version with its {@link ApplicationSpec#callsNeedingConsent}. A deletion or a release is returned as it is.
      *
      * @param hasTenant tests the name of a namespace
-     * @param givers the applications from which the version takes objects, and with them their calls
+     * @param givers the applications from which the version takes objects
      */
     Wish mark(Wish asked, Predicate<String> hasTenant, List<Wish> givers) {
         ApplicationSpec spec = asked.spec();
@@ -47,12 +48,12 @@ final class CallConsent {
                 .filter(call -> isBetweenTenants(call, hasTenant))
                 .forEach(call -> hosts.add(call.host()));
         if (!hosts.isEmpty()) {
+            removeKept(hosts, currentVersion(asked).stream());
             removeKept(
                     hosts,
-                    Stream.concat(Stream.of(asked), givers.stream())
-                            .flatMap(
-                                    wish -> namespace.version(wish.application().name()).stream())
-                            .map(version -> version.wish().get()));
+                    givers.stream()
+                            .flatMap(giver -> currentVersion(giver).stream())
+                            .map(giver -> takenPart(giver, spec)));
         }
         if (!hosts.isEmpty()) {
             removeKept(hosts, earlierVersions());
@@ -69,20 +70,38 @@ final class CallConsent {
                         || hasTenant.test(call.application().namespace());
     }
 
-    private void removeKept(Set<String> hosts, Stream<Wish> versions) {
-        versions.flatMap(version -> version.wanted().stream())
-                .flatMap(spec -> spec.callsWithoutConsent(request.key().namespace()).stream())
+    private Optional<ApplicationSpec> currentVersion(Wish next) {
+        return namespace
+                .version(next.application().name())
+                .flatMap(version -> version.wish().get().wanted());
+    }
+
+    /** Returns the components of a giver whose pods pass to the taker. Taking a mere ConfigMap brings no link along. */
+    private static ApplicationSpec takenPart(ApplicationSpec giver, ApplicationSpec taker) {
+        Set<String> taken = CurrentVersion.objectsOf(taker);
+        return giver.withComponents(giver.components().stream()
+                .filter(component -> component.manifests().stream()
+                        .filter(object ->
+                                RemainingSpecBuilder.hasPods(object) || ObjectIds.isCustom(ObjectIds.of(object)))
+                        .map(ObjectIds::of)
+                        .anyMatch(taken::contains))
+                .toList());
+    }
+
+    private void removeKept(Set<String> hosts, Stream<ApplicationSpec> versions) {
+        versions.flatMap(spec -> spec.callsWithoutConsent(request.key().namespace()).stream())
                 .forEach(call -> hosts.remove(call.host()));
     }
 
-    private Stream<Wish> earlierVersions() {
+    private Stream<ApplicationSpec> earlierVersions() {
         Optional<CurrentVersion> current = namespace.version(request.key().name());
         if (current.isEmpty()) {
             return Stream.empty();
         }
         try {
             return kept.of(request.key()).stream()
-                    .filter(version -> version.generation() < current.get().generation());
+                    .filter(version -> version.generation() < current.get().generation())
+                    .flatMap(version -> version.wanted().stream());
         } catch (KeptVersions.Unreadable unreadable) {
             // The call stays closed, and the status says so. Publishing the same document again repeats this check.
             return Stream.empty();

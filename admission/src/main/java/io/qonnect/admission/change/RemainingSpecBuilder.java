@@ -165,7 +165,7 @@ final class RemainingSpecBuilder {
         return keepsPods ? entry : new EntrySpec(EntrySpec.Policy.Stays, null, entry.overlapSeconds());
     }
 
-    private static boolean hasPods(JsonNode manifest) {
+    static boolean hasPods(JsonNode manifest) {
         return ManifestKind.of(
                         manifest.path("apiVersion").asText(),
                         manifest.path("kind").asText())

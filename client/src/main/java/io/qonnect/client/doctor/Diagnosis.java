@@ -54,8 +54,13 @@ public record Diagnosis(List<Finding> findings) {
         int afterApplications = (int) findings.stream()
                 .takeWhile(finding -> finding.area() != Finding.Area.versions)
                 .count();
-        findings.addAll(
-                afterApplications, snapshot.kafka().fault() == null ? TenantChecks.of(snapshot, kept) : List.of());
+        if (snapshot.kafka().fault() == null) {
+            findings.addAll(afterApplications, TenantChecks.of(snapshot, kept));
+            int afterConnections = (int) findings.stream()
+                    .takeWhile(finding -> finding.area().compareTo(Finding.Area.connections) <= 0)
+                    .count();
+            findings.addAll(afterConnections, KeptLinkChecks.ofKeptVersions(snapshot.view(), kept));
+        }
         return new Diagnosis(findings);
     }
 

@@ -203,7 +203,10 @@ public final class ErrorCodes {
             remedy = "Write the real value. To go back to an earlier version with its Secrets, use `rollback`.")
     public static final String MASKED_SECRET = "MASKED_SECRET";
 
-    @Doc(meaning = "A label or annotation is in the domain `qonnect.io`.", remedy = "Remove it.")
+    @Doc(
+            meaning =
+                    "A label or annotation is in the domain `qonnect.io`, and is not the `qonnect.io/callers` of a Service.",
+            remedy = "Remove it.")
     public static final String RESERVED_LABEL = "RESERVED_LABEL";
 
     @Doc(

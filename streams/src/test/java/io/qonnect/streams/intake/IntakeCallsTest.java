@@ -110,6 +110,22 @@ class IntakeCallsTest {
     }
 
     @Test
+    void takingAConfigMapBringsNoLinkAlong() {
+        String settings = "manifests: [{apiVersion: v1, kind: ConfigMap, metadata: {name: settings}}, ";
+        send("shop/till", document("till", "1", "bank/db").replace("manifests: [", settings), ChangeHeaders.NONE);
+        tenant("shop");
+        send(
+                "shop/new",
+                document("new", "1", "bank/db").replace("manifests: [", "adopt: true, " + settings),
+                ChangeHeaders.NONE);
+
+        assertThat(accepted)
+                .filteredOn(wish -> wish.application().name().equals("new"))
+                .singleElement()
+                .satisfies(wish -> assertThat(marks(wish)).containsExactly("db.bank"));
+    }
+
+    @Test
     void aRestoreBringsBackWhatTheBackupSays() {
         tenant("shop");
         send(
