@@ -2,6 +2,13 @@ package io.qonnect.admission.tenant;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.admission.allow.BuiltInLists;
+import io.qonnect.admission.allow.Need;
+import io.qonnect.kb.demand.UncountedPodFinder;
+import io.qonnect.kb.record.Json;
+import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -28,5 +35,16 @@ class TenantQuotaObjectsTest {
         assertThat(ShopTenant.violations(
                         ShopTenant.DEFAULT_LIMITS, ShopTenant.object("rbac.authorization.k8s.io/v1 Role", null, rule)))
                 .isNotEmpty();
+    }
+
+    @Test
+    void noKindThatEveryTenantMayUseLoosensTheQuota() {
+        List<JsonNode> objects = BuiltInLists.entries(Need.KINDS).stream()
+                .map(kind -> kind.split("\\.", 2))
+                .<JsonNode>map(parts ->
+                        Json.mapper().createObjectNode().put("kind", parts[0]).put("apiVersion", parts[1] + "/v1"))
+                .toList();
+        assertThat(objects).isNotEmpty();
+        assertThat(UncountedPodFinder.objectsAmong(objects)).isEmpty();
     }
 }

@@ -88,7 +88,7 @@ public final class NamespaceQuotaWriter {
                     ? "the agent lacks the ClusterRole " + QuotaPolicy.ROLE
                             + ", which its chart and `qonnect rbac` provide"
                     : "the agent cannot write the quota: " + failure.getMessage();
-            return new Result(new QuotaEnforcement(problem, 0), false, !failure.isRetriable());
+            return new Result(QuotaEnforcement.failed(problem), false, !failure.isRetriable());
         }
     }
 
@@ -123,23 +123,20 @@ public final class NamespaceQuotaWriter {
             // a quota of the agent that is no longer updated would block failovers
             remove(snapshot, now);
             return new Result(
-                    new QuotaEnforcement(
-                            "somebody else has made a ResourceQuota or LimitRange named " + QuotaPolicy.OBJECT_NAME
-                                    + " in the namespace; rename that object",
-                            0),
+                    QuotaEnforcement.failed("somebody else has made a ResourceQuota or LimitRange named "
+                            + QuotaPolicy.OBJECT_NAME + " in the namespace; rename that object"),
                     false,
                     true);
         }
         Demand defaultRequest = QuotaObjects.defaultRequestBeside(ranges.getOrDefault(false, List.of()));
         QuotaCalculator.Limits limits = calculator.calculate(
                 snapshot,
-                policy.rolloutPercent(),
+                policy,
                 new QuotaCalculator.Facts(
                         defaultRequest,
                         api.claims(namespace),
                         live.map(QuotaObjects::kept).orElse(null),
-                        live.map(quota -> QuotaObjects.amounts(quota.at("/status/used")))
-                                .orElse(Demand.NONE)),
+                        live.map(QuotaObjects::used).orElse(Demand.NONE)),
                 now);
 
         slippedPods.onLimits(snapshot, limits);
@@ -164,7 +161,7 @@ public final class NamespaceQuotaWriter {
             deleteSlipped(slippedPods.slipped(snapshot, limits));
         }
         return new Result(
-                new QuotaEnforcement(statusProblem(quota, now), limits.kept().pods()),
+                new QuotaEnforcement(statusProblem(quota, now), limits.kept().pods(), limits.uncounted()),
                 false,
                 limits.entitled().isEmpty() && !slippedPods.isDue(limits));
     }
@@ -194,7 +191,8 @@ public final class NamespaceQuotaWriter {
     }
 
     private @Nullable String statusProblem(JsonNode quota, Instant now) {
-        withoutStatusSince = QuotaObjects.isInForce(quota) ? null : Objects.requireNonNullElse(withoutStatusSince, now);
+        withoutStatusSince =
+                QuotaObjects.lacksStatus(quota) ? Objects.requireNonNullElse(withoutStatusSince, now) : null;
         return withoutStatusSince == null || now.isBefore(withoutStatusSince.plus(STATUS_DEADLINE))
                 ? null
                 : "the ResourceQuota has no status, so admission ignores it; check the cluster's controller manager";

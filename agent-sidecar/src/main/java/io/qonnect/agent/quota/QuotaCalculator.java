@@ -3,7 +3,9 @@ package io.qonnect.agent.quota;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.observe.WorkloadUsage;
+import io.qonnect.kb.command.QuotaPolicy;
 import io.qonnect.kb.demand.Demand;
+import io.qonnect.kb.demand.UncountedPodFinder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -19,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li>what is placed, with room for roll-outs. An earlier version counts until its pods are gone;
- *   <li>what is kept: pods that ran when the enforcement began, and claims that exist although they are not placed.
+ *   <li>what is kept: pods that ran when the enforcement began, and claims that exist although they are not placed;
+ *   <li>the tenant's totals, while an object is placed whose pods cannot be counted (see {@link UncountedPodFinder}).
  * </ul>
  *
  * <p>A ResourceQuota cannot reserve a share for one workload, so pods that were not placed may have taken the share of
@@ -29,6 +32,9 @@ import org.jspecify.annotations.Nullable;
 final class QuotaCalculator {
     /** Time for which a kept amount may be unused before it lapses, so that an operator can replace a pod. */
     static final Duration KEPT_UNUSED = Duration.ofMinutes(10);
+
+    /** The amount of a resource that is not bounded. Sums with it stay at that amount. */
+    private static final long UNBOUNDED = Long.MAX_VALUE;
 
     /** What each workload was allowed last, without room; null = nothing was calculated yet. */
     private @Nullable Map<String, Demand> earlier;
@@ -64,17 +70,26 @@ final class QuotaCalculator {
      * @param raised whether {@code hard} is above the sum, for workloads that lack pods
      * @param entitled the objects whose pods the quota refuses although they are within their share
      * @param shares the pods that each placed workload may have, with its room
+     * @param uncounted the id of the first object whose pods cannot be counted; null = there is none
      */
-    record Limits(Demand hard, Demand kept, boolean raised, List<ObjectRef> entitled, Map<String, Long> shares) {}
+    record Limits(
+            Demand hard,
+            Demand kept,
+            boolean raised,
+            List<ObjectRef> entitled,
+            Map<String, Long> shares,
+            @Nullable String uncounted) {}
 
-    Limits calculate(NamespaceSnapshot snapshot, int rolloutPercent, Facts facts, Instant now) {
+    Limits calculate(NamespaceSnapshot snapshot, QuotaPolicy policy, Facts facts, Instant now) {
         List<JsonNode> manifests = snapshot.manifests();
         List<PlacedWorkload> workloads =
-                PlacedWorkload.allOf(manifests, snapshot.nodes(), rolloutPercent, facts.defaultRequest());
+                PlacedWorkload.allOf(manifests, snapshot.nodes(), policy.rolloutPercent(), facts.defaultRequest());
+        List<String> uncounted = UncountedPodFinder.objectsAmong(manifests);
+        Demand uncountedShare = uncounted.isEmpty() ? Demand.NONE : totalsOf(policy);
         boolean first = earlier == null;
         Map<String, Demand> placed = placedOrLeaving(snapshot, workloads);
         earlier = placed;
-        updateKept(podExcess(snapshot, placed), new PlacedClaims(manifests, workloads), facts, now);
+        updateKept(podExcess(snapshot, placed), new PlacedClaims(manifests, workloads), uncountedShare, facts, now);
 
         Demand keptNow = Objects.requireNonNull(kept);
         Demand sum =
@@ -94,11 +109,26 @@ final class QuotaCalculator {
                 entitled.addAll(usage.refused());
             }
         }
-        ceiling = ceiling.maxWith(sum.times(2)).maxWith(first ? snapshot.used() : Demand.NONE);
+        // the ceiling never falls, so it takes only the used part of a share that may be unbounded
+        ceiling = ceiling.maxWith(
+                        sum.plus(uncountedShare.minWith(snapshot.used())).times(2))
+                .maxWith(first ? snapshot.used() : Demand.NONE);
+        sum = sum.plus(uncountedShare);
         Demand used =
                 PlacedClaims.without(snapshot.used().maxWith(facts.charged())).minWith(ceiling);
         Demand hard = lacking.equals(Demand.NONE) ? sum : sum.maxWith(used.plus(lacking));
-        return new Limits(hard, keptNow, !hard.equals(sum), entitled, shares);
+        return new Limits(
+                hard, keptNow, !hard.equals(sum), entitled, shares, uncounted.isEmpty() ? null : uncounted.get(0));
+    }
+
+    /** Returns the tenant's totals. A tenant has none for the numbers of pods and claims. */
+    private static Demand totalsOf(QuotaPolicy policy) {
+        return new Demand(
+                UNBOUNDED,
+                Objects.requireNonNullElse(policy.cpuMillis(), UNBOUNDED),
+                Objects.requireNonNullElse(policy.memoryBytes(), UNBOUNDED),
+                Objects.requireNonNullElse(policy.storageBytes(), UNBOUNDED),
+                UNBOUNDED);
     }
 
     /** Returns what each workload may have without room: what is placed now, or was placed for pods that still run. */
@@ -126,18 +156,20 @@ final class QuotaCalculator {
     }
 
     /**
-     * Measures the kept pods once, and the kept claims whenever other claims are placed, since only then can a claim be
-     * left behind. At all other times the amounts only shrink.
+     * Measures the kept pods once, and the kept claims whenever other claims are placed or the share of uncounted pods
+     * changes, since only then can a claim be left behind. At all other times the amounts only shrink. What
+     * fits into that share is not kept.
      */
-    private void updateKept(Demand podExcess, PlacedClaims claims, Facts facts, Instant now) {
+    private void updateKept(Demand podExcess, PlacedClaims claims, Demand uncountedShare, Facts facts, Instant now) {
         Demand claimExcess = claims.excessOf(facts.claims());
-        Demand amount = kept == null ? Objects.requireNonNullElse(facts.kept(), podExcess) : kept;
+        Demand amount = kept == null ? Objects.requireNonNullElse(facts.kept(), podExcess.minus(uncountedShare)) : kept;
         if (kept == null) {
             peakSince = now;
         }
-        if (!claims.identity().equals(placedClaims)) {
-            placedClaims = claims.identity();
-            amount = PlacedClaims.without(amount).plus(claimExcess);
+        Object identity = List.of(claims.identity(), uncountedShare);
+        if (!identity.equals(placedClaims)) {
+            placedClaims = identity;
+            amount = PlacedClaims.without(amount).plus(claimExcess.minus(uncountedShare));
         }
         Demand excess = podExcess.plus(claimExcess);
         peakExcess = peakExcess.maxWith(excess);

@@ -11,6 +11,8 @@ import io.qonnect.kb.record.Json;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.LongFunction;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Renders and reads the ResourceQuota and the LimitRange of a tenant's namespace. */
@@ -30,8 +32,8 @@ final class QuotaObjects {
      */
     private static final Demand SMALLEST_REQUEST = new Demand(0, 1, 1L << 20, 0, 0);
 
-    /** The largest limit that is written, so that every limit can be read back. */
-    private static final Demand LARGEST = new Demand(1, 1, 1, 1, 1).times(1_000_000_000_000_000_000L);
+    /** The amount from which a resource is not bounded. Its key is then left out of {@code spec.hard}. */
+    private static final long UNBOUNDED = 1_000_000_000_000_000_000L;
 
     private QuotaObjects() {}
 
@@ -46,14 +48,20 @@ final class QuotaObjects {
     static ObjectNode quota(String namespace, String systemId, QuotaCalculator.Limits limits) {
         ObjectNode quota = object(QUOTA, namespace, systemId);
         quota.withObject("/metadata/annotations").put(KEPT, Json.text(limits.kept()));
-        Demand hard = limits.hard().minWith(LARGEST);
-        quota.withObject("/spec/hard")
-                .put("pods", Long.toString(hard.pods()))
-                .put("requests.cpu", hard.cpuMillis() + "m")
-                .put("requests.memory", bytes(hard.memoryBytes()))
-                .put("requests.storage", bytes(hard.storageBytes()))
-                .put("persistentvolumeclaims", Long.toString(hard.claims()));
+        Demand hard = limits.hard();
+        ObjectNode list = quota.withObject("/spec/hard");
+        putLimit(list, "pods", hard.pods(), Long::toString);
+        putLimit(list, "requests.cpu", hard.cpuMillis(), millis -> millis + "m");
+        putLimit(list, "requests.memory", hard.memoryBytes(), QuotaObjects::bytes);
+        putLimit(list, "requests.storage", hard.storageBytes(), QuotaObjects::bytes);
+        putLimit(list, "persistentvolumeclaims", hard.claims(), Long::toString);
         return quota;
+    }
+
+    private static void putLimit(ObjectNode list, String key, long amount, LongFunction<String> format) {
+        if (amount < UNBOUNDED) {
+            list.put(key, format.apply(amount));
+        }
     }
 
     static ObjectNode limitRange(String namespace, String systemId, Demand defaultRequest) {
@@ -96,40 +104,46 @@ final class QuotaObjects {
 
     /** Whether a live object has the amounts of a rendered one. The API server rewrites their units. */
     static boolean matches(JsonNode live, JsonNode rendered) {
-        return amounts(live.at("/spec/hard")).equals(amounts(rendered.at("/spec/hard")))
+        return limits(live, "spec").equals(limits(rendered, "spec"))
                 && live.at("/spec/hard").size() == rendered.at("/spec/hard").size()
                 && defaultRequest(live).equals(defaultRequest(rendered))
                 && Objects.equals(kept(live), kept(rendered));
     }
 
-    /** Returns the amounts of {@code spec.hard}, {@code status.hard} or {@code status.used}. */
-    static Demand amounts(JsonNode list) {
-        return new Demand(
-                units(list.path("pods")),
-                millis(list.path("requests.cpu")),
-                units(list.path("requests.memory")),
-                units(list.path("requests.storage")),
-                units(list.path("persistentvolumeclaims")));
+    /** Returns the use in the status of a quota, which names only the resources that are bounded. */
+    static Demand used(JsonNode quota) {
+        return amounts(quota.at("/status/used"), 0);
     }
 
-    /** Whether the quota controller has written a status. Admission ignores a quota without one. */
-    static boolean isInForce(JsonNode quota) {
-        return !quota.at("/status/hard").isEmpty();
+    /** Returns the limits in the {@code spec} or the {@code status} of a quota. */
+    private static Demand limits(JsonNode quota, String part) {
+        return amounts(quota.path(part).path("hard"), UNBOUNDED);
+    }
+
+    private static Demand amounts(JsonNode list, long absent) {
+        ToLongFunction<String> units = key -> list.has(key) ? units(list.path(key)) : absent;
+        return new Demand(
+                units.applyAsLong("pods"),
+                list.has("requests.cpu") ? millis(list.path("requests.cpu")) : absent,
+                units.applyAsLong("requests.memory"),
+                units.applyAsLong("requests.storage"),
+                units.applyAsLong("persistentvolumeclaims"));
+    }
+
+    /** Whether a quota has limits that the quota controller has not put into its status. Admission ignores such a quota. */
+    static boolean lacksStatus(JsonNode quota) {
+        return quota.at("/status/hard").isEmpty() && !quota.at("/spec/hard").isEmpty();
     }
 
     /** Whether admission still applies lower limits than the spec has, since it reads the limits from the status. */
     static boolean isStatusBehind(JsonNode quota) {
-        return isInForce(quota)
-                && !amounts(quota.at("/spec/hard"))
-                        .minus(amounts(quota.at("/status/hard")))
-                        .equals(Demand.NONE);
+        return !limits(quota, "spec").minus(limits(quota, "status")).equals(Demand.NONE);
     }
 
     /** Whether admission still applies higher limits than the spec has. */
     static boolean isStatusAbove(JsonNode quota) {
-        return !amounts(quota.at("/status/hard"))
-                .minus(amounts(quota.at("/spec/hard")))
-                .equals(Demand.NONE);
+        return !lacksStatus(quota)
+                && !limits(quota, "status").minus(limits(quota, "spec")).equals(Demand.NONE);
     }
 
     /** Returns what a quota keeps; null = the quota does not say. */

@@ -162,7 +162,7 @@ class CommandReaderTest {
         consumer.schedulePollTask(() -> {
             append(Action.Run, 1);
             consumer.addRecord(new ConsumerRecord<>(
-                    partition.topic(), 0, 1, "quota:shop", Json.bytes(new QuotaPolicy("shop", 25))));
+                    partition.topic(), 0, 1, "quota:shop", Json.bytes(new QuotaPolicy("shop", 25, null, null, null))));
             consumer.addRecord(new ConsumerRecord<>(partition.topic(), 0, 2, "quota:lab", null));
         });
         consumer.schedulePollTask(() -> {});
@@ -175,7 +175,7 @@ class CommandReaderTest {
     /** An agent of an earlier release reads a policy as a command, and must drop that record as unreadable. */
     @Test
     void quotaPolicyIsNoCommand() {
-        assertThat(Json.tryRead(Json.bytes(new QuotaPolicy("shop", 25)), Command.class))
+        assertThat(Json.tryRead(Json.bytes(new QuotaPolicy("shop", 25, null, null, null)), Command.class))
                 .isEmpty();
     }
 }

@@ -41,7 +41,7 @@ class TenantQuotaTest {
     }
 
     private void enforce(int percent) {
-        cluster.loop.quotas().onPolicy("shop", new QuotaPolicy("shop", percent));
+        cluster.loop.quotas().onPolicy("shop", new QuotaPolicy("shop", percent, null, null, null));
         cluster.settle();
     }
 
@@ -96,7 +96,7 @@ class TenantQuotaTest {
         cluster.send(Manifests.run(1, deployment("web", replicas, "100m")));
         assertThat(hard("pods")).isEqualTo(Integer.toString(pods));
         assertThat(hard("requests.cpu")).isEqualTo(pods * 100 + "m");
-        assertThat(reported()).isEqualTo(new QuotaEnforcement(null, 0));
+        assertThat(reported()).isEqualTo(new QuotaEnforcement(null, 0, null));
     }
 
     @Test
@@ -206,7 +206,7 @@ class TenantQuotaTest {
         startPods("web", 3, "100m");
         enforce(25);
         cluster.make(pod("web", 3, "100m"));
-        restart(new QuotaPolicy("shop", 25), command);
+        restart(new QuotaPolicy("shop", 25, null, null, null), command);
         assertThat(hard("pods")).as("the pod in the room is not kept").isEqualTo("4");
 
         cluster.delete(pod("web", 1, "100m"), pod("web", 2, "100m"), pod("web", 3, "100m"));

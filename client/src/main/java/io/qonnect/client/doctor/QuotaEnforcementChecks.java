@@ -63,6 +63,16 @@ final class QuotaEnforcementChecks {
                     "The quota of " + place + " is not enforced: " + SafeText.plain(problem, 400) + ".",
                     "Correct that in the cluster; the agent tries again by itself.");
         }
+        String uncounted = enforcement.uncounted();
+        if (uncounted != null) {
+            return Optional.of(Finding.warning(
+                    Finding.Area.applications,
+                    "The quota of " + place
+                            + " enforces only the tenant's totals, on top of what is placed, because the pods of "
+                            + SafeText.plain(uncounted, 400) + " cannot be counted.",
+                    "Check that the tenant has totals for CPU, memory and storage, since a resource without one is not bounded there.",
+                    RunbookEntry.TENANT_QUOTA));
+        }
         return enforcement.keptPods() == 0
                 ? Optional.empty()
                 : Optional.of(Finding.warning(

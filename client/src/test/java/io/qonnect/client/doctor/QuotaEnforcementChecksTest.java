@@ -22,7 +22,7 @@ class QuotaEnforcementChecksTest {
     @Test
     void findsNothingWhereAgentAndTenantAgree() {
         assertThat(found(false, RUNNING)).isEmpty();
-        assertThat(found(true, RUNNING.withQuota(new QuotaEnforcement(null, 0))))
+        assertThat(found(true, RUNNING.withQuota(new QuotaEnforcement(null, 0, null))))
                 .isEmpty();
         assertThat(found(true, RUNNING.withReadyReplicas(0)))
                 .as("nothing runs yet")
@@ -32,19 +32,28 @@ class QuotaEnforcementChecksTest {
     @Test
     void namesAnAgentThatDoesNotEnforce() {
         assertThat(found(true, RUNNING)).contains("is not enforced");
-        assertThat(found(true, RUNNING.withQuota(new QuotaEnforcement("no rights", 0))))
+        assertThat(found(true, RUNNING.withQuota(new QuotaEnforcement("no rights", 0, null))))
                 .contains("is not enforced: no rights");
     }
 
     @Test
     void namesAQuotaThatOutlastsItsTenant() {
-        assertThat(found(false, RUNNING.withQuota(new QuotaEnforcement(null, 0))))
+        assertThat(found(false, RUNNING.withQuota(new QuotaEnforcement(null, 0, null))))
                 .contains(" has not ended ");
     }
 
     @Test
     void namesKeptPods() {
-        assertThat(found(true, RUNNING.withQuota(new QuotaEnforcement(null, 3))))
+        assertThat(found(true, RUNNING.withQuota(new QuotaEnforcement(null, 3, null))))
                 .endsWith(": 3.");
+    }
+
+    @Test
+    void saysWhyOnlyTheTotalsAreEnforced() {
+        String database = "Cluster.postgresql.cnpg.io/db";
+        assertThat(found(true, RUNNING.withQuota(new QuotaEnforcement(null, 0, database))))
+                .contains("only the tenant's totals", database);
+        assertThat(found(true, RUNNING.withQuota(new QuotaEnforcement("no status", 0, database))))
+                .contains("is not enforced: no status");
     }
 }

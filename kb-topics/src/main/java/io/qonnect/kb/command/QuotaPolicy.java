@@ -2,15 +2,22 @@ package io.qonnect.kb.command;
 
 import io.qonnect.kb.name.DnsLabel;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tells a cluster's agent to enforce the quota of a tenant, as a record of the topic {@code commands.<cluster>}. The
- * record holds no amounts: the agent derives them from its commands, so that they are never behind a command. A
- * tombstone ends the enforcement.
+ * agent derives the amounts for what is placed from its commands, so that they are never behind a command. The
+ * tenant's totals serve only as the share of pods that cannot be counted. A tombstone ends the enforcement.
  *
  * @param rolloutPercent the room for roll-outs, as a share of each workload's pods
+ * @param cpuMillis the tenant's total of CPU; null = no limit, as for the other totals
  */
-public record QuotaPolicy(String namespace, int rolloutPercent) {
+public record QuotaPolicy(
+        String namespace,
+        int rolloutPercent,
+        @Nullable Long cpuMillis,
+        @Nullable Long memoryBytes,
+        @Nullable Long storageBytes) {
     /** Prefix of the record's key, followed by the namespace. */
     public static final String KEY = "quota:";
 

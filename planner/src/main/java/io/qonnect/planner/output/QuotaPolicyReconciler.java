@@ -128,7 +128,10 @@ public final class QuotaPolicyReconciler {
                 .filter(Tenant.Quota::enforced)
                 .map(quota -> new QuotaPolicy(
                         namespace,
-                        Objects.requireNonNullElse(quota.rolloutPercent(), QuotaPolicy.DEFAULT_ROLLOUT_PERCENT)));
+                        Objects.requireNonNullElse(quota.rolloutPercent(), QuotaPolicy.DEFAULT_ROLLOUT_PERCENT),
+                        quota.cpuMillis(),
+                        quota.memoryBytes(),
+                        quota.storageBytes()));
     }
 
     private void remember(String namespace, String cluster, String hash) {

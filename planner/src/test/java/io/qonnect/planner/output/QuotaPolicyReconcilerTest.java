@@ -42,7 +42,7 @@ class QuotaPolicyReconcilerTest {
     }
 
     private static byte[] policy(int percent) {
-        return Json.bytes(new QuotaPolicy("shop", percent));
+        return Json.bytes(new QuotaPolicy("shop", percent, null, null, null));
     }
 
     /** Returns the records to send as {@code cluster percent}. */
@@ -118,5 +118,23 @@ class QuotaPolicyReconcilerTest {
         assertThat(next()).isEmpty();
         reconciler.onCommandTopic("a");
         assertThat(next()).containsExactly("a 25");
+    }
+
+    @Test
+    void sendsTheTotalsWhenTheyChange() {
+        tenant("shop", false, true, null);
+        next();
+        reconciler.onTenant(new Tenant(
+                "shop",
+                ++generation,
+                false,
+                List.of(),
+                List.of(),
+                List.of(),
+                new Tenant.Quota(9, 2000L, 3L, 4L, true, null)));
+        assertThat(reconciler.next())
+                .singleElement()
+                .extracting(QuotaOutputRecord::value)
+                .isEqualTo(Json.bytes(new QuotaPolicy("shop", 25, 2000L, 3L, 4L)));
     }
 }
