@@ -3,9 +3,11 @@ package io.qonnect.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.cli.console.ExitCode;
+import io.qonnect.kb.reader.StrictDocumentParser;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -85,6 +87,19 @@ class MainTest {
                 .isEqualTo(ExitCode.OK);
         assertThat(out.toString().lines()).singleElement().asString().startsWith("{\"apiVersion\"");
         assertThat(err.toString()).contains("Next: ./qonnect publish -f ../examples/bookinfo --wait");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"json", "yaml"})
+    void printsADocumentThatKubectlSendsToTheSameNamespace(String format) {
+        run("publish", "-f", "../examples/bookinfo", "--dry-run=client", "-o", format);
+        assertThat(StrictDocumentParser.readAll(out.toString().getBytes(StandardCharsets.UTF_8))
+                        .orElseThrow()
+                        .get(0)
+                        .value()
+                        .at("/metadata/namespace")
+                        .asText())
+                .isEqualTo("bookinfo");
     }
 
     @Test

@@ -197,9 +197,11 @@ public final class ApplicationReader {
                     .orElse(metadata)
                     .wrong(
                             ErrorCodes.RESERVED_NAMESPACE,
-                            "the namespaces default, istio-system, kube-* and qonnect* are reserved, and an application"
-                                    + " without metadata.namespace is in the one of its name",
-                            "Choose another namespace"));
+                            "the namespaces default, istio-system, kube-* and qonnect* are reserved"
+                                    + (metadata.field("namespace").isPresent()
+                                            ? ""
+                                            : ", and an application without metadata.namespace is in the one of its name"),
+                            "Choose another namespace, and write it in metadata.namespace"));
             return Optional.empty();
         }
         return name.isPresent() && namespace.isPresent()

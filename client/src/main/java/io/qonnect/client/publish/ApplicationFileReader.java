@@ -51,6 +51,16 @@ public final class ApplicationFileReader {
             remarks = List.copyOf(remarks);
         }
 
+        /** Returns this application with its namespace written in the document. Without it, kubectl would choose its own. */
+        public PreparedApplication withExplicitNamespace() {
+            if (!document.path("metadata").isObject()) {
+                return this;
+            }
+            ObjectNode named = document.deepCopy();
+            named.withObject("/metadata").put("namespace", application.key().namespace());
+            return new PreparedApplication(application, named, remarks);
+        }
+
         /**
          * Returns this application with {@code spec.adopt} set, which lets it take over existing Kubernetes objects
          * that QONNECT did not create.

@@ -64,7 +64,6 @@ class HubChartIT {
         kubectl("create", "namespace", "bookinfo");
         ObjectNode bookinfo = (ObjectNode) Json.mapper()
                 .readTree(real.run("publish", "-f", BookinfoTraffic.APPLICATION, "--dry-run=client", "-o", "json"));
-        bookinfo.withObject("/metadata").put("namespace", "bookinfo");
 
         refuses(bookinfo.deepCopy());
         serves(bookinfo);

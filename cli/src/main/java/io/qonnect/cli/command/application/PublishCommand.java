@@ -112,7 +112,7 @@ public final class PublishCommand extends BaseCommand {
                             published.application().spec(),
                             Map.of())
                     .forEach(console()::message);
-            show(published);
+            show(published.withExplicitNamespace());
             return ExitCode.OK;
         }
         ApplicationChange change = ApplicationChange.publishing(

@@ -103,6 +103,7 @@ class PublishInputOptionsTest {
             kind: Application
             metadata:
               name: shop
+              namespace: shop
             spec:
               qos:
                 weights:
