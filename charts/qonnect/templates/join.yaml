@@ -1,10 +1,6 @@
-{{- if and .Values.agent.enabled .Values.join.enabled .Release.IsInstall }}
+{{- define "qonnect.joinSpec" -}}
 {{- $join := dict "root" . "component" "join" }}
-{{- $control := .Values.control }}
-# This is no hook: with --wait, hooks run only after the agent is ready, which needs the registration.
-apiVersion: batch/v1
-kind: Job
-metadata: {{- include "qonnect.metadata" $join | nindent 2 }}
+{{- $control := .Values.control -}}
 spec:
   # The first attempts fail while Kafka starts.
   backoffLimit: 8
@@ -23,6 +19,7 @@ spec:
             - qonnect
             - join
             - {{ .Values.agent.cluster | quote }}
+            - --if-absent
             - --tier={{ .Values.join.tier }}
             {{- if ne .Values.agent.connectivity.driver "values" }}
             - --connectivity={{ .Values.agent.connectivity.driver }}
@@ -60,4 +57,18 @@ spec:
         {{- with $control.kafka.secret }}
         - {name: kafka, secret: {secretName: {{ . | quote }}}}
         {{- end }}
+{{- end }}
+{{- if and .Values.agent.enabled .Values.join.enabled .Release.IsInstall }}
+{{- /*
+For Argo CD and `helm template`, every rendering is an installation. The pod of a Job cannot be changed, so a Job with
+another image or other values gets another name.
+*/}}
+{{- $spec := include "qonnect.joinSpec" . }}
+{{- $metadata := include "qonnect.metadata" (dict "root" . "component" "join") | fromYaml }}
+{{- $_ := set $metadata "name" (printf "%s-%s" (trunc 54 $metadata.name) (sha256sum $spec | trunc 8)) }}
+# This is no hook: with --wait, hooks run only after the agent is ready, which needs the registration.
+apiVersion: batch/v1
+kind: Job
+metadata: {{- toYaml $metadata | nindent 2 }}
+{{ $spec }}
 {{- end }}

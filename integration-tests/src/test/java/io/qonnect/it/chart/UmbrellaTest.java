@@ -85,8 +85,8 @@ class UmbrellaTest {
                         "NetworkPolicy qonnect-etcd",
                         "Deployment qonnect-lead",
                         "Deployment qonnect-streams",
-                        "Deployment qonnect-agent",
-                        "Job qonnect-join");
+                        "Deployment qonnect-agent")
+                .anyMatch(object -> object.matches("Job qonnect-join-[0-9a-f]{8}"));
     }
 
     @Test
@@ -198,5 +198,28 @@ class UmbrellaTest {
                 .toList();
         assertThat(found).hasSize(1);
         return found.get(0);
+    }
+
+    /** Argo CD renders every upgrade as an installation, and the API server refuses a change of a Job's pod. */
+    @Test
+    void renamesTheJobThatJoinsWheneverItsPodChanges() {
+        assertThat(joinJob(Map.of())).isEqualTo(joinJob(Map.of("control.lead.replicas", "3")));
+        assertThat(Stream.of(
+                                Map.<String, String>of(),
+                                Map.of("control.image.tag", "next"),
+                                Map.of("join.tier", "edge"),
+                                Map.of("control.kafka.secret", "kafka"))
+                        .map(values -> joinJob(values).at("/metadata/name").asText()))
+                .doesNotHaveDuplicates();
+        assertThat(joinJob(Map.of()).at("/spec/template/spec/containers/0/command"))
+                .extracting(JsonNode::asText)
+                .contains("--if-absent");
+    }
+
+    private static JsonNode joinJob(Map<String, String> values) {
+        return render(values).stream()
+                .filter(object -> object.path("kind").asText().equals("Job"))
+                .findFirst()
+                .orElseThrow();
     }
 }

@@ -235,6 +235,8 @@ class CommandLineIT {
         }
         assertThat(run("set", "cluster", "edge-7", "price=0.5 EUR/h", "region=Berlin"))
                 .isZero();
+        assertThat(run("join", "edge-7", "--tier", "edge")).isNotZero();
+        assertThat(run("join", "edge-7", "--tier", "edge", "--if-absent")).isZero();
         ConsumerRecord<String, String> record = last(Topics.CLUSTERS);
         assertThat(record.key()).isEqualTo("edge-7");
         assertThat(Json.mapper().readTree(record.value()).at("/facts/cost.node").asText())

@@ -148,7 +148,8 @@ class OperateIT {
                     .doesNotContain("cloud-performance")
                     .hasSize(1));
 
-            assertThat(run("join", "cloud-performance", "--tier", "cloud")).isEqualTo(ExitCode.OK);
+            assertThat(run("join", "cloud-performance", "--tier", "cloud", "--if-absent"))
+                    .isEqualTo(ExitCode.OK);
             apps.forEach(app -> fleet.awaitPlaced(app.name(), Map.of("web", "cloud-performance")));
             assertThat(watching.longestGap("web")).isEqualTo(Duration.ZERO);
             assertThat(moved.longestGap("web")).isEqualTo(Duration.ZERO);

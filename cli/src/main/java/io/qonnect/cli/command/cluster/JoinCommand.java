@@ -128,6 +128,12 @@ public final class JoinCommand extends BaseCommand {
     @Nullable
     String nodeMemory;
 
+    @Option(
+            names = "--if-absent",
+            description =
+                    "Succeed without a change if the cluster is a member already, whatever its registration says.")
+    boolean ifAbsent;
+
     @Mixin
     ConnectionOptions connection = new ConnectionOptions();
 
@@ -141,6 +147,10 @@ public final class JoinCommand extends BaseCommand {
         byte[] bytes = RegistrationWriter.bytes(registration);
         ClusterRegistration present =
                 connection.view(ConnectionOptions.ViewTopic.Clusters).clusters().get(name);
+        if (present != null && ifAbsent) {
+            console().data(name + " is a member already, and keeps its registration");
+            return ExitCode.OK;
+        }
         if (present != null && !present.equals(registration)) {
             throw RequestFailed.notAccepted(name + " is a member already, with another registration. Change that with `"
                     + console().commands().of("set cluster " + name + " FIELD=VALUE") + "`.");
