@@ -49,7 +49,7 @@
       <!-- for the hub of `up`, also in archives, which have no charts -->
       <resource>
         <directory>../charts/qonnect-control/files</directory>
-        <includes><include>application-crd.yaml</include><include>tenant-crd.yaml</include><include>orphan-policy.yaml</include></includes>
+        <includes><include>*-crd.yaml</include><include>*-policy.yaml</include></includes>
         <targetPath>io/qonnect/testbed/federation</targetPath>
       </resource>
     </resources>

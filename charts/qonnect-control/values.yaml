@@ -135,6 +135,12 @@ hub:
   name: main
   # A cert-manager issuer for the webhook's certificate, such as {kind: ClusterIssuer, name: internal}. Empty: the chart makes one.
   issuerRef: {}
+  # A Secret of this namespace with your own certificate for the webhook, as tls.crt and tls.key, for RELEASE-gateway.NAMESPACE.svc.
+  existingSecret: ""
+  # Required with existingSecret: the authority that has signed the certificate, in PEM.
+  caBundle: ""
+  # While no gateway answers: Ignore stores a resource unchecked, Fail refuses new resources and changes of a spec.
+  failurePolicy: Ignore
 
 metrics:
   # Serves /metrics, /livez and /readyz.

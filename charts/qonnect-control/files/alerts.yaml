@@ -65,3 +65,54 @@ groups:
         annotations:
           summary: "The API server fails the requests of {{ $labels.instance }}."
           description: Read the log of that agent, and check the API server of its cluster.
+  # Without a hub these metrics do not exist, and no alert fires.
+  - name: qonnect-hub
+    rules:
+      - alert: QonnectHubNotMirrored
+        # the past day stands in for gateways that are all down
+        expr: max(max_over_time(qonnect_hub_leader[1d])) unless max(qonnect_hub_leader) == 1
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: No gateway mirrors the hub, or none can be scraped.
+          description: Applications keep running, but changes in the hub do not reach them. See docs/runbook.md#no-gateway-mirrors-the-hub.
+      - alert: QonnectHubRequestsFail
+        expr: sum by (step) (rate(qonnect_hub_failures_total[5m])) > 0.02
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "A gateway keeps failing in the hub, at the step {{ $labels.step }}."
+          description: Read the log of the gateways. See docs/runbook.md#no-gateway-mirrors-the-hub.
+      - alert: QonnectHubResourceWaits
+        expr: >-
+          max by (kind, resource) (qonnect_hub_resource_not_ready{reason=~"Unseen|Published|WaitingForTenant|Deleting"}
+          and on (instance) qonnect_hub_leader == 1)
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "A change of the {{ $labels.kind }} {{ $labels.resource }} does not get through."
+          description: Check Kafka and Streams with qonnect doctor. See docs/runbook.md#a-resource-waits.
+      - alert: QonnectHubResourceNotInForce
+        # the reasons that are left out belong to an application that is in force, or have an alert of their own
+        expr: >-
+          max by (kind, resource, reason) (qonnect_hub_resource_not_ready{condition="Stalled", reason!~"Pending|NotAvailable|Disconnected|Stalled|DeletionHeld"}
+          and on (instance) qonnect_hub_leader == 1)
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "The {{ $labels.kind }} {{ $labels.resource }} is {{ $labels.reason }}."
+          description: What runs differs from what the hub says. See docs/runbook.md#a-resource-is-not-in-force.
+      - alert: QonnectHubDeletionsHeld
+        expr: count(qonnect_hub_resource_not_ready{reason="DeletionHeld"} and on (instance) qonnect_hub_leader == 1)
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "The hub holds {{ $value }} deletions, because too many came at once."
+          description: List them with qonnect resume --deletions --dry-run. See docs/runbook.md#deletionheld.
+      - alert: QonnectHubCertificateExpires
+        expr: min(qonnect_hub_certificate_expiry_timestamp_seconds) - time() < 7 * 86400
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: The certificate of the hub's webhook expires within a week, or has expired.
+          description: Renew it. See docs/runbook.md#the-webhook-does-not-answer.

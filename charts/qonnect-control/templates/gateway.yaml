@@ -95,6 +95,9 @@ spec:
             - {name: QONNECT_HUB_LEASE_NAMESPACE, value: {{ .Release.Namespace | quote }}}
             - {name: QONNECT_HUB_WEBHOOK_ADDRESS, value: "0.0.0.0:8443"}
             - {name: QONNECT_HUB_WEBHOOK_TLS, value: /etc/qonnect/webhook}
+            {{- if include "qonnect-control.hubNamesUsers" . }}
+            - {name: QONNECT_HUB_AUTHOR, value: user}
+            {{- end }}
             {{- end }}
             {{- with $values.extraEnv }}
             {{- toYaml . | nindent 12 }}
@@ -136,7 +139,7 @@ spec:
               - configMap: {name: kube-root-ca.crt, items: [{key: ca.crt, path: ca.crt}]}
         {{- end }}
         {{- if $hub }}
-        - {name: webhook, secret: {secretName: {{ .Release.Name }}-webhook}}
+        - {name: webhook, secret: {secretName: {{ .Values.hub.existingSecret | default (printf "%s-webhook" .Release.Name) | quote }}}}
         {{- end }}
 ---
 apiVersion: v1

@@ -15,6 +15,7 @@ spec:
   path: ./shop
   targetNamespace: shop
   interval: 10m
+  retryInterval: 1m
   prune: true
   wait: true     # until the resources are Ready
   timeout: 10m

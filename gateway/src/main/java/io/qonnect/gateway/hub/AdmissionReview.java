@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param resource the object to store; null = it is being deleted
  * @param old the stored object; null = it is being created
  * @param fieldManager the name that the client gives itself; empty = none
+ * @param user the name under which the API server has authenticated the client
  */
 record AdmissionReview(
         String uid,
@@ -27,7 +28,8 @@ record AdmissionReview(
         @Nullable HubResource resource,
         @Nullable HubResource old,
         boolean dryRun,
-        String fieldManager) {
+        String fieldManager,
+        String user) {
     /** What the webhook answers. The lines are the reasons of a denial, or else warnings. */
     record Verdict(boolean allowed, List<String> lines) {
         static final Verdict ALLOWED = new Verdict(true, List.of());
@@ -53,7 +55,8 @@ record AdmissionReview(
                         if (List.of("object", "oldObject").contains(field)
                                 && in.currentToken() != JsonToken.VALUE_NULL) {
                             objects.put(field, ResourceParser.resource(in));
-                        } else if (List.of("uid", "kind", "dryRun", "options").contains(field)) {
+                        } else if (List.of("uid", "kind", "dryRun", "options", "userInfo")
+                                .contains(field)) {
                             plain.set(field, ResourceParser.tree(in));
                         }
                     });
@@ -69,7 +72,8 @@ record AdmissionReview(
                 objects.get("object"),
                 objects.get("oldObject"),
                 plain.path("dryRun").booleanValue(),
-                plain.at("/options/fieldManager").asText());
+                plain.at("/options/fieldManager").asText(),
+                plain.at("/userInfo/username").asText());
     }
 
     /**
@@ -83,6 +87,17 @@ record AdmissionReview(
     }
 
     byte[] reply(Verdict verdict) {
+        return Json.bytes(replyTree(verdict));
+    }
+
+    /** Returns the reply of a mutating webhook that allows the request with one operation of a JSON Patch. */
+    byte[] reply(Map<String, Object> operation) {
+        ObjectNode reply = replyTree(Verdict.ALLOWED);
+        reply.withObject("/response").put("patchType", "JSONPatch").put("patch", Json.bytes(List.of(operation)));
+        return Json.bytes(reply);
+    }
+
+    private ObjectNode replyTree(Verdict verdict) {
         ObjectNode reply = Json.mapper()
                 .createObjectNode()
                 .put("apiVersion", "admission.k8s.io/v1")
@@ -93,6 +108,6 @@ record AdmissionReview(
         } else {
             response.putObject("status").put("code", 400).put("message", "\n" + String.join("\n", verdict.lines()));
         }
-        return Json.bytes(reply);
+        return reply;
     }
 }

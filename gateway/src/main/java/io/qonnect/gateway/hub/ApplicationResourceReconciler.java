@@ -39,19 +39,20 @@ public final class ApplicationResourceReconciler {
     /**
      * Creates a reconciler.
      *
-     * @param owner the owner name to put on published applications, such as {@code hub/prod}, which protects them from other writers
+     * @param author has the owner name to put on published applications, such as {@code hub/prod}, which protects them from other writers
      */
     public ApplicationResourceReconciler(
-            String owner,
+            ChangeAuthor author,
             HubApi hub,
             TenantLookup tenants,
             FederationModel model,
             UserChangeWriter writer,
             InstantSource clock) {
-        context = new HubContext(owner, hub, model, writer, clock);
+        context = new HubContext(author, hub, model, writer, clock);
         contents = new ResourceContentCache(model);
         HandoverMatcher handovers = new HandoverMatcher(context, contents);
-        publisher = new ResourcePublisher(context, contents, handovers, new TenantGate(owner, tenants, model, clock));
+        publisher = new ResourcePublisher(
+                context, contents, handovers, new TenantGate(author.owner(), tenants, model, clock));
         ender = new OwnershipEnder(context);
         deleter = new ResourceDeleter(context, handovers, ender);
     }

@@ -17,10 +17,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The services that the parts of the reconciler share: the hub's API server, the federation, and the name under which the hub owns applications.
- *
- * @param owner such as {@code hub/prod}
+ * @param author knows that name, and who has changed a resource
  */
-record HubContext(String owner, HubApi hub, FederationModel model, UserChangeWriter writer, InstantSource clock) {
+record HubContext(
+        ChangeAuthor author, HubApi hub, FederationModel model, UserChangeWriter writer, InstantSource clock) {
     /** The condition reasons that every change goes through. No Kubernetes Event is written for them. */
     private static final Set<String> ROUTINE =
             Set.of(PublicationState.PUBLISHED, TenantGate.REASON, "Accepted", "Placing", "Retiring", "Deleting");
@@ -29,8 +29,12 @@ record HubContext(String owner, HubApi hub, FederationModel model, UserChangeWri
         return new ApplicationChangeService(new GatewayFederation(model, writer), clock);
     }
 
+    String owner() {
+        return author.owner();
+    }
+
     ChangeHeaders headers() {
-        return ChangeHeaders.by(owner).ownedBy(owner);
+        return ChangeHeaders.by(owner()).ownedBy(owner());
     }
 
     /** Returns the current version of an application; empty = it does not exist, or is deleted. */
@@ -41,14 +45,14 @@ record HubContext(String owner, HubApi hub, FederationModel model, UserChangeWri
 
     /** Returns the current version of an application if it belongs to this hub. */
     Optional<Wish> owned(AppKey key) {
-        return current(key).filter(wish -> owner.equals(wish.owner()));
+        return current(key).filter(wish -> owner().equals(wish.owner()));
     }
 
     ChangeVerdict verdict(SentChange sent) {
         return model.read(state -> sent.verdict(state.view()));
     }
 
-    /** Writes the status of a resource if it differs, and an Event if its reason is new and worth one. */
+    /** Writes the status of a resource if it differs, and an Event if it stalls or its reason is new and worth one. */
     void report(HubResource resource, PublicationState state, ResourceStatus.@Nullable Publication sent)
             throws IOException {
         ResourceStatus status = state.status(resource, sent, clock.instant());
@@ -56,7 +60,9 @@ record HubContext(String owner, HubApi hub, FederationModel model, UserChangeWri
             return;
         }
         hub.writeStatus(resource, status);
-        if (!status.reason().equals(resource.status().reason()) && !ROUTINE.contains(status.reason())) {
+        boolean stalls = status.kind() == ResourceHealth.Kind.Stalled
+                && resource.status().kind() != ResourceHealth.Kind.Stalled;
+        if ((stalls || !status.reason().equals(resource.status().reason())) && !ROUTINE.contains(status.reason())) {
             hub.writeEvent(resource, state.health());
         }
     }

@@ -20,7 +20,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param deletedAt when the resource's deletion was requested; null = not requested
  * @param annotations the annotations in the domain {@code qonnect.io}
+ * @param annotated whether the resource has {@code metadata.annotations}, of any domain
  * @param restored whether a backup tool says that it has created the resource
+ * @param specManager the field manager that has last written the spec; null = not known
  * @param deletionPolicy null = not set
  * @param spec the spec as JSON text, left unparsed because it may be nested too deeply to parse into a tree
  */
@@ -33,7 +35,9 @@ public record HubResource(
         @Nullable Instant deletedAt,
         List<String> finalizers,
         Map<String, String> annotations,
+        boolean annotated,
         boolean restored,
+        @Nullable String specManager,
         @Nullable String deletionPolicy,
         String spec,
         ResourceStatus status) {
@@ -82,6 +86,17 @@ public record HubResource(
                 && (sent != null
                         ? !value.equals(sent.takeOver())
                         : !restored && !value.equals(annotations.get(TAKEN_OVER)));
+    }
+
+    /** Whether the resource asks to take over with a spec that has been published before. */
+    boolean onlyTakesOver() {
+        ResourceStatus.Publication sent = status.published();
+        return sent != null && sent.generation() == generation && asksToTakeOver();
+    }
+
+    /** Whether a backup tool has created the resource, and its spec has not changed since. */
+    boolean isAsRestored() {
+        return restored && generation == 1;
     }
 
     boolean hasOrphanFinalizer() {

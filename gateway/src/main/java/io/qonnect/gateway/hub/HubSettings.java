@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,16 +15,19 @@ import org.jspecify.annotations.Nullable;
  *
  * @param owner the name by which the hub cluster owns applications
  * @param kubeconfig the hub cluster's kubeconfig; null = the gateway runs in the hub cluster
+ * @param namesUsers whether the hub guards the annotation {@link ChangeAuthor#NOTE}, so that it can be trusted
  * @param webhook null = the gateway serves no validating webhook
  */
 public record HubSettings(
         String owner,
         @Nullable Path kubeconfig,
         String leaseNamespace,
+        boolean namesUsers,
         @Nullable Webhook webhook) {
     public static final String NAME = "QONNECT_HUB_NAME";
     public static final String KUBECONFIG = "QONNECT_HUB_KUBECONFIG";
     public static final String LEASE_NAMESPACE = "QONNECT_HUB_LEASE_NAMESPACE";
+    public static final String AUTHOR = "QONNECT_HUB_AUTHOR";
     public static final String WEBHOOK_ADDRESS = "QONNECT_HUB_WEBHOOK_ADDRESS";
     public static final String WEBHOOK_TLS = "QONNECT_HUB_WEBHOOK_TLS";
 
@@ -41,9 +45,18 @@ public record HubSettings(
                         "hub/" + reader.dnsLabel(NAME).orElse(""),
                         reader.path(KUBECONFIG).orElse(null),
                         reader.dnsLabel(LEASE_NAMESPACE).orElse("default"),
+                        reader.parse(
+                                        AUTHOR,
+                                        "user or manager",
+                                        text -> Optional.of(text).filter(Set.of("user", "manager")::contains))
+                                .equals(Optional.of("user")),
                         reader.optional(WEBHOOK_ADDRESS)
                                 .flatMap(address -> webhook(reader))
                                 .orElse(null)));
+    }
+
+    public ChangeAuthor author() {
+        return new ChangeAuthor(owner, namesUsers);
     }
 
     private static Optional<Webhook> webhook(EnvironmentReader reader) {

@@ -98,7 +98,7 @@ record PublicationState(
      * Determines whether the spec last sent to Kafka for a resource is current, still waiting, refused, or replaced by
      * another change.
      *
-     * @param owner the owner name that this gateway puts on the applications it publishes, such as {@code hub/prod}
+     * @param author has the owner name that this gateway puts on the applications it publishes, such as {@code hub/prod}
      * @param hash the hash that the resource's application has once it is accepted
      * @param before the resource's current status
      * @param sent the record last sent for the resource
@@ -106,7 +106,7 @@ record PublicationState(
     static PublicationState of(
             CurrentFederationState state,
             AppKey key,
-            String owner,
+            ChangeAuthor author,
             String hash,
             ResourceStatus before,
             ResourceStatus.Publication sent,
@@ -115,7 +115,7 @@ record PublicationState(
         Wish wish = view.wishes().get(key);
         VisibleApplication entry =
                 state.application(key, Visibility.only(key.namespace())).orElse(null);
-        boolean owned = wish != null && owner.equals(wish.owner());
+        boolean owned = wish != null && author.owner().equals(wish.owner());
         if (wish != null && entry != null && owned && wish.hash().equals(hash)) {
             return new PublicationState(
                     ResourceHealth.of(entry.status(), before.wasReadyAt(wish.generation())),
@@ -132,13 +132,14 @@ record PublicationState(
             case Refused -> refused(Objects.requireNonNull(verdict.refusal()), mayDiffer);
             // an accepted version differs from the resource only if the tenant's clusters have changed since
             case Waiting, Accepted -> waiting(mayDiffer || now.isAfter(sent.at().plus(LOST_AFTER)));
-            case Replaced -> replaced(Objects.requireNonNull(wish), owner, hash, sent);
+            case Replaced -> replaced(Objects.requireNonNull(wish), author, hash, sent);
         };
     }
 
     /** Returns the state of a resource whose application has changed after the resource was published. */
-    private static PublicationState replaced(Wish wish, String owner, String hash, ResourceStatus.Publication sent) {
-        boolean byThisHub = owner.equals(wish.author());
+    private static PublicationState replaced(
+            Wish wish, ChangeAuthor author, String hash, ResourceStatus.Publication sent) {
+        boolean byThisHub = author.wrote(wish);
         if (byThisHub && OwnerRelease.isReleased(wish) && wish.hash().equals(hash)) {
             return waiting(true); // the resource was missing for a while
         }
@@ -187,6 +188,10 @@ record PublicationState(
                                 .map(why -> SafeText.plain(why, MAX_REASON_LENGTH))
                                 .orElse(null)))
                 .toList();
+    }
+
+    PublicationState withHealth(ResourceHealth other) {
+        return new PublicationState(other, inForce, components, publishAgain, code);
     }
 
     /** Returns the {@code status} to write to a resource that is in this state. */

@@ -114,7 +114,7 @@ final class ResourceDeleter {
     private boolean isNewerThanDeletion(Wish owned, HubResource resource) {
         Instant at = owned.at();
         return at != null
-                && context.owner().equals(owned.author())
+                && context.author().wrote(owned)
                 && at.isAfter(Objects.requireNonNull(resource.deletedAt()).plus(CLOCK_SKEW));
     }
 

@@ -50,6 +50,7 @@ public final class ResourceParser {
     private final ObjectNode metadata = Json.mapper().createObjectNode();
     private String spec = "{}";
     private @Nullable String deletionPolicy;
+    private @Nullable String specManager;
     private ResourceStatus status = ResourceStatus.NONE;
 
     private ResourceParser(JsonParser in) {
@@ -105,7 +106,9 @@ public final class ResourceParser {
     }
 
     private void metadataField(String name) throws IOException {
-        if (!name.equals("managedFields")) {
+        if (name.equals("managedFields")) {
+            specManager = SpecManagerFinder.find(in);
+        } else {
             metadata.set(name, tree(in));
         }
     }
@@ -141,7 +144,9 @@ public final class ResourceParser {
                         .filter(field -> field.getKey().startsWith("qonnect.io/"))
                         .collect(Collectors.toMap(
                                 Map.Entry::getKey, field -> field.getValue().asText())),
+                metadata.path("annotations").isObject(),
                 metadata.path("labels").has("velero.io/restore-name"),
+                specManager,
                 deletionPolicy,
                 spec,
                 status);

@@ -31,6 +31,7 @@ final class ResourcePublisher {
     private final ResourceContentCache contents;
     private final HandoverMatcher handovers;
     private final TenantGate tenantGate;
+    private final StallDelay stalls = new StallDelay();
 
     /** The offers with which each resource was last sent, if there were any. */
     private final Map<String, ChangeHeaders.Offers> offered = new ConcurrentHashMap<>();
@@ -82,7 +83,11 @@ final class ResourcePublisher {
                 sent = publication(resource, send(resource, application));
             }
         }
-        context.report(resource, state(resource, hash, sent), sent);
+        context.report(
+                resource,
+                stalls.apply(
+                        resource, state(resource, hash, sent), context.clock().instant()),
+                sent);
         return Optional.empty();
     }
 
@@ -162,14 +167,33 @@ final class ResourcePublisher {
 
     private long send(HubResource resource, Application application) {
         ChangeHeaders.Offers offers = handovers.offersTo(resource);
-        ChangeHeaders headers =
-                context.headers().takingOver(resource.asksToTakeOver()).withOffers(offers);
+        ChangeHeaders headers = context.headers()
+                .withAuthor(author(resource))
+                .takingOver(resource.asksToTakeOver())
+                .withOffers(offers);
         // Intake's own verdict goes into the status, so a prediction of it would add nothing
         long offset = context.changes()
                 .send(ApplicationChange.publishing(application, resource.document(), headers))
                 .offset();
         offered.compute(resource.id(), (id, old) -> offers.givers().isEmpty() ? null : offers);
         return offset;
+    }
+
+    /**
+     * Returns the author of the version to send. A take-over, or a repetition for a tenant's other clusters, is not
+     * the doing of whoever wrote the spec. The repetition of a spec that was refused or lost is.
+     */
+    private String author(HubResource resource) {
+        Publication sent = resource.status().published();
+        boolean wasInForce = sent != null
+                && sent.isOf(resource)
+                && resource.key()
+                        .flatMap(context::current)
+                        .filter(wish -> wish.generation() >= sent.offset())
+                        .isPresent();
+        return wasInForce || resource.onlyTakesOver()
+                ? context.owner()
+                : context.author().of(resource);
     }
 
     private Publication publication(HubResource resource, long offset) {
@@ -185,7 +209,7 @@ final class ResourcePublisher {
                 .read(state -> PublicationState.of(
                         state,
                         resource.key().orElseThrow(),
-                        context.owner(),
+                        context.author(),
                         hash,
                         resource.status(),
                         sent,
@@ -195,6 +219,7 @@ final class ResourcePublisher {
     void forget(String id) {
         offered.remove(id);
         tenantGate.forget(id);
+        stalls.forget(id);
         destructive.remove(id);
     }
 }

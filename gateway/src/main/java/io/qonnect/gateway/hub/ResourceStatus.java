@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -88,6 +89,14 @@ public record ResourceStatus(
         return conditions.stream()
                 .filter(condition -> condition.type().equals(type.name()))
                 .findFirst();
+    }
+
+    /** Returns the condition that is true. A resource without conditions counts as Reconciling. */
+    ResourceHealth.Kind kind() {
+        return Stream.of(ResourceHealth.Kind.values())
+                .filter(type -> condition(type).filter(Condition::isTrue).isPresent())
+                .findFirst()
+                .orElse(ResourceHealth.Kind.Reconciling);
     }
 
     /** Returns the reason of the conditions, which all have the same reason; empty = there is no condition. */

@@ -39,6 +39,7 @@ public final class TenantResourceReconciler {
     /** A deletion or release that was sent to end this hub's ownership of one generation of a tenant. */
     private record Ending(long generation, Instant at) {}
 
+    private final ChangeAuthor author;
     private final String owner;
     private final TenantApi api;
     private final Supplier<List<HubResource>> applications;
@@ -55,17 +56,18 @@ public final class TenantResourceReconciler {
     /**
      * Creates a reconciler.
      *
-     * @param owner the name under which the hub owns tenants, such as {@code hub/prod}
+     * @param author has the name under which the hub owns tenants, such as {@code hub/prod}
      * @param applications returns the hub's Application resources
      */
     public TenantResourceReconciler(
-            String owner,
+            ChangeAuthor author,
             TenantApi api,
             Supplier<List<HubResource>> applications,
             FederationModel model,
             UserChangeWriter writer,
             InstantSource clock) {
-        this.owner = owner;
+        this.author = author;
+        owner = author.owner();
         this.api = api;
         this.applications = applications;
         this.model = model;
@@ -107,7 +109,9 @@ public final class TenantResourceReconciler {
             long offset = writer.tenant(
                     resource.name(),
                     TenantDocumentCodec.of(TenantResourceReader.read(resource).orElseThrow()),
-                    ChangeHeaders.by(owner).ownedBy(owner).takingOver(resource.asksToTakeOver()));
+                    ChangeHeaders.by(resource.onlyTakesOver() ? owner : author.of(resource))
+                            .ownedBy(owner)
+                            .takingOver(resource.asksToTakeOver()));
             sent = new Publication(
                     resource.generation(), resource.takeOver(), offset, now.truncatedTo(ChronoUnit.SECONDS));
         }

@@ -1,6 +1,7 @@
 package io.qonnect.gateway.vertx;
 
 import io.qonnect.gateway.hub.AdmissionReviewHandler;
+import io.qonnect.gateway.hub.AuthorWebhookHandler;
 import io.qonnect.gateway.hub.HubSettings;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
@@ -16,11 +17,12 @@ import io.vertx.ext.web.handler.BodyHandler;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.CompletionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Serves the validating webhook by TLS. It has its own threads, so that a busy console does not hold up {@code kubectl apply}. */
+/** Serves the validating and the mutating webhook by TLS. It has its own threads, so that a busy console does not hold up {@code kubectl apply}. */
 public final class WebhookServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(WebhookServer.class);
 
@@ -56,9 +58,10 @@ public final class WebhookServer implements AutoCloseable {
     public void listen() throws IOException {
         Router router = Router.router(vertx);
         router.route().handler(this::limitRequests);
-        router.post("/validate")
-                .handler(BodyHandler.create(false).setBodyLimit(MAX_BODY_BYTES))
-                .blockingHandler(this::review, false);
+        Map.<String, Reviewer>of("/validate", handler::answer, "/author", AuthorWebhookHandler::answer)
+                .forEach((path, reviewer) -> router.post(path)
+                        .handler(BodyHandler.create(false).setBodyLimit(MAX_BODY_BYTES))
+                        .blockingHandler(context -> review(context, reviewer), false));
         router.route()
                 .failureHandler(context -> context.response()
                         .setStatusCode(Math.max(400, context.statusCode()))
@@ -103,10 +106,15 @@ public final class WebhookServer implements AutoCloseable {
         context.next();
     }
 
-    private void review(RoutingContext context) {
+    /** Answers the body of an AdmissionReview. */
+    private interface Reviewer {
+        byte[] answer(byte[] review) throws IOException;
+    }
+
+    private static void review(RoutingContext context, Reviewer reviewer) {
         Buffer body = context.body().buffer();
         try {
-            byte[] reply = handler.answer(body == null ? new byte[0] : body.getBytes());
+            byte[] reply = reviewer.answer(body == null ? new byte[0] : body.getBytes());
             context.response().putHeader("Content-Type", "application/json").end(Buffer.buffer(reply));
         } catch (IOException e) {
             context.response()

@@ -27,6 +27,8 @@ class DeletionLimiterTest {
                 List.of(HubResource.FINALIZER),
                 Map.of(),
                 false,
+                false,
+                null,
                 null,
                 "{}",
                 status);
@@ -91,6 +93,8 @@ class DeletionLimiterTest {
                 List.of(HubResource.FINALIZER),
                 Map.of(),
                 false,
+                false,
+                null,
                 null,
                 "{}",
                 ResourceStatus.NONE);

@@ -59,11 +59,13 @@ final class InMemoryHub implements HubApi, UserChangeWriter {
     final InMemoryTenants tenants = new InMemoryTenants(this, () -> now);
 
     InMemoryHub() {
-        reconciler = new ApplicationResourceReconciler("hub/main", this, tenants, model, this, () -> now);
+        reconciler = new ApplicationResourceReconciler(
+                new ChangeAuthor("hub/main", true), this, tenants, model, this, () -> now);
     }
 
     void restartGateway() {
-        reconciler = new ApplicationResourceReconciler("hub/main", this, tenants, model, this, () -> now);
+        reconciler = new ApplicationResourceReconciler(
+                new ChangeAuthor("hub/main", true), this, tenants, model, this, () -> now);
     }
 
     /** Lets time pass. In each second, every resource is reconciled once, and Intake reads what was sent. */

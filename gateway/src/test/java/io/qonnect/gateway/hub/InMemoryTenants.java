@@ -49,7 +49,8 @@ final class InMemoryTenants implements TenantApi {
     InMemoryTenants(InMemoryHub hub, InstantSource clock) {
         this.hub = hub;
         this.clock = clock;
-        reconciler = new TenantResourceReconciler("hub/main", this, hub::resources, hub.model, hub, clock);
+        reconciler = new TenantResourceReconciler(
+                new ChangeAuthor("hub/main", true), this, hub::resources, hub.model, hub, clock);
     }
 
     static JsonNode yaml(String text) {

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.gateway.api.UserChangeWriter;
 import io.qonnect.gateway.hub.ApplicationResourceReconciler;
+import io.qonnect.gateway.hub.ChangeAuthor;
 import io.qonnect.gateway.hub.HubApi;
 import io.qonnect.gateway.hub.HubResource;
 import io.qonnect.gateway.hub.ResourceHealth;
@@ -119,7 +120,7 @@ class HubCrashIT {
 
     private void finish(String name, Callable<Boolean> done) {
         ApplicationResourceReconciler reconciler = new ApplicationResourceReconciler(
-                "hub/main",
+                new ChangeAuthor("hub/main", true),
                 new CrashingHub(),
                 new NoTenants(),
                 MODELS.present(),

@@ -15,10 +15,15 @@ import io.qonnect.kb.reader.StrictDocumentParser;
 import io.qonnect.kb.record.ChangeHeaders;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.testbed.federation.LocalHubCluster;
+import io.qonnect.testbed.kubernetes.ApiErrorResponseException;
 import io.qonnect.testbed.kubernetes.ApiResource;
 import io.qonnect.testbed.kubernetes.ClusterApiClient;
+import io.qonnect.testbed.kubernetes.Credentials;
 import io.qonnect.testbed.kubernetes.KubeOptions;
+import io.qonnect.testbed.kubernetes.Kubeconfig;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -180,5 +185,40 @@ final class TestHub implements AutoCloseable {
         stopGateway();
         follower.close();
         local.close();
+    }
+
+    /** Returns the name under which the API server knows {@link #api}. */
+    String user() {
+        return Credentials.User.ADMIN.userName();
+    }
+
+    /** Returns a client with the token of a new service account, which may do anything in its namespace. */
+    ClusterApiClient serviceAccount(String namespace, String name) {
+        api.create(new ApiResource("v1", "serviceaccounts"), namespace, yaml("{metadata: {name: " + name + "}}"));
+        api.create(
+                new ApiResource("rbac.authorization.k8s.io/v1", "rolebindings"),
+                namespace,
+                yaml(
+                        "{metadata: {name: %1$s}, roleRef: {kind: ClusterRole, name: cluster-admin}, subjects: [{kind: ServiceAccount, name: %1$s}]}"
+                                .formatted(name)));
+        String token = api.create(
+                        new ApiResource("v1", "serviceaccounts/" + name + "/token"),
+                        namespace,
+                        yaml("{apiVersion: authentication.k8s.io/v1, kind: TokenRequest}"))
+                .at("/status/token")
+                .asText();
+        Kubeconfig admin = Kubeconfig.read(local.cluster().kubeconfig());
+        ClusterApiClient client = new ClusterApiClient("hub", admin.server(), token, admin.authority());
+        await("the binding counts")
+                .atMost(Fleet.PATIENCE)
+                .ignoreException(ApiErrorResponseException.class)
+                .until(() -> client.list(LocalHubCluster.APPLICATIONS, namespace, null), listed -> true);
+        return client;
+    }
+
+    static List<JsonNode> documents(Path file) throws IOException {
+        return StrictDocumentParser.readAll(Files.readAllBytes(file)).orElseThrow().stream()
+                .<JsonNode>map(document -> document.value().deepCopy())
+                .toList();
     }
 }

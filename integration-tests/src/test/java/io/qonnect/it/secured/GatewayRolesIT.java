@@ -126,12 +126,13 @@ class GatewayRolesIT {
                         "hub.enabled",
                         "true"));
         ClusterApiClient api = hub.view();
-        // no pod runs here, so nothing would answer the webhook
-        api.list(LocalHubCluster.WEBHOOKS, null, null)
-                .forEach(webhook -> api.delete(
-                        LocalHubCluster.WEBHOOKS,
-                        null,
-                        webhook.at("/metadata/name").asText()));
+        // no pod runs here, so nothing would answer the webhooks
+        for (String kind : List.of("validatingwebhookconfigurations", "mutatingwebhookconfigurations")) {
+            ApiResource webhooks = new ApiResource("admissionregistration.k8s.io/v1", kind);
+            api.list(webhooks, null, null)
+                    .forEach(webhook -> api.delete(
+                            webhooks, null, webhook.at("/metadata/name").asText()));
+        }
         api.create(ApiResource.NAMESPACES, null, object("metadata: {name: shop}"));
         await().atMost(Duration.ofMinutes(1))
                 .ignoreException(ApiErrorResponseException.class)

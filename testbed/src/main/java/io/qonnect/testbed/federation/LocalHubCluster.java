@@ -3,12 +3,9 @@ package io.qonnect.testbed.federation;
 import io.qonnect.admission.application.ApplicationReader;
 import io.qonnect.gateway.hub.HubSettings;
 import io.qonnect.kb.reader.StrictDocumentParser;
-import io.qonnect.kb.record.Json;
 import io.qonnect.testbed.NodeSpec;
 import io.qonnect.testbed.ProgressListener;
-import io.qonnect.testbed.access.CertificateAuthority;
 import io.qonnect.testbed.etcd.Etcd;
-import io.qonnect.testbed.kubernetes.ApiErrorResponseException;
 import io.qonnect.testbed.kubernetes.ApiResource;
 import io.qonnect.testbed.kubernetes.KubeCluster;
 import io.qonnect.testbed.kubernetes.KubeOptions;
@@ -16,11 +13,9 @@ import io.qonnect.testbed.process.Folders;
 import io.qonnect.testbed.process.PortAllocator;
 import io.qonnect.testbed.process.ReadinessWaiter;
 import io.qonnect.testbed.tools.ExternalToolProvider;
-import java.net.HttpURLConnection;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -32,11 +27,6 @@ public final class LocalHubCluster implements AutoCloseable {
     public static final ApiResource TENANTS = new ApiResource(ApplicationReader.API_VERSION, "tenants");
     public static final ApiResource DEFINITIONS =
             new ApiResource("apiextensions.k8s.io/v1", "customresourcedefinitions");
-    public static final ApiResource WEBHOOKS =
-            new ApiResource("admissionregistration.k8s.io/v1", "validatingwebhookconfigurations");
-    private static final ApiResource POLICIES = new ApiResource(WEBHOOKS.apiVersion(), "validatingadmissionpolicies");
-    private static final ApiResource POLICY_BINDINGS =
-            new ApiResource(WEBHOOKS.apiVersion(), "validatingadmissionpolicybindings");
 
     /**
      * The cluster index from which the hub's IP address ranges are derived. The index is above those of all member
@@ -48,6 +38,7 @@ public final class LocalHubCluster implements AutoCloseable {
     private final KubeCluster cluster;
     private final Path tls;
     private final int webhookPort = PortAllocator.free();
+    private boolean namesUsers;
 
     private LocalHubCluster(Etcd etcd, KubeCluster cluster, Path tls) {
         this.etcd = etcd;
@@ -72,8 +63,7 @@ public final class LocalHubCluster implements AutoCloseable {
                     options);
             LocalHubCluster hub = new LocalHubCluster(etcd, cluster, Folders.create(folder.resolve("webhook")));
             hub.define();
-            hub.registerWebhook();
-            hub.registerOrphanPolicy(progress);
+            hub.registerAdmission(progress);
             return hub;
         } catch (RuntimeException failed) {
             Optional.ofNullable(cluster).ifPresent(KubeCluster::close);
@@ -108,76 +98,17 @@ public final class LocalHubCluster implements AutoCloseable {
                                 && condition.path("status").asText().equals("True")));
     }
 
-    /** Creates the chart's admission policy and its binding. Kubernetes serves these kinds from 1.30 on. */
-    private void registerOrphanPolicy(ProgressListener progress) {
-        var documents = StrictDocumentParser.readAll(Folders.resource(LocalHubCluster.class, "orphan-policy.yaml")
-                        .getBytes(StandardCharsets.UTF_8))
-                .orElseThrow();
-        try {
-            cluster.view().create(POLICIES, null, documents.get(0).value());
-            cluster.view().create(POLICY_BINDINGS, null, documents.get(1).value());
-        } catch (ApiErrorResponseException refused) {
-            if (refused.status() != HttpURLConnection.HTTP_NOT_FOUND) {
-                throw refused;
-            }
+    /** Registers the chart's webhooks and admission policies. Kubernetes serves policies from 1.30 on. */
+    private void registerAdmission(ProgressListener progress) {
+        HubAdmissionRegistrar registrar = new HubAdmissionRegistrar(cluster.view(), webhookPort, tls);
+        registrar.registerValidatingWebhooks();
+        namesUsers = registrar.registerPolicies();
+        if (namesUsers) {
+            registrar.registerAuthorWebhook();
+        } else {
             progress.step(
-                    "the hub is too old for admission policies, so only a running gateway notices --cascade=orphan");
+                    "the hub is too old for admission policies, so only a running gateway notices --cascade=orphan, and authors are field managers");
         }
-    }
-
-    private void registerWebhook() {
-        CertificateAuthority authority = CertificateAuthority.create("hub", tls);
-        authority.identity("tls");
-        List<Map<String, Object>> webhooks = List.of(
-                webhook("applications", List.of("CREATE", "UPDATE"), authority),
-                webhook("tenants", List.of("CREATE", "UPDATE", "DELETE"), authority));
-        cluster.view()
-                .create(
-                        WEBHOOKS,
-                        null,
-                        Json.mapper()
-                                .valueToTree(Map.of(
-                                        "apiVersion",
-                                        WEBHOOKS.apiVersion(),
-                                        "kind",
-                                        "ValidatingWebhookConfiguration",
-                                        "metadata",
-                                        Map.of("name", "qonnect"),
-                                        "webhooks",
-                                        webhooks)));
-    }
-
-    private Map<String, Object> webhook(String resource, List<String> operations, CertificateAuthority authority) {
-        Map<String, Object> rule = Map.of(
-                "apiGroups",
-                List.of("qonnect.io"),
-                "apiVersions",
-                List.of("*"),
-                "resources",
-                List.of(resource),
-                "operations",
-                operations);
-        String specChanges =
-                "object == null || oldObject == null || object.metadata.generation != oldObject.metadata.generation";
-        return Map.of(
-                "name",
-                resource + ".qonnect.io",
-                "admissionReviewVersions",
-                List.of("v1"),
-                "sideEffects",
-                "None",
-                "failurePolicy",
-                "Ignore",
-                "rules",
-                List.of(rule),
-                "matchConditions",
-                List.of(Map.of("name", "spec-changes", "expression", specChanges)),
-                "clientConfig",
-                Map.of(
-                        "url",
-                        "https://127.0.0.1:" + webhookPort + "/validate",
-                        "caBundle",
-                        Folders.read(authority.certificate()).getBytes(StandardCharsets.UTF_8)));
     }
 
     /** Returns the settings with which a gateway mirrors this cluster's Application resources to Kafka. */
@@ -189,6 +120,8 @@ public final class LocalHubCluster implements AutoCloseable {
                 cluster.kubeconfig().toString(),
                 HubSettings.WEBHOOK_ADDRESS,
                 "127.0.0.1:" + webhookPort,
+                HubSettings.AUTHOR,
+                namesUsers ? "user" : "manager",
                 HubSettings.WEBHOOK_TLS,
                 tls.toString());
     }

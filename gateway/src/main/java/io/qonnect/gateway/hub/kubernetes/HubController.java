@@ -10,10 +10,12 @@ import io.kubernetes.client.informer.impl.DefaultSharedIndexInformer;
 import io.kubernetes.client.openapi.ApiClient;
 import io.kubernetes.client.util.ClientBuilder;
 import io.kubernetes.client.util.KubeConfig;
+import io.micrometer.core.instrument.Metrics;
 import io.qonnect.connections.LogThrottle;
 import io.qonnect.gateway.api.UserChangeWriter;
 import io.qonnect.gateway.hub.ApplicationResourceReconciler;
 import io.qonnect.gateway.hub.HubApi;
+import io.qonnect.gateway.hub.HubMetrics;
 import io.qonnect.gateway.hub.HubResource;
 import io.qonnect.gateway.hub.HubSettings;
 import io.qonnect.gateway.hub.TenantResourceReconciler;
@@ -22,6 +24,7 @@ import io.qonnect.gateway.model.FederationModel;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.DnsLabel;
 import io.qonnect.kb.tenant.Tenant;
+import io.qonnect.telemetry.Telemetry;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.Files;
@@ -29,6 +32,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.Stream;
@@ -66,6 +70,7 @@ public final class HubController implements AutoCloseable {
     private final TenantClient tenants;
     private final TenantResourceReconciler tenantReconciler;
     private final HubElection election;
+    private final HubMetrics metrics;
     private final FederationModel model;
 
     /** Creates a controller without starting it. Fails if the credentials for the hub cluster cannot be read. */
@@ -78,6 +83,7 @@ public final class HubController implements AutoCloseable {
                 RESYNC.toMillis(),
                 new Cache<>(),
                 (type, failure) -> warn(
+                        HubMetrics.Step.watch,
                         "The resources of the hub cannot be read, and are asked for again. Applications run on.",
                         failure));
         client = new HubClient(
@@ -88,16 +94,25 @@ public final class HubController implements AutoCloseable {
                 client,
                 RESYNC,
                 failure -> warn(
-                        "The tenants of the hub cannot be read, and are asked for again. Their limits stay.", failure));
+                        HubMetrics.Step.watch,
+                        "The tenants of the hub cannot be read, and are asked for again. Their limits stay.",
+                        failure));
         Clock clock = Clock.systemUTC();
-        reconciler = new ApplicationResourceReconciler(settings.owner(), client, tenants, model, writer, clock);
+        reconciler = new ApplicationResourceReconciler(settings.author(), client, tenants, model, writer, clock);
         tenantReconciler =
-                new TenantResourceReconciler(settings.owner(), tenants, client::resources, model, writer, clock);
+                new TenantResourceReconciler(settings.author(), tenants, client::resources, model, writer, clock);
         election = new HubElection(
                 api,
                 settings.leaseNamespace(),
                 this::queueOnElection,
-                failure -> warn("The lease of the hub cannot be read or renewed.", failure));
+                failure -> warn(HubMetrics.Step.lease, "The lease of the hub cannot be read or renewed.", failure));
+        metrics = new HubMetrics(
+                Metrics.globalRegistry,
+                election::isLeader,
+                () -> Stream.concat(
+                        client.resources().stream(),
+                        tenants.cachedNames().stream().flatMap(name -> tenants.cached(name).stream())),
+                settings.webhook());
     }
 
     private static ApiClient connect(@Nullable Path kubeconfig) throws IOException {
@@ -155,6 +170,9 @@ public final class HubController implements AutoCloseable {
                 queueAll();
             }
         });
+        if (Telemetry.hasMetrics()) {
+            Telemetry.beforeScrape(() -> CompletableFuture.runAsync(metrics::refresh));
+        }
         informer.run();
         tenants.watch(tenant -> {
             tenantReconciler.observe(tenant);
@@ -211,7 +229,7 @@ public final class HubController implements AutoCloseable {
         } catch (HubApi.StaleResourceException changed) {
             queue.addRateLimited(id);
         } catch (IOException | RuntimeException e) {
-            warn("A resource cannot be reconciled now, and is tried again.", e);
+            warn(HubMetrics.Step.reconcile, "A resource cannot be reconciled now, and is tried again.", e);
             queue.addRateLimited(id);
         }
     }
@@ -243,7 +261,8 @@ public final class HubController implements AutoCloseable {
         return election.isLeader() && !client.isOutdated(resource);
     }
 
-    private synchronized void warn(String sentence, Throwable failure) {
+    private synchronized void warn(HubMetrics.Step step, String sentence, Throwable failure) {
+        metrics.countFailure(step);
         if (!threads.isShutdown() && throttle.isDue(sentence, System.nanoTime())) {
             LOG.warn("{} why={}", sentence, failure.toString());
         }
@@ -257,5 +276,6 @@ public final class HubController implements AutoCloseable {
         tenants.stop();
         queue.shutDown();
         threads.shutdownNow();
+        metrics.close();
     }
 }
