@@ -4,6 +4,7 @@ import io.qonnect.gateway.api.UserChangeWriter;
 import io.qonnect.gateway.model.FederationModel;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.tenant.Tenant;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -124,6 +125,12 @@ public final class ApplicationResourceReconciler {
     /** Whether Intake has refused a resource, which a change of a neighbour may mend. */
     public static boolean isRefused(HubResource resource) {
         return resource.status().reason().equals(PublicationState.REFUSED);
+    }
+
+    /** Whether a resource may be held back by this Tenant resource. */
+    public static boolean waitsFor(HubResource tenant, HubResource resource) {
+        return resource.status().reason().equals(TenantGate.REASON)
+                && (tenant.name().equals(resource.namespace()) || tenant.name().equals(Tenant.DEFAULT));
     }
 
     private boolean isCurrent() {

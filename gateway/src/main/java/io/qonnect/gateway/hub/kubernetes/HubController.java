@@ -177,6 +177,9 @@ public final class HubController implements AutoCloseable {
         tenants.watch(tenant -> {
             tenantReconciler.observe(tenant);
             queue.add(tenant.id());
+            client.resources().stream()
+                    .filter(resource -> ApplicationResourceReconciler.waitsFor(tenant, resource))
+                    .forEach(resource -> queue.add(resource.id()));
         });
         threads.execute(election::campaign);
         for (int worker = 0; worker < WORKERS; worker++) {
