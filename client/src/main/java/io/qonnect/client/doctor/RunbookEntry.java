@@ -64,6 +64,7 @@ public enum RunbookEntry {
     TERM_ENDED(EventReasons.TERM_ENDED),
     UNDECLARED_LABEL("UndeclaredLabel"),
     UNLISTED_CLAIM("UnlistedClaim"),
+    USE_KEPT("An application keeps more than its tenant allows"),
     UNSCHEDULABLE(EventReasons.UNSCHEDULABLE),
     VERSIONS_DIFFER("Versions differ");
 

@@ -74,7 +74,7 @@ final class TenantChecks {
                                         "--" + resource.field() + " ",
                                         "quota." + resource.field(),
                                         resource.text(resource.amount(used))),
-                        null))
+                        RunbookEntry.USE_KEPT))
                 .toList();
     }
 
@@ -93,7 +93,7 @@ final class TenantChecks {
                         use.holder() + " keeps what the tenant " + tenant.namespace() + " does not allow: "
                                 + use.violation().summary() + ".",
                         action(use.violation(), missing),
-                        null))
+                        RunbookEntry.USE_KEPT))
                 .distinct()
                 .toList();
     }

@@ -99,8 +99,7 @@ class TenantChecksTest {
                                 .toList())
                 .findings()
                 .stream()
-                .filter(finding -> finding.area() == Finding.Area.applications
-                        && finding.found().contains("tenant"))
+                .filter(finding -> finding.runbook() == RunbookEntry.USE_KEPT)
                 .toList();
     }
 
