@@ -3,7 +3,7 @@ package io.qonnect.admission.tenant;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.demand.ApplicationDemand;
-import io.qonnect.kb.demand.Demand;
+import io.qonnect.kb.demand.QuotaAmount;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
@@ -30,7 +30,7 @@ public record QuotaUsage(int components, long cpuMillis, long memoryBytes, long 
 
     /** Returns the total usage of the applications of one namespace. */
     public static QuotaUsage of(Collection<ApplicationDemand> applications) {
-        Demand total = ApplicationDemand.total(applications);
+        QuotaAmount total = ApplicationDemand.total(applications);
         int components = applications.stream()
                 .mapToInt(application -> application.components().size())
                 .sum();
@@ -38,7 +38,7 @@ public record QuotaUsage(int components, long cpuMillis, long memoryBytes, long 
     }
 
     /** Returns the usage of pods and claims, which belong to no further component. */
-    static QuotaUsage of(Demand demand) {
+    static QuotaUsage of(QuotaAmount demand) {
         return new QuotaUsage(0, demand.cpuMillis(), demand.memoryBytes(), demand.storageBytes());
     }
 

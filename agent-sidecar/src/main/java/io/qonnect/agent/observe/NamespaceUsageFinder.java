@@ -3,7 +3,7 @@ package io.qonnect.agent.observe;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.kb.command.Command;
-import io.qonnect.kb.demand.Demand;
+import io.qonnect.kb.demand.QuotaAmount;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.report.ComponentReport;
 import java.util.HashSet;
@@ -94,26 +94,26 @@ public final class NamespaceUsageFinder {
     private void addState(ObjectRef ref, boolean starting, boolean changing, List<ObjectRef> refused) {
         states.put(
                 WorkloadUsage.nameOf(ref),
-                new WorkloadUsage(Demand.NONE, Map.of(), Demand.NONE, true, starting, changing, refused));
+                new WorkloadUsage(QuotaAmount.NONE, Map.of(), QuotaAmount.NONE, true, starting, changing, refused));
     }
 
     private WorkloadUsage withPods(WorkloadUsage state, List<PodView> pods) {
-        List<Demand> requests =
+        List<QuotaAmount> requests =
                 pods.stream().map(NamespaceUsageFinder::requestOf).toList();
         return new WorkloadUsage(
-                requests.stream().reduce(Demand.NONE, Demand::plus),
+                requests.stream().reduce(QuotaAmount.NONE, QuotaAmount::plus),
                 pods.stream()
                         .filter(PodView::live)
                         .collect(Collectors.toMap(PodView::name, NamespaceUsageFinder::requestOf)),
-                requests.stream().reduce(Demand.NONE, Demand::maxWith),
+                requests.stream().reduce(QuotaAmount.NONE, QuotaAmount::maxWith),
                 state.owned() || pods.stream().anyMatch(this::isOwned),
                 state.starting(),
                 state.changing(),
                 state.refused());
     }
 
-    private static Demand requestOf(PodView pod) {
-        return new Demand(1, pod.requests().cpuMillis(), pod.requests().memoryBytes(), 0, 0);
+    private static QuotaAmount requestOf(PodView pod) {
+        return new QuotaAmount(1, pod.requests().cpuMillis(), pod.requests().memoryBytes(), 0, 0);
     }
 
     /** Whether a pod belongs to a component. The pods of a workload that was released keep their labels. */

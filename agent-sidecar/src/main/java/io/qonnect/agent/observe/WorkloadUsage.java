@@ -2,7 +2,7 @@ package io.qonnect.agent.observe;
 
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.kb.application.manifest.ManifestKind;
-import io.qonnect.kb.demand.Demand;
+import io.qonnect.kb.demand.QuotaAmount;
 import java.util.List;
 import java.util.Map;
 
@@ -18,15 +18,15 @@ import java.util.Map;
  * @param refused the objects whose pods the quota refuses: the workload itself, or the runs of a CronJob
  */
 public record WorkloadUsage(
-        Demand used,
-        Map<String, Demand> livePods,
-        Demand largestPod,
+        QuotaAmount used,
+        Map<String, QuotaAmount> livePods,
+        QuotaAmount largestPod,
         boolean owned,
         boolean starting,
         boolean changing,
         List<ObjectRef> refused) {
     public static final WorkloadUsage NONE =
-            new WorkloadUsage(Demand.NONE, Map.of(), Demand.NONE, false, false, false, List.of());
+            new WorkloadUsage(QuotaAmount.NONE, Map.of(), QuotaAmount.NONE, false, false, false, List.of());
 
     /** Returns the name under which the pods of an object count. The pods of a Pipe are those of its Integration. */
     public static String nameOf(ObjectRef object) {

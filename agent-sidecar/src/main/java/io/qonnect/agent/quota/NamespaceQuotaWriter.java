@@ -6,7 +6,7 @@ import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.agent.reconcile.api.MemberClusterApi;
 import io.qonnect.kb.command.QuotaPolicy;
-import io.qonnect.kb.demand.Demand;
+import io.qonnect.kb.demand.QuotaAmount;
 import io.qonnect.kb.report.QuotaEnforcement;
 import java.time.Duration;
 import java.time.Instant;
@@ -128,7 +128,7 @@ public final class NamespaceQuotaWriter {
                     false,
                     true);
         }
-        Demand defaultRequest = QuotaObjects.defaultRequestBeside(ranges.getOrDefault(false, List.of()));
+        QuotaAmount defaultRequest = QuotaObjects.defaultRequestBeside(ranges.getOrDefault(false, List.of()));
         QuotaCalculator.Limits limits = calculator.calculate(
                 snapshot,
                 policy,
@@ -136,7 +136,7 @@ public final class NamespaceQuotaWriter {
                         defaultRequest,
                         api.claims(namespace),
                         live.map(QuotaObjects::kept).orElse(null),
-                        live.map(QuotaObjects::used).orElse(Demand.NONE)),
+                        live.map(QuotaObjects::used).orElse(QuotaAmount.NONE)),
                 now);
 
         slippedPods.onLimits(snapshot, limits);

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.agent.observe.WorkloadUsage;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.command.QuotaPolicy;
-import io.qonnect.kb.demand.Demand;
+import io.qonnect.kb.demand.QuotaAmount;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -30,7 +30,7 @@ public record NamespaceSnapshot(
         return usage.getOrDefault(workload, WorkloadUsage.NONE);
     }
 
-    Demand used() {
-        return usage.values().stream().map(WorkloadUsage::used).reduce(Demand.NONE, Demand::plus);
+    QuotaAmount used() {
+        return usage.values().stream().map(WorkloadUsage::used).reduce(QuotaAmount.NONE, QuotaAmount::plus);
     }
 }

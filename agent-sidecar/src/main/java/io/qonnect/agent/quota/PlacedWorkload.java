@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.observe.WorkloadUsage;
 import io.qonnect.kb.demand.ApplicationDemand;
-import io.qonnect.kb.demand.Demand;
 import io.qonnect.kb.demand.ObjectDemand;
+import io.qonnect.kb.demand.QuotaAmount;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,12 +22,13 @@ import java.util.stream.Stream;
  * @param roomPods the further pods that a roll-out may start
  * @param reusesClaims whether a new pod gets the claims of the pod that it replaces, as in a StatefulSet
  */
-record PlacedWorkload(String name, Demand pod, long pods, long roomPods, boolean reusesClaims) {
+record PlacedWorkload(String name, QuotaAmount pod, long pods, long roomPods, boolean reusesClaims) {
     /** The most that a pod may request above its template, for injected sidecars and the overhead of a runtime class. */
-    static final Demand MAX_INJECTED = new Demand(0, 250, 256L << 20, 0, 0);
+    static final QuotaAmount MAX_INJECTED = new QuotaAmount(0, 250, 256L << 20, 0, 0);
 
     /** Returns the objects that have pods. An object that several commands list counts once. */
-    static List<PlacedWorkload> allOf(List<JsonNode> manifests, int nodes, int rolloutPercent, Demand defaultRequest) {
+    static List<PlacedWorkload> allOf(
+            List<JsonNode> manifests, int nodes, int rolloutPercent, QuotaAmount defaultRequest) {
         Map<List<String>, JsonNode> byName = new HashMap<>();
         manifests.forEach(manifest -> byName.put(
                 List.of(
@@ -42,7 +43,7 @@ record PlacedWorkload(String name, Demand pod, long pods, long roomPods, boolean
                         ? nodes
                         : Math.min(demand.pods(), Integer.MAX_VALUE);
                 long room = pods == 0 ? 0 : Math.max(1, (pods * rolloutPercent + 99) / 100);
-                Demand pod = withDefaults(demand.pod(), manifest, defaultRequest);
+                QuotaAmount pod = withDefaults(demand.pod(), manifest, defaultRequest);
                 PlacedWorkload workload = new PlacedWorkload(
                         WorkloadUsage.nameOf(ObjectRef.of(manifest)),
                         pod,
@@ -64,10 +65,10 @@ record PlacedWorkload(String name, Demand pod, long pods, long roomPods, boolean
                 reusesClaims && other.reusesClaims);
     }
 
-    private static Demand withDefaults(Demand pod, JsonNode manifest, Demand defaultRequest) {
+    private static QuotaAmount withDefaults(QuotaAmount pod, JsonNode manifest, QuotaAmount defaultRequest) {
         JsonNode owner = manifest.at("/spec/jobTemplate").isObject() ? manifest.at("/spec/jobTemplate") : manifest;
         JsonNode spec = owner.at("/spec/template/spec");
-        return pod.plus(new Demand(
+        return pod.plus(new QuotaAmount(
                 0,
                 defaultRequest.times(containersWithout(spec, "cpu")).cpuMillis(),
                 defaultRequest.times(containersWithout(spec, "memory")).memoryBytes(),
@@ -86,18 +87,18 @@ record PlacedWorkload(String name, Demand pod, long pods, long roomPods, boolean
     }
 
     /** Returns the request of one pod, with what admission has added to the pods that exist. */
-    Demand podAsSeen(WorkloadUsage usage) {
+    QuotaAmount podAsSeen(WorkloadUsage usage) {
         return pod.plus(usage.largestPod().minus(pod).minWith(MAX_INJECTED));
     }
 
     /** Returns the room for roll-outs. */
-    Demand room(WorkloadUsage usage) {
-        Demand room = podAsSeen(usage).times(roomPods);
+    QuotaAmount room(WorkloadUsage usage) {
+        QuotaAmount room = podAsSeen(usage).times(roomPods);
         return reusesClaims ? PlacedClaims.without(room) : room;
     }
 
     /** Returns what the pods request that may exist and do not. Nobody knows yet what admission adds to them. */
-    Demand lacking(WorkloadUsage usage) {
+    QuotaAmount lacking(WorkloadUsage usage) {
         return PlacedClaims.without(pod)
                 .plus(MAX_INJECTED)
                 .times(Math.max(0, pods + roomPods - usage.livePods().size()));

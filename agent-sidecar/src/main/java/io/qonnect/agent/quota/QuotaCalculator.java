@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.observe.WorkloadUsage;
 import io.qonnect.kb.command.QuotaPolicy;
-import io.qonnect.kb.demand.Demand;
+import io.qonnect.kb.demand.QuotaAmount;
 import io.qonnect.kb.demand.UncountedPodFinder;
 import java.time.Duration;
 import java.time.Instant;
@@ -37,18 +37,18 @@ final class QuotaCalculator {
     private static final long UNBOUNDED = Long.MAX_VALUE;
 
     /** What each workload was allowed last, without room; null = nothing was calculated yet. */
-    private @Nullable Map<String, Demand> earlier;
+    private @Nullable Map<String, QuotaAmount> earlier;
 
     private @Nullable Object placedClaims;
-    private @Nullable Demand kept;
+    private @Nullable QuotaAmount kept;
 
     /** The largest excess over the placement since {@link #peakSince}. */
-    private Demand peakExcess = Demand.NONE;
+    private QuotaAmount peakExcess = QuotaAmount.NONE;
 
     private Instant peakSince = Instant.MIN;
 
     /** The most use that raises the limits. */
-    private Demand ceiling = Demand.NONE;
+    private QuotaAmount ceiling = QuotaAmount.NONE;
 
     /**
      * What the cluster says about a namespace.
@@ -58,10 +58,10 @@ final class QuotaCalculator {
      * @param charged the use in the status of the quota, which admission believes even when it is outdated
      */
     record Facts(
-            Demand defaultRequest,
+            QuotaAmount defaultRequest,
             List<JsonNode> claims,
-            @Nullable Demand kept,
-            Demand charged) {}
+            @Nullable QuotaAmount kept,
+            QuotaAmount charged) {}
 
     /**
      * The result of a calculation.
@@ -73,8 +73,8 @@ final class QuotaCalculator {
      * @param uncounted the id of the first object whose pods cannot be counted; null = there is none
      */
     record Limits(
-            Demand hard,
-            Demand kept,
+            QuotaAmount hard,
+            QuotaAmount kept,
             boolean raised,
             List<ObjectRef> entitled,
             Map<String, Long> shares,
@@ -85,16 +85,16 @@ final class QuotaCalculator {
         List<PlacedWorkload> workloads =
                 PlacedWorkload.allOf(manifests, snapshot.nodes(), policy.rolloutPercent(), facts.defaultRequest());
         List<String> uncounted = UncountedPodFinder.objectsAmong(manifests);
-        Demand uncountedShare = uncounted.isEmpty() ? Demand.NONE : totalsOf(policy);
+        QuotaAmount uncountedShare = uncounted.isEmpty() ? QuotaAmount.NONE : totalsOf(policy);
         boolean first = earlier == null;
-        Map<String, Demand> placed = placedOrLeaving(snapshot, workloads);
+        Map<String, QuotaAmount> placed = placedOrLeaving(snapshot, workloads);
         earlier = placed;
         updateKept(podExcess(snapshot, placed), new PlacedClaims(manifests, workloads), uncountedShare, facts, now);
 
-        Demand keptNow = Objects.requireNonNull(kept);
-        Demand sum =
-                placed.values().stream().reduce(keptNow.plus(PlacedClaims.independentOfPods(manifests)), Demand::plus);
-        Demand lacking = Demand.NONE;
+        QuotaAmount keptNow = Objects.requireNonNull(kept);
+        QuotaAmount sum = placed.values().stream()
+                .reduce(keptNow.plus(PlacedClaims.independentOfPods(manifests)), QuotaAmount::plus);
+        QuotaAmount lacking = QuotaAmount.NONE;
         List<ObjectRef> entitled = new ArrayList<>();
         Map<String, Long> shares = new TreeMap<>();
         for (PlacedWorkload workload : workloads) {
@@ -102,7 +102,7 @@ final class QuotaCalculator {
             sum = sum.plus(workload.room(usage));
             shares.put(
                     workload.name(),
-                    placed.getOrDefault(workload.name(), Demand.NONE).pods() + workload.roomPods());
+                    placed.getOrDefault(workload.name(), QuotaAmount.NONE).pods() + workload.roomPods());
             if ((usage.starting() || !usage.refused().isEmpty())
                     && workload.lacking(usage).pods() > 0) {
                 lacking = lacking.plus(workload.lacking(usage));
@@ -112,18 +112,18 @@ final class QuotaCalculator {
         // the ceiling never falls, so it takes only the used part of a share that may be unbounded
         ceiling = ceiling.maxWith(
                         sum.plus(uncountedShare.minWith(snapshot.used())).times(2))
-                .maxWith(first ? snapshot.used() : Demand.NONE);
+                .maxWith(first ? snapshot.used() : QuotaAmount.NONE);
         sum = sum.plus(uncountedShare);
-        Demand used =
+        QuotaAmount used =
                 PlacedClaims.without(snapshot.used().maxWith(facts.charged())).minWith(ceiling);
-        Demand hard = lacking.equals(Demand.NONE) ? sum : sum.maxWith(used.plus(lacking));
+        QuotaAmount hard = lacking.equals(QuotaAmount.NONE) ? sum : sum.maxWith(used.plus(lacking));
         return new Limits(
                 hard, keptNow, !hard.equals(sum), entitled, shares, uncounted.isEmpty() ? null : uncounted.get(0));
     }
 
     /** Returns the tenant's totals. A tenant has none for the numbers of pods and claims. */
-    private static Demand totalsOf(QuotaPolicy policy) {
-        return new Demand(
+    private static QuotaAmount totalsOf(QuotaPolicy policy) {
+        return new QuotaAmount(
                 UNBOUNDED,
                 Objects.requireNonNullElse(policy.cpuMillis(), UNBOUNDED),
                 Objects.requireNonNullElse(policy.memoryBytes(), UNBOUNDED),
@@ -132,8 +132,8 @@ final class QuotaCalculator {
     }
 
     /** Returns what each workload may have without room: what is placed now, or was placed for pods that still run. */
-    private Map<String, Demand> placedOrLeaving(NamespaceSnapshot snapshot, List<PlacedWorkload> workloads) {
-        Map<String, Demand> placed = new HashMap<>();
+    private Map<String, QuotaAmount> placedOrLeaving(NamespaceSnapshot snapshot, List<PlacedWorkload> workloads) {
+        Map<String, QuotaAmount> placed = new HashMap<>();
         workloads.forEach(workload -> placed.put(
                 workload.name(),
                 workload.podAsSeen(snapshot.usageOf(workload.name())).times(workload.pods())));
@@ -142,17 +142,17 @@ final class QuotaCalculator {
                 // an agent that has just started does not know the earlier version, so it believes the pods
                 placed.merge(
                         name,
-                        earlier == null ? usage.used() : earlier.getOrDefault(name, Demand.NONE),
-                        Demand::maxWith);
+                        earlier == null ? usage.used() : earlier.getOrDefault(name, QuotaAmount.NONE),
+                        QuotaAmount::maxWith);
             }
         });
         return placed;
     }
 
-    private static Demand podExcess(NamespaceSnapshot snapshot, Map<String, Demand> placed) {
+    private static QuotaAmount podExcess(NamespaceSnapshot snapshot, Map<String, QuotaAmount> placed) {
         return snapshot.usage().entrySet().stream()
-                .map(each -> each.getValue().used().minus(placed.getOrDefault(each.getKey(), Demand.NONE)))
-                .reduce(Demand.NONE, Demand::plus);
+                .map(each -> each.getValue().used().minus(placed.getOrDefault(each.getKey(), QuotaAmount.NONE)))
+                .reduce(QuotaAmount.NONE, QuotaAmount::plus);
     }
 
     /**
@@ -160,9 +160,11 @@ final class QuotaCalculator {
      * changes, since only then can a claim be left behind. At all other times the amounts only shrink. What
      * fits into that share is not kept.
      */
-    private void updateKept(Demand podExcess, PlacedClaims claims, Demand uncountedShare, Facts facts, Instant now) {
-        Demand claimExcess = claims.excessOf(facts.claims());
-        Demand amount = kept == null ? Objects.requireNonNullElse(facts.kept(), podExcess.minus(uncountedShare)) : kept;
+    private void updateKept(
+            QuotaAmount podExcess, PlacedClaims claims, QuotaAmount uncountedShare, Facts facts, Instant now) {
+        QuotaAmount claimExcess = claims.excessOf(facts.claims());
+        QuotaAmount amount =
+                kept == null ? Objects.requireNonNullElse(facts.kept(), podExcess.minus(uncountedShare)) : kept;
         if (kept == null) {
             peakSince = now;
         }
@@ -171,7 +173,7 @@ final class QuotaCalculator {
             placedClaims = identity;
             amount = PlacedClaims.without(amount).plus(claimExcess.minus(uncountedShare));
         }
-        Demand excess = podExcess.plus(claimExcess);
+        QuotaAmount excess = podExcess.plus(claimExcess);
         peakExcess = peakExcess.maxWith(excess);
         if (!now.isBefore(peakSince.plus(KEPT_UNUSED))) {
             amount = amount.minWith(peakExcess);

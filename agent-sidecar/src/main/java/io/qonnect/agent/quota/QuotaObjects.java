@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.kb.command.QuotaPolicy;
-import io.qonnect.kb.demand.Demand;
+import io.qonnect.kb.demand.QuotaAmount;
 import io.qonnect.kb.quantity.KubernetesQuantityParser;
 import io.qonnect.kb.record.Json;
 import java.nio.charset.StandardCharsets;
@@ -30,7 +30,7 @@ final class QuotaObjects {
      * The request of a container that names none. A quota refuses such a container, and a larger default would take
      * capacity that the placement has not reserved.
      */
-    private static final Demand SMALLEST_REQUEST = new Demand(0, 1, 1L << 20, 0, 0);
+    private static final QuotaAmount SMALLEST_REQUEST = new QuotaAmount(0, 1, 1L << 20, 0, 0);
 
     /** The amount from which a resource is not bounded. Its key is then left out of {@code spec.hard}. */
     private static final long UNBOUNDED = 1_000_000_000_000_000_000L;
@@ -48,7 +48,7 @@ final class QuotaObjects {
     static ObjectNode quota(String namespace, String systemId, QuotaCalculator.Limits limits) {
         ObjectNode quota = object(QUOTA, namespace, systemId);
         quota.withObject("/metadata/annotations").put(KEPT, Json.text(limits.kept()));
-        Demand hard = limits.hard();
+        QuotaAmount hard = limits.hard();
         ObjectNode list = quota.withObject("/spec/hard");
         putLimit(list, "pods", hard.pods(), Long::toString);
         putLimit(list, "requests.cpu", hard.cpuMillis(), millis -> millis + "m");
@@ -64,7 +64,7 @@ final class QuotaObjects {
         }
     }
 
-    static ObjectNode limitRange(String namespace, String systemId, Demand defaultRequest) {
+    static ObjectNode limitRange(String namespace, String systemId, QuotaAmount defaultRequest) {
         ObjectNode range = object(LIMIT_RANGE, namespace, systemId);
         range.withArray("/spec/limits")
                 .addObject()
@@ -111,18 +111,18 @@ final class QuotaObjects {
     }
 
     /** Returns the use in the status of a quota, which names only the resources that are bounded. */
-    static Demand used(JsonNode quota) {
+    static QuotaAmount used(JsonNode quota) {
         return amounts(quota.at("/status/used"), 0);
     }
 
     /** Returns the limits in the {@code spec} or the {@code status} of a quota. */
-    private static Demand limits(JsonNode quota, String part) {
+    private static QuotaAmount limits(JsonNode quota, String part) {
         return amounts(quota.path(part).path("hard"), UNBOUNDED);
     }
 
-    private static Demand amounts(JsonNode list, long absent) {
+    private static QuotaAmount amounts(JsonNode list, long absent) {
         ToLongFunction<String> units = key -> list.has(key) ? units(list.path(key)) : absent;
-        return new Demand(
+        return new QuotaAmount(
                 units.applyAsLong("pods"),
                 list.has("requests.cpu") ? millis(list.path("requests.cpu")) : absent,
                 units.applyAsLong("requests.memory"),
@@ -137,20 +137,20 @@ final class QuotaObjects {
 
     /** Whether admission still applies lower limits than the spec has, since it reads the limits from the status. */
     static boolean isStatusBehind(JsonNode quota) {
-        return !limits(quota, "spec").minus(limits(quota, "status")).equals(Demand.NONE);
+        return !limits(quota, "spec").minus(limits(quota, "status")).equals(QuotaAmount.NONE);
     }
 
     /** Whether admission still applies higher limits than the spec has. */
     static boolean isStatusAbove(JsonNode quota) {
         return !lacksStatus(quota)
-                && !limits(quota, "status").minus(limits(quota, "spec")).equals(Demand.NONE);
+                && !limits(quota, "status").minus(limits(quota, "spec")).equals(QuotaAmount.NONE);
     }
 
     /** Returns what a quota keeps; null = the quota does not say. */
-    static @Nullable Demand kept(JsonNode quota) {
+    static @Nullable QuotaAmount kept(JsonNode quota) {
         byte[] text = quota.at("/metadata/annotations").path(KEPT).asText().getBytes(StandardCharsets.UTF_8);
-        return Json.tryRead(text, Demand.class)
-                .map(kept -> kept.maxWith(Demand.NONE))
+        return Json.tryRead(text, QuotaAmount.class)
+                .map(kept -> kept.maxWith(QuotaAmount.NONE))
                 .orElse(null);
     }
 
@@ -158,9 +158,10 @@ final class QuotaObjects {
      * Returns the default request for a namespace that has other LimitRanges. Kubernetes does not say whose default
      * wins, so the agent's LimitRange repeats the largest.
      */
-    static Demand defaultRequestBeside(List<JsonNode> others) {
-        Demand largest = others.stream().map(QuotaObjects::defaultRequest).reduce(Demand.NONE, Demand::maxWith);
-        return new Demand(
+    static QuotaAmount defaultRequestBeside(List<JsonNode> others) {
+        QuotaAmount largest =
+                others.stream().map(QuotaObjects::defaultRequest).reduce(QuotaAmount.NONE, QuotaAmount::maxWith);
+        return new QuotaAmount(
                 0,
                 largest.cpuMillis() > 0 ? largest.cpuMillis() : SMALLEST_REQUEST.cpuMillis(),
                 largest.memoryBytes() > 0 ? largest.memoryBytes() : SMALLEST_REQUEST.memoryBytes(),
@@ -169,12 +170,12 @@ final class QuotaObjects {
     }
 
     /** Reads a default request. The API server has derived it from the default limit, the maximum or the minimum. */
-    private static Demand defaultRequest(JsonNode range) {
+    private static QuotaAmount defaultRequest(JsonNode range) {
         return range.at("/spec/limits")
                 .valueStream()
                 .map(limit -> limit.path("defaultRequest"))
-                .map(request -> new Demand(0, millis(request.path("cpu")), units(request.path("memory")), 0, 0))
-                .reduce(Demand.NONE, Demand::maxWith);
+                .map(request -> new QuotaAmount(0, millis(request.path("cpu")), units(request.path("memory")), 0, 0))
+                .reduce(QuotaAmount.NONE, QuotaAmount::maxWith);
     }
 
     private static long millis(JsonNode quantity) {

@@ -1,6 +1,6 @@
 package io.qonnect.agent.quota;
 
-import io.qonnect.kb.demand.Demand;
+import io.qonnect.kb.demand.QuotaAmount;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -39,18 +39,18 @@ final class SlippedPodTracker {
      */
     List<String> slipped(NamespaceSnapshot snapshot, QuotaCalculator.Limits limits) {
         Set<String> old = Objects.requireNonNull(before);
-        Demand over = snapshot.usage().values().stream()
+        QuotaAmount over = snapshot.usage().values().stream()
                 .flatMap(usage -> usage.livePods().values().stream())
-                .reduce(Demand.NONE, Demand::plus)
+                .reduce(QuotaAmount.NONE, QuotaAmount::plus)
                 .minus(limits.hard());
         List<String> slipped = new ArrayList<>();
         for (Map.Entry<String, Long> share : limits.shares().entrySet()) {
-            NavigableMap<String, Demand> pods =
+            NavigableMap<String, QuotaAmount> pods =
                     new TreeMap<>(snapshot.usageOf(share.getKey()).livePods());
             long above = pods.size() - share.getValue();
             pods.keySet().removeAll(old);
-            for (; above > 0 && !pods.isEmpty() && !over.equals(Demand.NONE); above--) {
-                Map.Entry<String, Demand> pod = pods.pollLastEntry();
+            for (; above > 0 && !pods.isEmpty() && !over.equals(QuotaAmount.NONE); above--) {
+                Map.Entry<String, QuotaAmount> pod = pods.pollLastEntry();
                 slipped.add(pod.getKey());
                 over = over.minus(pod.getValue());
             }

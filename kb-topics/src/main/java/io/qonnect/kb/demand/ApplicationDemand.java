@@ -34,11 +34,11 @@ public record ApplicationDemand(Map<String, List<ObjectDemand>> components, List
     }
 
     /** Returns the total of the applications of one namespace, whose autoscalers may scale each other's workloads. */
-    public static Demand total(Collection<ApplicationDemand> applications) {
+    public static QuotaAmount total(Collection<ApplicationDemand> applications) {
         Map<String, List<AutoscalerDemand>> byTarget = byTarget(applications.stream()
                 .flatMap(application -> application.autoscalers.stream())
                 .toList());
-        return Demand.of(applications.stream()
+        return QuotaAmount.of(applications.stream()
                 .flatMap(application -> application.components.values().stream())
                 .flatMap(List::stream)
                 .map(object -> scaled(object, byTarget))

@@ -10,7 +10,7 @@ package io.qonnect.kb.demand;
  * @param once what the object asks for whatever the number of pods, such as the size of a claim
  * @param scaling what decides on the number of pods
  */
-public record ObjectDemand(String kind, String name, Demand pod, long pods, Demand once, Scaling scaling) {
+public record ObjectDemand(String kind, String name, QuotaAmount pod, long pods, QuotaAmount once, Scaling scaling) {
     /** What decides on the number of an object's pods. */
     public enum Scaling {
         /** The object's own fields. */
@@ -25,7 +25,7 @@ public record ObjectDemand(String kind, String name, Demand pod, long pods, Dema
         Unbounded
     }
 
-    public Demand total() {
+    public QuotaAmount total() {
         return pod.times(pods).plus(once);
     }
 

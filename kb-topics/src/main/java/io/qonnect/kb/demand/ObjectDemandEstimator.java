@@ -32,21 +32,21 @@ final class ObjectDemandEstimator {
     static Optional<ObjectDemand> of(JsonNode object) {
         return Optional.of(new ObjectDemandEstimator(object).estimate())
                 .filter(demand ->
-                        !demand.pod().equals(Demand.NONE) || !demand.once().equals(Demand.NONE));
+                        !demand.pod().equals(QuotaAmount.NONE) || !demand.once().equals(QuotaAmount.NONE));
     }
 
     private ObjectDemand estimate() {
         ManifestKind kind =
                 ManifestKind.of(object.path("apiVersion").asText(), kind()).orElse(ManifestKind.Custom);
         return switch (kind) {
-            case PersistentVolumeClaim -> demand(Demand.NONE, 0, claim(spec), Scaling.Fixed);
+            case PersistentVolumeClaim -> demand(QuotaAmount.NONE, 0, claim(spec), Scaling.Fixed);
             case Deployment, StatefulSet -> replicated();
-            case DaemonSet -> demand(podOf(spec), 1, Demand.NONE, Scaling.PerNode);
+            case DaemonSet -> demand(podOf(spec), 1, QuotaAmount.NONE, Scaling.PerNode);
             case Job -> jobs(spec, 1);
             case CronJob -> cronJob();
             case Integration, Pipe -> integration();
             case Custom -> custom();
-            default -> demand(Demand.NONE, 0, Demand.NONE, Scaling.Fixed);
+            default -> demand(QuotaAmount.NONE, 0, QuotaAmount.NONE, Scaling.Fixed);
         };
     }
 
@@ -64,7 +64,7 @@ final class ObjectDemandEstimator {
                 yield demand(
                         podOf(spec),
                         knativePods(annotations),
-                        Demand.NONE,
+                        QuotaAmount.NONE,
                         bounded ? Scaling.Fixed : Scaling.Unbounded);
             }
             default -> replicated();
@@ -72,11 +72,11 @@ final class ObjectDemandEstimator {
     }
 
     private ObjectDemand replicated() {
-        Demand pod = spec.path("volumeClaimTemplates")
+        QuotaAmount pod = spec.path("volumeClaimTemplates")
                 .valueStream()
                 .map(template -> claim(template.path("spec")))
-                .reduce(podOf(spec), Demand::plus);
-        return demand(pod, count(spec.path("replicas"), 1), Demand.NONE, Scaling.Replicas);
+                .reduce(podOf(spec), QuotaAmount::plus);
+        return demand(pod, count(spec.path("replicas"), 1), QuotaAmount.NONE, Scaling.Replicas);
     }
 
     private ObjectDemand cronJob() {
@@ -91,7 +91,7 @@ final class ObjectDemandEstimator {
     private ObjectDemand jobs(JsonNode job, long runs) {
         long parallelism = count(job.path("parallelism"), 1);
         long pods = Math.min(parallelism, count(job.path("completions"), parallelism));
-        return demand(podOf(job), Demand.product(pods, runs), Demand.NONE, Scaling.Fixed);
+        return demand(podOf(job), QuotaAmount.product(pods, runs), QuotaAmount.NONE, Scaling.Fixed);
     }
 
     private ObjectDemand integration() {
@@ -118,9 +118,9 @@ final class ObjectDemandEstimator {
             pods = pods == 0 ? 0 : Math.max(pods, knativePods(annotations));
         }
         boolean unbounded = mayUseKnative && !knative.isMissingNode() && maxScale == 0 && !replicas.isNumber();
-        Demand claims = IntegrationPodAssembler.claimSizes(object).stream()
-                .map(size -> Demand.ofClaim(bytes(size)))
-                .reduce(Demand.NONE, Demand::plus);
+        QuotaAmount claims = IntegrationPodAssembler.claimSizes(object).stream()
+                .map(size -> QuotaAmount.ofClaim(bytes(size)))
+                .reduce(QuotaAmount.NONE, QuotaAmount::plus);
         return demand(
                 pod(IntegrationPodAssembler.podSpec(object)),
                 pods,
@@ -155,23 +155,23 @@ final class ObjectDemandEstimator {
     }
 
     /** Returns the demand of one pod of a spec that has a {@code template}. */
-    private static Demand podOf(JsonNode owner) {
+    private static QuotaAmount podOf(JsonNode owner) {
         JsonNode pod = owner.at("/template/spec");
-        return pod.path("containers").isArray() ? pod(pod) : Demand.NONE;
+        return pod.path("containers").isArray() ? pod(pod) : QuotaAmount.NONE;
     }
 
-    private static Demand pod(JsonNode pod) {
+    private static QuotaAmount pod(JsonNode pod) {
         Resources request = PodRequestCalculator.ofAccepted(pod);
         return pod.path("volumes")
                 .valueStream()
                 .map(volume -> volume.at("/ephemeral/volumeClaimTemplate/spec"))
                 .filter(JsonNode::isObject)
                 .map(ObjectDemandEstimator::claim)
-                .reduce(new Demand(1, request.cpuMillis(), request.memoryBytes(), 0, 0), Demand::plus);
+                .reduce(new QuotaAmount(1, request.cpuMillis(), request.memoryBytes(), 0, 0), QuotaAmount::plus);
     }
 
-    private static Demand claim(JsonNode spec) {
-        return Demand.ofClaim(bytes(spec.at("/resources/requests/storage").asText("0")));
+    private static QuotaAmount claim(JsonNode spec) {
+        return QuotaAmount.ofClaim(bytes(spec.at("/resources/requests/storage").asText("0")));
     }
 
     /** Reads the size of a claim. A size that cannot be read counts as the largest, since it may only be too large. */
@@ -179,7 +179,7 @@ final class ObjectDemandEstimator {
         return KubernetesQuantityParser.units(size).value().orElse(Long.MAX_VALUE);
     }
 
-    private ObjectDemand demand(Demand pod, long pods, Demand once, Scaling scaling) {
+    private ObjectDemand demand(QuotaAmount pod, long pods, QuotaAmount once, Scaling scaling) {
         return new ObjectDemand(kind(), object.at("/metadata/name").asText(), pod, pods, once, scaling);
     }
 

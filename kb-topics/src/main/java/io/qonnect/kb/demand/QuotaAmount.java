@@ -11,21 +11,21 @@ import java.util.function.LongBinaryOperator;
  * @param storageBytes the size of the persistent volume claims
  * @param claims the number of persistent volume claims
  */
-public record Demand(long pods, long cpuMillis, long memoryBytes, long storageBytes, long claims) {
-    public static final Demand NONE = new Demand(0, 0, 0, 0, 0);
+public record QuotaAmount(long pods, long cpuMillis, long memoryBytes, long storageBytes, long claims) {
+    public static final QuotaAmount NONE = new QuotaAmount(0, 0, 0, 0, 0);
 
     /** Returns the most that these objects ask for together. */
-    public static Demand of(Collection<ObjectDemand> objects) {
-        return objects.stream().map(ObjectDemand::total).reduce(NONE, Demand::plus);
+    public static QuotaAmount of(Collection<ObjectDemand> objects) {
+        return objects.stream().map(ObjectDemand::total).reduce(NONE, QuotaAmount::plus);
     }
 
     /** Returns the demand of one claim. */
-    static Demand ofClaim(long bytes) {
-        return new Demand(0, 0, 0, bytes, 1);
+    static QuotaAmount ofClaim(long bytes) {
+        return new QuotaAmount(0, 0, 0, bytes, 1);
     }
 
-    public Demand plus(Demand other) {
-        return new Demand(
+    public QuotaAmount plus(QuotaAmount other) {
+        return new QuotaAmount(
                 sum(pods, other.pods),
                 sum(cpuMillis, other.cpuMillis),
                 sum(memoryBytes, other.memoryBytes),
@@ -33,8 +33,8 @@ public record Demand(long pods, long cpuMillis, long memoryBytes, long storageBy
                 sum(claims, other.claims));
     }
 
-    public Demand times(long count) {
-        return new Demand(
+    public QuotaAmount times(long count) {
+        return new QuotaAmount(
                 product(pods, count),
                 product(cpuMillis, count),
                 product(memoryBytes, count),
@@ -51,22 +51,22 @@ public record Demand(long pods, long cpuMillis, long memoryBytes, long storageBy
     }
 
     /** Returns what this amount has above another, for each resource. */
-    public Demand minus(Demand other) {
+    public QuotaAmount minus(QuotaAmount other) {
         return combine(other, (one, less) -> Math.max(0, one - less));
     }
 
     /** Returns the larger of the two amounts for each resource. */
-    public Demand maxWith(Demand other) {
+    public QuotaAmount maxWith(QuotaAmount other) {
         return combine(other, Math::max);
     }
 
     /** Returns the smaller of the two amounts for each resource. */
-    public Demand minWith(Demand other) {
+    public QuotaAmount minWith(QuotaAmount other) {
         return combine(other, Math::min);
     }
 
-    private Demand combine(Demand other, LongBinaryOperator both) {
-        return new Demand(
+    private QuotaAmount combine(QuotaAmount other, LongBinaryOperator both) {
+        return new QuotaAmount(
                 both.applyAsLong(pods, other.pods),
                 both.applyAsLong(cpuMillis, other.cpuMillis),
                 both.applyAsLong(memoryBytes, other.memoryBytes),
