@@ -2,6 +2,7 @@ package io.qonnect.it.secured;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.qonnect.cli.console.ExitCode;
 import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import io.qonnect.it.operations.Operator;
 import io.qonnect.it.testbed.NeedsTools;
@@ -70,7 +71,7 @@ class StolenDeviceIT {
     Path folder;
 
     @Test
-    void getsNoSecretByAReportAndNoNewPasswordAfterItsRemoval() throws Exception {
+    void getsNoSecretByAReportAndNoNewPasswordOnceItIsForgotten() throws Exception {
         try (SecuredFederation federation = new SecuredFederation(folder)) {
             run(federation, "join", CLUSTER, "--tier", "edge");
             List.of(
@@ -95,17 +96,25 @@ class StolenDeviceIT {
             eventually(() -> assertThat(commands(federation)).contains("password-of-mine"));
 
             // a drain leaves components with data where they are
-            run(federation, "drain", CLUSTER);
+            assertThat(attempt(federation, "drain", CLUSTER).out()).contains("DataKept");
             run(federation, "publish", "-f", file("shop", "", "second-password"));
             eventually(() -> assertThat(commands(federation)).contains("second-password"));
 
             revokePermissions(federation);
-            eventually(() -> run(federation, "remove", CLUSTER, "--forget", "--yes-i-mean", CLUSTER));
-            run(federation, "publish", "-f", file("shop", "", "third-password"));
-            eventually(() ->
-                    assertThat(run(federation, "get", "apps")).contains("shop").doesNotContain("Accepted", "Serving"));
+            // the command marks the cluster as gone, but cannot finish here, because no other cluster takes the
+            // components
+            eventually(() -> {
+                attempt(federation, "remove", CLUSTER, "--forget", "--yes-i-mean", CLUSTER, "--timeout", "2s");
+                assertThat(attempt(federation, "doctor").out())
+                        .contains("foreign")
+                        .doesNotContain("reports a copy");
+            });
+            Operator.Result published =
+                    attempt(federation, "publish", "-f", file("shop", "", "third-password"), "--wait");
+            assertThat(published.code())
+                    .as("the version is decided, and fits nowhere: %s", published)
+                    .isEqualTo(ExitCode.UNKNOWN);
 
-            assertThat(attempt(federation, "doctor").out()).doesNotContain("reports a copy");
             assertThat(commands(federation)).doesNotContain("third-password", "foreign-password");
         }
     }
