@@ -3,6 +3,7 @@ package io.qonnect.it.operations;
 import static io.qonnect.it.operations.Operator.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.cli.console.ExitCode;
 import io.qonnect.client.etcd.EtcdHttpClient;
 import io.qonnect.connections.etcd.LeaderElectionKeys;
@@ -133,9 +134,17 @@ class RestoreIT {
             assertThat(operator.run("restore", "-f", release.backup().toString()))
                     .contains(applications + " of " + applications + " applications published");
 
-            eventually(() -> assertThat(operator.get("components"))
-                    .hasSize(release.shown("components").size())
-                    .allMatch(component -> component.path("state").asText().equals("Serving")));
+            List<String> released = states(release.shown("components").valueStream());
+            eventually(() -> assertThat(states(operator.get("components").stream()))
+                    .containsExactlyInAnyOrderElementsOf(released));
         }
+    }
+
+    private static List<String> states(Stream<JsonNode> components) {
+        return components
+                .map(component -> Stream.of("application", "component", "state")
+                        .map(field -> component.path(field).asText())
+                        .collect(Collectors.joining(" ")))
+                .toList();
     }
 }

@@ -64,6 +64,7 @@ class VersionsIT {
                             guarded.startStreams("streams-1", guarded.users.clientFile("qonnect-streams")),
                             guarded.startAgent("agent", guarded.users.clientFile(SecuredFederation.CLUSTER)))
                     .forEach(guarded::awaitReady);
+            await().atMost(PATIENCE).until(() -> run(0, "get", "clusters").contains(" Ready "));
 
             run(0, "publish", "-f", shop(0), "--wait");
             run(0, "publish", "-f", shop(1), "--wait");
