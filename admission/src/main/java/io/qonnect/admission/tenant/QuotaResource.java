@@ -3,7 +3,7 @@ package io.qonnect.admission.tenant;
 import io.qonnect.kb.tenant.Tenant;
 import java.util.Optional;
 
-/** What a quota can limit. */
+/** A resource that a quota can limit. */
 public enum QuotaResource {
     Components("components", "components"),
     Cpu("cpu", "of CPU"),

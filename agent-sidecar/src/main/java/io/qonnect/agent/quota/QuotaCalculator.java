@@ -36,7 +36,7 @@ final class QuotaCalculator {
     /** The amount of a resource that is not bounded. Sums with it stay at that amount. */
     private static final long UNBOUNDED = Long.MAX_VALUE;
 
-    /** What each workload was allowed last, without room; null = nothing was calculated yet. */
+    /** The last allowance of each workload, without room; null = nothing was calculated yet. */
     private @Nullable Map<String, QuotaAmount> earlier;
 
     private @Nullable Object placedClaims;

@@ -30,7 +30,7 @@ record AdmissionReview(
         boolean dryRun,
         String fieldManager,
         String user) {
-    /** What the webhook answers. The lines are the reasons of a denial, or else warnings. */
+    /** The answer of the webhook. The lines are the reasons of a denial, or else warnings. */
     record Verdict(boolean allowed, List<String> lines) {
         static final Verdict ALLOWED = new Verdict(true, List.of());
 

@@ -29,7 +29,7 @@ public final class HubMetrics implements AutoCloseable {
     /** The reason of a resource whose status does not describe its generation yet. */
     private static final String UNSEEN = "Unseen";
 
-    /** What a gateway does in the hub. */
+    /** The role of a gateway in the hub. */
     public enum Step {
         watch,
         lease,

@@ -11,7 +11,7 @@ package io.qonnect.kb.demand;
  * @param scaling what decides on the number of pods
  */
 public record ObjectDemand(String kind, String name, QuotaAmount pod, long pods, QuotaAmount once, Scaling scaling) {
-    /** What decides on the number of an object's pods. */
+    /** The mechanism that sets the number of an object's pods. */
     public enum Scaling {
         /** The object's own fields. */
         Fixed,

@@ -62,6 +62,7 @@ final class TenantClient implements TenantApi {
                 LOG.info(
                         "The hub has no definition of Tenant resources, or the gateway may not list them. Applications are mirrored as usual.");
             }
+            // the informer lists again when this handler returns, so the pause is its back-off
             Thread.sleep(NOT_SERVED_PAUSE.toMillis());
         } catch (IOException unreachable) {
             onFailure.accept(unreachable);
