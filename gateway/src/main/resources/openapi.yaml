@@ -1513,6 +1513,7 @@ components:
         version: {type: string, description: that of the gateway}
         whyNoRights: {type: string, description: "for a user of an OpenID provider to whom no grant applies: which claims arrived"}
         refusal: {type: string, description: "why the request's token or cookie was refused; absent = it was not, or no reason is known"}
+        example: {type: string, description: "a sentence that says that the clusters and their values are made up; absent = they are not"}
     Severity:
       description: Whether somebody may have to act.
       enum: [Normal, Warning, UNKNOWN]

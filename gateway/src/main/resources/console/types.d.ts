@@ -34,6 +34,7 @@ interface Session {
   version: string;
   whyNoRights?: string;
   refusal?: string;
+  example?: string;
 }
 
 interface Consumption {

@@ -83,7 +83,7 @@ public final class Gateway implements AutoCloseable {
         }
         try {
             if (problems.isEmpty()) {
-                gateway.listen();
+                gateway.listen(settings.example());
                 LOG.info(
                         "The gateway listens. host={} port={} brokers={}",
                         settings.address().getHostString(),
@@ -99,8 +99,8 @@ public final class Gateway implements AutoCloseable {
         throw new InvalidSettings(problems);
     }
 
-    private void listen() throws IOException {
-        port = server.listen(models.present(), new OperationDispatcher(models, writer));
+    private void listen(@Nullable String example) throws IOException {
+        port = server.listen(models.present(), new OperationDispatcher(models, writer), example);
         feeds.start();
         Optional.ofNullable(hub).ifPresent(HubController::start);
     }

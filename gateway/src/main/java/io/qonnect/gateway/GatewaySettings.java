@@ -8,14 +8,22 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The settings of a gateway, except those of its login.
  *
  * @param startedByUp whether {@code qonnect up} started this installation on one machine; health checks then suggest
  *     {@code qonnect logs} and accept topics without replicas
+ * @param example the sentence by which the console says that the federation is made up; null = it is not
  */
-record GatewaySettings(InetSocketAddress address, GatewayLimits limits, boolean startedByUp) {
+record GatewaySettings(
+        InetSocketAddress address,
+        GatewayLimits limits,
+        boolean startedByUp,
+        @Nullable String example) {
+    static final String EXAMPLE = "QONNECT_GATEWAY_EXAMPLE";
     static final String STARTED_BY = "QONNECT_GATEWAY_STARTED_BY";
     static final String ADDRESS = "QONNECT_GATEWAY_ADDRESS";
     static final String REQUESTS_PER_SECOND = "QONNECT_GATEWAY_REQUESTS_PER_SECOND";
@@ -42,7 +50,10 @@ record GatewaySettings(InetSocketAddress address, GatewayLimits limits, boolean 
                         limit(reader, STREAMS_PER_USER, 50),
                         reader.parse(TRUSTED_PROXIES, TrustedProxies.FORM, TrustedProxies::parse)
                                 .orElse(TrustedProxies.NONE)),
-                "up".equals(environment.get(STARTED_BY)));
+                "up".equals(environment.get(STARTED_BY)),
+                Optional.ofNullable(environment.get(EXAMPLE))
+                        .filter(text -> !text.isBlank())
+                        .orElse(null));
     }
 
     private static int limit(EnvironmentReader reader, String variable, int otherwise) {

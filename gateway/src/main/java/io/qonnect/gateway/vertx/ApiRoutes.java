@@ -48,6 +48,7 @@ final class ApiRoutes {
     private final RequestQueue reads;
     private final RequestQueue previews;
     private final RequestQueue changes;
+    private final @Nullable String example;
 
     /**
      * The identity of a request's sender.
@@ -58,6 +59,7 @@ final class ApiRoutes {
      * @param version the gateway's version
      * @param whyNoRights which claims arrived, for a user without rights
      * @param refusal why the request's token or cookie was refused
+     * @param example a sentence that says that the federation is made up; null = it is not
      */
     record Session(
             Login.Method login,
@@ -66,7 +68,8 @@ final class ApiRoutes {
             Rights rights,
             String version,
             @Nullable String whyNoRights,
-            @Nullable String refusal) {}
+            @Nullable String refusal,
+            @Nullable String example) {}
 
     ApiRoutes(
             Vertx vertx,
@@ -74,7 +77,9 @@ final class ApiRoutes {
             OperationDispatcher operations,
             Login login,
             GatewayLimits limits,
-            InstantSource clock) {
+            InstantSource clock,
+            @Nullable String example) {
+        this.example = example;
         this.clock = clock;
         this.vertx = vertx;
         this.model = model;
@@ -170,7 +175,8 @@ final class ApiRoutes {
                 user.map(User::rights).orElse(Rights.NONE),
                 ProductVersion.CURRENT,
                 user.map(User::whyNoRights).orElse(null),
-                login.refusal(context).orElse(null));
+                login.refusal(context).orElse(null),
+                example);
     }
 
     private Future<Void> stream(RoutingContext context, User user, Set<String> namespaces) {

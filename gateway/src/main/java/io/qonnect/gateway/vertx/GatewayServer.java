@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** The HTTP server of the API and the console. One event loop serves all connections; operations run on worker threads. */
 public final class GatewayServer implements AutoCloseable {
@@ -44,11 +45,21 @@ public final class GatewayServer implements AutoCloseable {
 
     /** Opens the port, and returns its number. */
     public int listen(FederationModel model, OperationDispatcher operations) throws IOException {
+        return listen(model, operations, null);
+    }
+
+    /**
+     * Opens the port, and returns its number.
+     *
+     * @param example the sentence by which sessions say that the federation is made up; null = it is not
+     */
+    public int listen(FederationModel model, OperationDispatcher operations, @Nullable String example)
+            throws IOException {
         CompletableFuture<Integer> port = new CompletableFuture<>();
         vertx.runOnContext(started -> Future.succeededFuture()
                 .compose(none -> vertx.createHttpServer(options())
                         .connectionHandler(this::limitConnections)
-                        .requestHandler(router(model, operations))
+                        .requestHandler(router(model, operations, example))
                         .listen(address.getPort(), address.getAddress().getHostAddress()))
                 .onComplete(server -> port.complete(server.actualPort()), port::completeExceptionally));
         try {
@@ -68,9 +79,9 @@ public final class GatewayServer implements AutoCloseable {
                 .setIdleTimeout((int) GatewayLimits.IDLE_TIMEOUT.toSeconds());
     }
 
-    private Router router(FederationModel model, OperationDispatcher operations) {
+    private Router router(FederationModel model, OperationDispatcher operations, @Nullable String example) {
         Router router = Router.router(vertx);
-        new ApiRoutes(vertx, model, operations, login, limits, clock).mount(router);
+        new ApiRoutes(vertx, model, operations, login, limits, clock, example).mount(router);
         ConsoleFileRoutes.mount(router);
         router.route().failureHandler(ReplySender::fail);
         List.of(400, 404)
