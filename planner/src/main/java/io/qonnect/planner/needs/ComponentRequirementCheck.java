@@ -9,6 +9,7 @@ import io.qonnect.kb.camel.CamelManifestInspector;
 import io.qonnect.kb.cluster.ServedApi;
 import io.qonnect.kb.report.MissingKindMessage;
 import io.qonnect.planner.selection.ExclusionReason;
+import io.qonnect.qos.explain.RejectionKind;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -25,8 +26,8 @@ public final class ComponentRequirementCheck {
     /** Reason codes for a missing requirement, as written in records. */
     public static final String NO_KIND = MissingKindMessage.REASON;
 
-    public static final String NO_OPERATOR = "NoOperator";
-    public static final String NO_KAMELET = "NoKamelet";
+    public static final String NO_OPERATOR = RejectionKind.NO_OPERATOR.code();
+    public static final String NO_KAMELET = RejectionKind.NO_KAMELET.code();
 
     private static final Map<String, String> AUTOSCALER_VERSIONS = Map.of(
             "ScaledObject.keda.sh",

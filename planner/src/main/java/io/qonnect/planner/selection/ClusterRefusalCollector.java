@@ -2,6 +2,7 @@ package io.qonnect.planner.selection;
 
 import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.kb.score.ComponentScores;
+import io.qonnect.qos.explain.RejectionKind;
 import io.qonnect.qos.filter.RejectionCode;
 import java.util.Map;
 import java.util.Set;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * only the best clusters, so an unlisted cluster may fit even if no listed cluster does.
  */
 final class ClusterRefusalCollector {
-    private static final String FAILED = "Failed";
+    private static final String FAILED = RejectionKind.FAILED.code();
     private static final String PASSED_OVER = RejectionCode.PASSED_OVER.text();
 
     private final Map<String, Integer> reasons;

@@ -8,6 +8,7 @@ import io.qonnect.planner.capacity.FreeCapacity;
 import io.qonnect.planner.needs.ComponentRequirementCheck;
 import io.qonnect.planner.selection.ClusterAvailability;
 import io.qonnect.planner.selection.ExclusionReason;
+import io.qonnect.qos.explain.RejectionKind;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 public record ApplicationClusterAvailability(
         AppKey application, boolean exclusive, PlanningContext facts, SecretClearance secrets)
         implements ClusterAvailability {
-    private static final String NO_WATCHDOG = "NoWatchdog";
+    private static final String NO_WATCHDOG = RejectionKind.NO_WATCHDOG.code();
 
     public static ApplicationClusterAvailability of(PlanningInput input) {
         return new ApplicationClusterAvailability(
