@@ -714,6 +714,7 @@ components:
         stamp: {type: string, description: "stamp of the last decision; absent = none"}
         troubles: {type: array, items: {type: string}, description: "present problems of its components and calls; empty = none are known"}
         undoneWork: {type: array, items: {$ref: "#/components/schemas/UndoneWork"}, description: "work that its components fail to do, whatever their states are; absent = none is known"}
+        labels: {type: object, additionalProperties: {type: string}, description: "its `metadata.labels`; absent = none"}
         risks: {type: array, items: {$ref: "#/components/schemas/PlacementRisk"}, description: "data or protection that its components lack, or would lose in a failover; absent = none are known"}
         pause: {$ref: "#/components/schemas/Pause", description: "absent = it is not paused"}
     ApplicationDetail:

@@ -239,6 +239,7 @@ interface AppStatus {
   decidedAt?: string;
   troubles?: string[];
   undoneWork?: { component: string; cluster: string; message: string }[];
+  labels?: Record<string, string>;
   risks?: { message: string }[];
   pause?: { since: string; author?: string };
   author?: string;

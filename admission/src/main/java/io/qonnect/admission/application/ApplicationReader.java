@@ -156,7 +156,10 @@ public final class ApplicationReader {
         if (!checks.problems().isEmpty() || key.isEmpty() || spec.isEmpty()) {
             return Optional.empty();
         }
-        ApplicationSpec whole = spec.get().convertedBy(hooks.withNotes(paper == null ? null : paper.conversion()));
+        ApplicationSpec whole = spec.get()
+                .convertedBy(hooks.withNotes(paper == null ? null : paper.conversion()))
+                .withLabels(ApplicationLabels.of(root.value().at("/metadata/labels"))
+                        .kept());
         Application application = new Application(key.get(), whole);
         ApplicationSizeLimits.check(application, checks);
         return Optional.of(application);
@@ -171,7 +174,7 @@ public final class ApplicationReader {
     }
 
     /**
-     * Removes labels, annotations and server fields, which tools write to every object and which have no meaning here.
+     * Removes labels, annotations and server fields, which tools write to every object and which need no check.
      */
     static LocatedValue withoutToolFields(LocatedValue metadata) {
         LocatedValue own = metadata;

@@ -1,6 +1,7 @@
 package io.qonnect.admission.kubernetes;
 
 import io.qonnect.kb.name.DnsLabel;
+import io.qonnect.kb.name.LabelSyntax;
 import io.qonnect.kb.reader.ErrorCodes;
 import io.qonnect.kb.reader.LocatedValue;
 import io.qonnect.kb.reader.ValueChecks;
@@ -14,10 +15,6 @@ import java.util.regex.Pattern;
  * reports them.
  */
 final class KubernetesValueCheck {
-    private static final String WORD = "[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?";
-    private static final String OF_WORD = "63 of a-z, A-Z, 0-9, '-', '_' and '.', with a letter or digit at each end";
-    private static final Pattern LABEL = Pattern.compile("(" + WORD + ")?");
-    private static final Pattern KEY = Pattern.compile("([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?" + WORD);
     private static final Pattern DATA_KEY = Pattern.compile("[-._a-zA-Z0-9]{1,253}");
     private static final Pattern PORT_NAME = Pattern.compile("([a-z0-9]([-a-z0-9]{0,13}[a-z0-9])?)?");
     private static final Pattern ASCII = Pattern.compile("\\p{ASCII}*");
@@ -79,12 +76,16 @@ final class KubernetesValueCheck {
 
     private void label(LocatedValue at) {
         checkKey(at, at.key());
-        checkPattern(at, LABEL, "the value of a label has at most " + OF_WORD, "Change it, or make it an annotation");
+        checkPattern(
+                at,
+                LabelSyntax.VALUE,
+                "the value of a label has at most " + LabelSyntax.WORD_RULE,
+                "Change it, or make it an annotation");
     }
 
     private void checkKey(LocatedValue at, String key) {
-        if (!KEY.matcher(key).matches()) {
-            refuseKey(at, "after an optional domain and '/', it has at most " + OF_WORD);
+        if (!LabelSyntax.isKey(key)) {
+            refuseKey(at, "after an optional domain and '/', it has at most " + LabelSyntax.WORD_RULE);
         }
     }
 

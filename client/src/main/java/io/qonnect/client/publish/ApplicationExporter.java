@@ -60,6 +60,9 @@ public final class ApplicationExporter {
     public static ObjectNode document(AppKey key, ApplicationSpec accepted, Map<Objective, Double> weights) {
         ApplicationSpec spec = ClusterLimit.markDerived(accepted, List.of());
         ObjectNode document = head(key);
+        spec.labels()
+                .forEach(
+                        (name, value) -> document.withObject("/metadata/labels").put(name, value));
         ObjectNode body = document.putObject("spec");
         ArrayNode components = body.putArray("components");
         spec.components().stream().filter(c -> !EntrySplitter.isSplitOff(c)).forEach(c -> {

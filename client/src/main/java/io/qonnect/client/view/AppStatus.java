@@ -36,6 +36,7 @@ import org.jspecify.annotations.Nullable;
  * @param undoneWork work that its components fail to do, whatever their states are; empty = none is known
  * @param risks data or protection that its components lack, or would lose in a failover; empty = none are known
  * @param pause since when and by whom the application is paused; null = it is not paused
+ * @param labels its {@code metadata.labels}
  */
 public record AppStatus(
         AppKey application,
@@ -51,7 +52,8 @@ public record AppStatus(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> troubles,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<UndoneWork> undoneWork,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<PlacementRisk> risks,
-        @Nullable Pause pause) {
+        @Nullable Pause pause,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> labels) {
     /** States by urgency. The state of an application is the most urgent one of its components. */
     private static final List<AppState> URGENCY = List.of(
             AppState.FailingOver,
@@ -108,7 +110,8 @@ public record AppStatus(
                         .toList(),
                 components.stream().flatMap(c -> UndoneWork.of(c).stream()).toList(),
                 PlacementRiskFinder.of(view, application),
-                decision.map(d -> d.pause()).orElse(null));
+                decision.map(d -> d.pause()).orElse(null),
+                spec.map(ApplicationSpec::labels).orElse(Map.of()));
     }
 
     private static AppState state(List<ComponentStatus> components, boolean wanted) {

@@ -77,7 +77,8 @@ class HealthChecksIT {
                         List.of(),
                         List.of(),
                         List.of(),
-                        null),
+                        null,
+                        Map.of()),
                 wasReady);
     }
 

@@ -35,6 +35,8 @@ import org.jspecify.annotations.Nullable;
  * @param callsNeedingConsent the {@link CrossAppServiceRef#host hosts} in other namespaces that are linked only if the
  *     Service's owner allows this application. Intake sets them for calls between tenants. A call that is not listed is
  *     linked unless the owner forbids it
+ * @param labels the application's {@code metadata.labels}. They only serve to select applications, and are no part of the
+ *     hash
  */
 @Value.Builder
 @RecordStyle
@@ -48,11 +50,13 @@ public record ApplicationSpec(
         @Nullable FormatConversion converted,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, ClaimPolicy> claims,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean followsUse,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> callsNeedingConsent)
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> callsNeedingConsent,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> labels)
         implements WithApplicationSpec {
     public ApplicationSpec {
         components = List.copyOf(components);
         fencing = fencing == null ? Fencing.None : fencing;
+        labels = labels == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(labels));
         callsNeedingConsent = callsNeedingConsent == null ? List.of() : List.copyOf(callsNeedingConsent);
         claims = claims == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(claims));
     }
@@ -78,7 +82,8 @@ public record ApplicationSpec(
                 converted,
                 claims,
                 followsUse,
-                List.of());
+                List.of(),
+                Map.of());
     }
 
     /** Creates a specification that says nothing of claims. */

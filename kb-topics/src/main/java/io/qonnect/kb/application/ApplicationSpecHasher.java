@@ -6,7 +6,7 @@ import io.qonnect.kb.record.Json;
 import io.qonnect.kb.record.JsonHash;
 import java.util.List;
 
-/** Computes the {@link JsonHash} of a normalised specification. Equal hashes mean equal specifications. */
+/** Computes the {@link JsonHash} of a normalised specification. Equal hashes mean that the same is to run. */
 public final class ApplicationSpecHasher {
     /** The value used instead of a hash for a deleted application, which has no specification to hash. */
     public static final String DELETED = "deleted";
@@ -20,7 +20,8 @@ public final class ApplicationSpecHasher {
         // Leave out the fields that are derived from the manifests. They add no information, and the hash must match
         // the hashes that QONNECT versions without these fields have stored.
         tree.path("components").forEach(component -> ((ObjectNode) component).remove(DERIVED));
-        ((ObjectNode) tree).remove(List.of("followsUse", "callsNeedingConsent"));
+        // Earlier releases accepted labels without storing them, so labels must not change the hash either.
+        ((ObjectNode) tree).remove(List.of("followsUse", "callsNeedingConsent", "labels"));
         tree.path("components").forEach(component -> ((ObjectNode) component.path("affinity")).remove("writtenNames"));
         return JsonHash.of(tree);
     }
