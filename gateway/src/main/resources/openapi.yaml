@@ -68,6 +68,18 @@ paths:
           description: OK
           content: {application/json: {schema: {$ref: "#/components/schemas/FindingGroupPage"}}}
         default: {$ref: "#/components/responses/Problem"}
+  /incidents:
+    get:
+      operationId: listIncidents
+      tags: [federation]
+      description: "Lists the losses of clusters that go on, or ended within the last hour, the most urgent first."
+      parameters:
+      - $ref: "#/components/parameters/namespace"
+      responses:
+        "200":
+          description: OK
+          content: {application/json: {schema: {$ref: "#/components/schemas/IncidentPage"}}}
+        default: {$ref: "#/components/responses/Problem"}
   /events:
     get:
       operationId: listEvents
@@ -697,14 +709,19 @@ components:
     AppState:
       description: The state of an application or a component.
       enum: [Serving, Accepted, Placing, Moving, Stalled, FailingOver, Pending, NotAvailable, Disconnected, Retiring, Deleting, Deleted]
+    Activity:
+      description: "What is being done with a component, whatever its health. `Held`: it serves in a cluster that it should leave. `Waiting`: no cluster can take it."
+      enum: [Moving, Starting, RollingOut, Held, Waiting, CleaningUp, None]
     AppStatus:
       description: The status of an application.
       type: object
-      required: [application, generation, state, components, serving, clusters, weights]
+      required: [application, generation, state, components, serving, clusters, weights, health, activity]
       properties:
         application: {type: string, description: "`ns/name`"}
         generation: {type: integer, description: generation of the newest accepted wish}
         state: {$ref: "#/components/schemas/AppState", description: the summary}
+        health: {$ref: "#/components/schemas/Health"}
+        activity: {$ref: "#/components/schemas/Activity"}
         components: {type: integer, description: number of components in the wish}
         serving: {type: integer, description: number of components that serve or have finished their work; those that are NotAvailable do not count}
         clusters: {type: object, additionalProperties: {type: string}, description: the cluster that is to serve each component}
@@ -732,11 +749,13 @@ components:
     ApplicationSummary:
       description: An application in a list.
       type: object
-      required: [application, generation, state, components, serving, clusters, weights]
+      required: [application, generation, state, components, serving, clusters, weights, health, activity]
       properties:
         application: {type: string, description: "`ns/name`"}
         generation: {type: integer, description: generation of the newest accepted wish}
         state: {$ref: "#/components/schemas/AppState", description: the summary}
+        health: {$ref: "#/components/schemas/Health"}
+        activity: {$ref: "#/components/schemas/Activity"}
         components: {type: integer, description: number of components in the wish}
         serving: {type: integer, description: number of components that serve or have finished their work; those that are NotAvailable do not count}
         clusters: {type: object, additionalProperties: {type: string}, description: the cluster that is to serve each component}
@@ -973,11 +992,13 @@ components:
     ComponentStatus:
       description: The status of a component.
       type: object
-      required: [application, component, state, generation, copies]
+      required: [application, component, state, generation, copies, health, activity]
       properties:
         application: {type: string, description: "`ns/name`"}
         component: {type: string, description: name of the component}
         state: {$ref: "#/components/schemas/AppState", description: the summary}
+        health: {$ref: "#/components/schemas/Health"}
+        activity: {$ref: "#/components/schemas/Activity"}
         cluster: {type: string, description: "the cluster where it serves; absent = none"}
         generation: {type: integer, description: generation of the newest wish}
         copies: {type: array, items: {$ref: "#/components/schemas/CopyStatus"}, description: "its copies, ordered by cluster"}
@@ -1181,6 +1202,72 @@ components:
         savedAgainstBestFixed: {$ref: "#/components/schemas/Consumption"}
         countedSeconds: {type: integer, description: the time from which the rate is projected}
         rough: {type: boolean, description: whether that is less than 23 hours}
+    Health:
+      description: Whether a component or an application serves its users.
+      type: object
+      required: [status, cause, label]
+      properties:
+        status: {enum: [Up, Degraded, Down]}
+        cause: {type: string, description: "such as `ClusterLost`, `ClusterSilent`, `NoReadyPod` or `NeverRan`. Later releases may add causes"}
+        label: {type: string, description: "the word to show: the status, or `NeverRan`, `NotUpYet` or `Removed`"}
+        since: {type: string, format: date-time, description: "since when users are affected; absent = the status is Up, or the time is not known"}
+        reason: {type: string, description: "why, in words"}
+    Incident:
+      description: "The loss of one cluster, as its users suffer it. The lists hold at most 20 components; the counts are complete."
+      type: object
+      required: [cluster, state, silentSince, clusterBack, title, summary, downCount, recoveredCount, down, recovered, actions, together]
+      properties:
+        cluster: {type: string}
+        state: {enum: [Ongoing, Unconfirmed, Ended], description: "components are down; the cluster is silent and does not count as lost; nothing is down any more"}
+        silentSince: {type: string, format: date-time, description: when the cluster was last heard}
+        ended: {type: string, format: date-time, description: "when the last component served again; absent = some component is down or in doubt"}
+        clusterBack: {type: boolean, description: whether the cluster reports again}
+        title: {type: string, description: what happened}
+        summary: {type: string, description: what users suffer}
+        unknown: {type: string, description: what cannot be known from here}
+        downCount: {type: integer, description: the number of components that are down or in doubt}
+        recoveredCount: {type: integer, description: the number of components that serve again}
+        longestWaitSeconds: {type: number, description: "the longest wait among the recovered components; absent = none has recovered"}
+        down: {type: array, items: {$ref: "#/components/schemas/IncidentDown"}}
+        recovered: {type: array, items: {$ref: "#/components/schemas/IncidentRecovered"}, description: the longest wait first}
+        actions: {type: array, items: {$ref: "#/components/schemas/IncidentAction"}, description: "what helps, the action that helps most components first"}
+        together: {type: array, items: {type: string}, description: the other clusters that fell silent at about the same time}
+    IncidentAction:
+      description: Something that an operator can do.
+      type: object
+      required: [kind, text, helps]
+      properties:
+        kind: {type: string, description: "`ResumeFailovers`, `Uncordon`, `Retry`, `Relax`, `AddRoom`, `RestoreCluster` or `ConfirmGone`. Later releases may add kinds"}
+        text: {type: string, description: the action and its effect}
+        cluster: {type: string, description: the cluster to act on}
+        application: {type: string, description: the application to change}
+        command: {type: string, description: "the arguments of `qonnect` that do it; absent = no single command does"}
+        helps: {type: integer, description: the number of components that the action is for}
+    IncidentDown:
+      description: "A component that does not serve, or of which that is not known."
+      type: object
+      required: [application, component, why]
+      properties:
+        application: {type: string}
+        component: {type: string}
+        startingIn: {type: string, description: "the cluster in which its replacement starts; absent = none does"}
+        why: {type: string, description: why it does not serve yet}
+    IncidentPage:
+      type: object
+      required: [items, total]
+      properties:
+        items: {type: array, items: {$ref: "#/components/schemas/Incident"}}
+        total: {type: integer}
+    IncidentRecovered:
+      description: A component that serves again.
+      type: object
+      required: [application, component, cluster, at, waitedSeconds]
+      properties:
+        application: {type: string}
+        component: {type: string}
+        cluster: {type: string, description: where it served again}
+        at: {type: string, format: date-time, description: when it served again}
+        waitedSeconds: {type: number, description: "how long users waited, from when the lost cluster fell silent"}
     Move:
       description: A component was placed in a cluster.
       type: object
@@ -1271,7 +1358,7 @@ components:
     Overview:
       description: The first page.
       type: object
-      required: [applications, components, serving, needAttention, findings, clusters, moves, moving, savings]
+      required: [applications, components, serving, needAttention, findings, clusters, moves, moving, savings, incidents]
       properties:
         applications: {type: integer}
         components: {type: integer}
@@ -1282,6 +1369,7 @@ components:
         moves: {type: array, items: {$ref: "#/components/schemas/MoveGroup"}, description: the newest groups of moves}
         moving: {type: array, items: {$ref: "#/components/schemas/RunningMove"}, description: the first few components whose new copy starts now}
         savings: {$ref: "#/components/schemas/SavingsLine", description: of the last 24 hours}
+        incidents: {type: array, items: {$ref: "#/components/schemas/Incident"}, description: the most urgent incidents}
     Pause:
       description: "An order to leave an application alone: changes by hand are not reverted, and only failovers move it."
       type: object

@@ -133,6 +133,7 @@ interface FederationEvent {
   message: string;
 }
 interface Overview {
+  incidents: Incident[];
   components: number;
   serving: number;
   needAttention: number;
@@ -227,7 +228,41 @@ interface Curve {
   outlook: string;
 }
 
+interface Health {
+  status: 'Up' | 'Degraded' | 'Down';
+  cause: string;
+  label: string;
+  since?: string;
+  reason?: string;
+}
+interface IncidentAction {
+  kind: string;
+  text: string;
+  cluster?: string;
+  application?: string;
+  command?: string;
+  helps: number;
+}
+interface Incident {
+  cluster: string;
+  state: 'Ongoing' | 'Unconfirmed' | 'Ended';
+  silentSince: string;
+  ended?: string;
+  clusterBack: boolean;
+  title: string;
+  summary: string;
+  unknown?: string;
+  downCount: number;
+  recoveredCount: number;
+  longestWaitSeconds?: number;
+  down: { application: string; component: string; startingIn?: string; why: string }[];
+  recovered: { application: string; component: string; cluster: string; at: string; waitedSeconds: number }[];
+  actions: IncidentAction[];
+  together: string[];
+}
 interface AppStatus {
+  health: Health;
+  activity: string;
   application: string;
   generation: number;
   state: string;
@@ -252,6 +287,8 @@ interface CopyStatus {
   idle?: boolean;
 }
 interface ComponentStatus {
+  health: Health;
+  activity: string;
   application: string;
   component: string;
   state: string;

@@ -2,11 +2,14 @@ import { words } from '../lib/format.js';
 import { html } from '../lib/html.js';
 import { Icon } from './icon.js';
 
-/** The states of applications, copies, clusters, calls, events and findings by tone. Others are neutral. */
+/** The health, activities and states of applications, copies, clusters, calls, events and findings by tone. Others are neutral. */
 const TONES = {
-  good: ['Serving', 'Ready', 'Working', 'ok'],
-  busy: ['Accepted', 'Placing', 'Moving', 'Retiring', 'Deleting', 'Preparing', 'Draining'],
+  good: ['Up', 'Serving', 'Ready', 'Working', 'ok'],
+  busy: ['Accepted', 'Placing', 'Moving', 'Retiring', 'Deleting', 'Preparing', 'Draining', 'NotUpYet', 'Starting', 'RollingOut', 'CleaningUp'],
   warning: [
+    'Degraded',
+    'NeverRan',
+    'Held',
     'Stalled',
     'FailingOver',
     'Pending',
@@ -19,7 +22,7 @@ const TONES = {
     'Warning',
     'warning',
   ],
-  bad: ['NotAvailable', 'Disconnected', 'NotReady', 'Stranded', 'Failing', 'problem'],
+  bad: ['Down', 'Lost', 'NotAvailable', 'Disconnected', 'NotReady', 'Stranded', 'Failing', 'problem'],
 };
 
 /** @param {string} state */
@@ -33,14 +36,28 @@ export const Status = ({ state, tone = toneOf(state), plain }) =>
   html`<span class="status ${tone} ${plain ? '' : 'pill'}"><${Icon} name=${tone} />${words(state)}</span>`;
 
 /**
- * Shows the state of an application, and beside it what that state does not say.
- * @param {{status: AppStatus}} props
+ * Shows whether users are served. The reason is the tooltip.
+ * @param {{health: Health, plain?: boolean}} props
  */
-export const ApplicationState = ({ status: { state, pause, undoneWork } }) => html`
+export const HealthBadge = ({ health: { label, reason }, plain }) =>
+  html`<span title=${reason}><${Status} state=${label} plain=${plain} /></span>`;
+
+/**
+ * Shows what is being done, more quietly than the health, and nothing at rest.
+ * @param {{activity: string}} props
+ */
+export const ActivityBadge = ({ activity }) =>
+  activity === 'None' ? null : html`<${Status} state=${activity} plain />`;
+
+/**
+ * Shows the health of an application or a component, and beside it the activity and a pause.
+ * @param {{status: {health: Health, activity: string, pause?: object}}} props
+ */
+export const ApplicationState = ({ status: { health, activity, pause } }) => html`
   <span class="chips">
-    <${Status} state=${state} />
-    ${pause && html`<${Status} state="Paused" tone="warning" />`}
-    ${!!undoneWork?.length && html`<${Status} state="WorkNotDone" tone="warning" />`}
+    <${HealthBadge} health=${health} />
+    <${ActivityBadge} activity=${activity} />
+    ${pause && html`<${Status} state="Paused" tone="warning" plain />`}
   </span>`;
 
 /** @param {{tier: string}} props */

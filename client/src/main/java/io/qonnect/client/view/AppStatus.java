@@ -1,6 +1,8 @@
 package io.qonnect.client.view;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.qonnect.client.health.Activity;
+import io.qonnect.client.health.Health;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.application.Wish;
@@ -8,6 +10,7 @@ import io.qonnect.kb.decision.Pause;
 import io.qonnect.kb.name.AppKey;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -37,6 +40,8 @@ import org.jspecify.annotations.Nullable;
  * @param risks data or protection that its components lack, or would lose in a failover; empty = none are known
  * @param pause since when and by whom the application is paused; null = it is not paused
  * @param labels its {@code metadata.labels}
+ * @param health whether the application serves its users
+ * @param activity what is being done with its components
  */
 public record AppStatus(
         AppKey application,
@@ -53,7 +58,9 @@ public record AppStatus(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<UndoneWork> undoneWork,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<PlacementRisk> risks,
         @Nullable Pause pause,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> labels) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> labels,
+        Health health,
+        Activity activity) {
     /** States by urgency. The state of an application is the most urgent one of its components. */
     private static final List<AppState> URGENCY = List.of(
             AppState.FailingOver,
@@ -111,7 +118,12 @@ public record AppStatus(
                 components.stream().flatMap(c -> UndoneWork.of(c).stream()).toList(),
                 PlacementRiskFinder.of(view, application),
                 decision.map(d -> d.pause()).orElse(null),
-                spec.map(ApplicationSpec::labels).orElse(Map.of()));
+                spec.map(ApplicationSpec::labels).orElse(Map.of()),
+                HealthAssessor.ofApplication(components, failures),
+                components.stream()
+                        .map(ComponentStatus::activity)
+                        .min(Comparator.naturalOrder())
+                        .orElse(Activity.None));
     }
 
     private static AppState state(List<ComponentStatus> components, boolean wanted) {

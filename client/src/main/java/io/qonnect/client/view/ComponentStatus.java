@@ -2,6 +2,8 @@ package io.qonnect.client.view;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.qonnect.client.health.Activity;
+import io.qonnect.client.health.Health;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.Wish;
@@ -33,6 +35,8 @@ import org.jspecify.annotations.Nullable;
  * @param generation generation of the newest application version
  * @param copies its copies, ordered by cluster
  * @param pending why no cluster can take the component; null = the component is not Pending
+ * @param health whether the component serves its users
+ * @param activity what is being done with the component
  */
 public record ComponentStatus(
         AppKey application,
@@ -41,7 +45,9 @@ public record ComponentStatus(
         @Nullable String cluster,
         long generation,
         List<CopyStatus> copies,
-        @Nullable String pending) {
+        @Nullable String pending,
+        Health health,
+        Activity activity) {
     public ComponentStatus {
         copies = List.copyOf(copies);
     }
@@ -223,7 +229,16 @@ public record ComponentStatus(
                 decision.orElse(null),
                 name,
                 where -> view.report(where, key).orElse(null));
-        return new ComponentStatus(application, name, AppState.of(progress), cluster, generation, seen, pending);
+        return new ComponentStatus(
+                application,
+                name,
+                AppState.of(progress),
+                cluster,
+                generation,
+                seen,
+                pending,
+                HealthAssessor.ofComponent(view, key, progress),
+                Activity.of(progress, copies));
     }
 
     private static String podCount(int ready, int wanted) {

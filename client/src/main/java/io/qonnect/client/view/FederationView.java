@@ -1,6 +1,7 @@
 package io.qonnect.client.view;
 
 import io.qonnect.client.dryrun.simulation.ClusterRecords;
+import io.qonnect.client.health.SilenceCollector;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.ClusterRegistration;
@@ -62,6 +63,7 @@ public final class FederationView {
     private final ControlPlaneVersions writers = new ControlPlaneVersions();
     private final NetworkView network = new NetworkView();
     private final ClusterRecordCollector clusterLog = new ClusterRecordCollector();
+    private final SilenceCollector silences = new SilenceCollector();
     private final List<Event> events = new ArrayList<>();
     private DecisionLogReducer reducer = new DecisionLogReducer();
     private LeadTermCollector terms = new LeadTermCollector();
@@ -180,6 +182,7 @@ public final class FederationView {
             return;
         }
         profile.ifPresent(p -> clusterLog.profile(profiles.put(p.cluster(), p), p));
+        profile.ifPresent(p -> silences.acceptProfile(p, entry.timestamp()));
         if (entry.value() == null && entry.key() != null) {
             profiles.remove(entry.key());
         }
@@ -221,6 +224,7 @@ public final class FederationView {
         clusterLog.report(cluster, entry, report);
         if (report.heartbeat() != null) {
             heartbeats.put(cluster, report.heartbeat());
+            silences.acceptHeartbeat(cluster, report.heartbeat(), entry.timestamp());
         }
         if (report.api() != null) {
             servedApis.put(cluster, report.api());
@@ -284,6 +288,10 @@ public final class FederationView {
     /** Returns an immutable copy of what a dry run needs of each cluster. */
     public Map<String, ClusterRecords> clusterRecords() {
         return clusterLog.all(clusters, profiles);
+    }
+
+    public SilenceCollector silences() {
+        return silences;
     }
 
     public NetworkView network() {

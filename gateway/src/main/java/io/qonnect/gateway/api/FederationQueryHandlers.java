@@ -1,6 +1,8 @@
 package io.qonnect.gateway.api;
 
 import io.qonnect.client.history.Savings;
+import io.qonnect.client.incident.Incident;
+import io.qonnect.client.incident.IncidentFinder;
 import io.qonnect.client.view.AppState;
 import io.qonnect.client.view.ComponentStatus;
 import io.qonnect.gateway.model.CurrentFederationState;
@@ -51,7 +53,8 @@ final class FederationQueryHandlers {
             List<ClusterQueryHandlers.ClusterCard> clusters,
             List<MoveTimelineBuilder.MoveGroup> moves,
             List<RunningMove> moving,
-            Savings.Line savings) {}
+            Savings.Line savings,
+            List<Incident> incidents) {}
 
     /**
      * A move in progress: a component's old copy is still in one cluster while its new copy starts in another cluster.
@@ -96,7 +99,8 @@ final class FederationQueryHandlers {
                             .flatMap(FederationQueryHandlers::runningMove)
                             .limit(MAX_LISTED)
                             .toList(),
-                    saved);
+                    saved,
+                    incidents(state, request).stream().limit(MAX_LISTED).toList());
         }));
     }
 
@@ -139,6 +143,15 @@ final class FederationQueryHandlers {
                                 .filter(move -> request.matchesFilter("cluster", move.from())
                                         || request.matchesFilter("cluster", move.to())),
                         move -> ResultPage.newestFirst(move.at(), move.application() + "/" + move.component()))));
+    }
+
+    ApiReply incidents(ApiRequest request) {
+        List<Incident> incidents = models.present().read(state -> incidents(state, request));
+        return ApiReply.json(new ResultPage<>(incidents, incidents.size(), null));
+    }
+
+    private static List<Incident> incidents(CurrentFederationState state, ApiRequest request) {
+        return IncidentFinder.find(state.view(), request::includes, request.now());
     }
 
     ApiReply findings(ApiRequest request) {

@@ -25,6 +25,7 @@ public final class OperationDispatcher {
         FederationQueryHandlers federation = new FederationQueryHandlers(models, savings);
         byId.put("getOverview", federation::overview);
         byId.put("listFindings", federation::findings);
+        byId.put("listIncidents", federation::incidents);
         byId.put("listEvents", federation::events);
         byId.put("listMoves", federation::moves);
         byId.put("search", federation::search);

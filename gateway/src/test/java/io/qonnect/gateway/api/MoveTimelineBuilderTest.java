@@ -3,6 +3,8 @@ package io.qonnect.gateway.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.qonnect.client.health.Activity;
+import io.qonnect.client.health.Health;
 import io.qonnect.client.view.AppState;
 import io.qonnect.client.view.ComponentStatus;
 import io.qonnect.kb.name.AppKey;
@@ -66,7 +68,8 @@ class MoveTimelineBuilderTest {
 
     private static MoveTimelineBuilder.Lane lane(MoveTimelineBuilder.Move... moves) {
         return MoveTimelineBuilder.lane(
-                new ComponentStatus(SHOP, "web", AppState.Serving, "c", 1, List.of(), null), List.of(moves));
+                new ComponentStatus(SHOP, "web", AppState.Serving, "c", 1, List.of(), null, Health.UP, Activity.None),
+                List.of(moves));
     }
 
     private static MoveTimelineBuilder.Move move(

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.admission.application.ApplicationReader;
+import io.qonnect.client.health.Activity;
+import io.qonnect.client.health.Health;
 import io.qonnect.client.view.AppState;
 import io.qonnect.client.view.AppStatus;
 import io.qonnect.gateway.hub.ResourceHealth;
@@ -78,7 +80,9 @@ class HealthChecksIT {
                         List.of(),
                         List.of(),
                         null,
-                        Map.of()),
+                        Map.of(),
+                        Health.UP,
+                        Activity.None),
                 wasReady);
     }
 

@@ -52,6 +52,7 @@ import org.jspecify.annotations.Nullable;
  * @param pause the order that has paused the application; null = it is not paused
  * @param traffic the valid measurements of the traffic between components
  * @param undeclared the copies that clusters report outside their components' declarations, ordered by component, then cluster
+ * @param outages the present or last outage of each component that had one lately; absent in decisions of earlier releases
  */
 @Value.Builder
 @RecordStyle
@@ -80,7 +81,8 @@ public record Decision(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, TrialMove> trials,
         @Nullable Pause pause,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<MeasuredTraffic> traffic,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<UndeclaredCopy> undeclared) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<UndeclaredCopy> undeclared,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Outage> outages) {
     /** Kinds of decision records. */
     public enum Kind {
         /**
@@ -114,6 +116,7 @@ public record Decision(
         homes = homes == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(homes));
         moves = moves == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(moves));
         trials = trials == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(trials));
+        outages = outages == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(outages));
         failures = failures == null ? Map.of() : sorted(failures);
         failureCauses = failureCauses == null ? Map.of() : sorted(failureCauses);
         if (kind != Kind.UNKNOWN && (kind == Kind.Barrier) != (application == null)) {
@@ -160,7 +163,8 @@ public record Decision(
                 .moves(Map.of())
                 .trials(Map.of())
                 .traffic(List.of())
-                .undeclared(List.of());
+                .undeclared(List.of())
+                .outages(Map.of());
     }
 
     /**

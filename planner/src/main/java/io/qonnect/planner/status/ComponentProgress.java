@@ -109,7 +109,7 @@ public record ComponentProgress(Phase phase, boolean decided, boolean stalled) {
      * Whether the component has completed its work and no copy runs. A Stranded copy is ignored, because a completed
      * component needs no replacement.
      */
-    private static boolean isFinished(@Nullable ClusterChoice choice, List<ReportedCopy> copies) {
+    static boolean isFinished(@Nullable ClusterChoice choice, List<ReportedCopy> copies) {
         return choice != null
                 && choice.done() != null
                 && copies.stream().noneMatch(copy -> copy.copy().state().runs() && !copy.is(CopyState.Stranded));

@@ -66,6 +66,10 @@ public record ReportedCopy(Copy copy, @Nullable ComponentReport report) {
         if (report == null || isAvailable() || !(is(CopyState.Preparing) || is(CopyState.Serving))) {
             return false;
         }
+        return hasFault(report);
+    }
+
+    static boolean hasFault(ComponentReport report) {
         return isFailure(report.condition()) || (report.reason() != null && FAULTS.contains(report.reason()));
     }
 }
