@@ -340,6 +340,34 @@ paths:
           description: OK
           content: {application/json: {schema: {$ref: "#/components/schemas/Ranking"}}}
         default: {$ref: "#/components/responses/Problem"}
+  /applications/{namespace}/{name}/components/{component}/path:
+    get:
+      operationId: getPath
+      tags: [applications]
+      description: "Returns the cost, carbon or a metric of the clusters that may run a component, its path through them, and its next move. The period is 24 hours unless told, 10 minutes to 7 days, and half as long again into the future, up to 12 hours."
+      parameters:
+      - $ref: "#/components/parameters/inNamespace"
+      - $ref: "#/components/parameters/name"
+      - $ref: "#/components/parameters/component"
+      - $ref: "#/components/parameters/measure"
+      - $ref: "#/components/parameters/since"
+      responses:
+        "200":
+          description: OK
+          content: {application/json: {schema: {$ref: "#/components/schemas/ComponentPath"}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /featured-component:
+    get:
+      operationId: getFeaturedComponent
+      tags: [applications]
+      description: "Names the component that has moved for a gain most often in the last 7 days."
+      parameters:
+      - $ref: "#/components/parameters/namespace"
+      responses:
+        "200":
+          description: OK
+          content: {application/json: {schema: {$ref: "#/components/schemas/FeaturedComponent"}}}
+        default: {$ref: "#/components/responses/Problem"}
   /applications/{namespace}/{name}/weights:
     put:
       operationId: setWeights
@@ -474,13 +502,36 @@ paths:
     get:
       operationId: getCurves
       tags: [clusters]
-      description: "Returns the values of the last three days, and the coming ones."
+      description: "Returns the values of the last 7 days, and the coming ones."
       parameters:
       - $ref: "#/components/parameters/ofCluster"
       responses:
         "200":
           description: OK
           content: {application/json: {schema: {$ref: "#/components/schemas/Curves"}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /curves:
+    get:
+      operationId: compareCurves
+      tags: [clusters]
+      description: "Returns one metric of all clusters, for the same period as the path of a component and in up to 50 values each."
+      parameters:
+      - $ref: "#/components/parameters/comparedMetric"
+      - $ref: "#/components/parameters/since"
+      responses:
+        "200":
+          description: OK
+          content: {application/json: {schema: {$ref: "#/components/schemas/ComparedCurves"}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /cluster-names:
+    get:
+      operationId: listClusterNames
+      tags: [clusters]
+      description: "Returns the names of all member clusters, in order."
+      responses:
+        "200":
+          description: OK
+          content: {application/json: {schema: {$ref: "#/components/schemas/ClusterNames"}}}
         default: {$ref: "#/components/responses/Problem"}
   /clusters/{cluster}/cordon:
     post:
@@ -614,6 +665,16 @@ components:
       description: "only these severities"
       explode: false
       schema: {type: array, items: {$ref: "#/components/schemas/Severity"}}
+    measure:
+      name: measure
+      in: query
+      description: "`cost` or `carbon` of the component, or the id of a metric; absent = what the application weighs most"
+      schema: {type: string, examples: [cost, carbon, energy.price]}
+    comparedMetric:
+      name: measure
+      in: query
+      description: "the id of a metric"
+      schema: {type: string, default: carbon.intensity, examples: [energy.price]}
     since:
       name: since
       in: query
@@ -1059,6 +1120,94 @@ components:
         unconfirmed: {type: number, description: "a measurement that differs so much that it waits for a second one; absent = none"}
         outlook: {$ref: "#/components/schemas/Outlook", description: where the steps come from}
         steps: {type: array, items: {$ref: "#/components/schemas/Step"}, description: "the coming values, in order; the last one is taken to go on"}
+    ClusterNames:
+      type: object
+      required: [names]
+      properties:
+        names: {type: array, items: {type: string}}
+    ComparedCurves:
+      description: One metric of all clusters over time.
+      type: object
+      required: [metric, unit, now, times, clusters]
+      properties:
+        metric: {type: string}
+        unit: {type: string}
+        now: {type: integer, description: "the present among `times`"}
+        times: {type: array, items: {type: integer}, description: "seconds since 1970; a value holds until the next time"}
+        clusters: {type: object, additionalProperties: {$ref: "#/components/schemas/SampledValues"}, description: "by cluster; those without a value in this unit are left out"}
+    SampledValues:
+      description: "One value for each time; null = not known."
+      type: array
+      items: {type: [number, "null"]}
+    FeaturedComponent:
+      description: "The component whose path the overview shows. Both fields are absent if the user has no component, or no value of a cluster comes from readings."
+      type: object
+      properties:
+        application: {type: string}
+        component: {type: string}
+    ComponentPath:
+      description: "The clusters that may run a component, with one value of each over time, and the component's path through them."
+      type: object
+      required: [application, component, measure, measures, unit, perNode, now, times, lines, withoutValue, outlook, legs]
+      properties:
+        application: {type: string}
+        component: {type: string}
+        measure: {type: string, description: "`cost` or `carbon` of the component, or the id of a metric"}
+        measures: {type: array, items: {type: string}, description: "those of which some cluster has a value, the weighed ones first"}
+        unit: {type: string}
+        perNode: {type: boolean, description: "whether a cost or carbon is that of one whole node, by which the application's algorithm compares clusters"}
+        now: {type: integer, description: "the present among `times`"}
+        times: {type: array, items: {type: integer}, description: "seconds since 1970; a value holds until the next time"}
+        lines: {type: array, items: {$ref: "#/components/schemas/PathLine"}, description: "up to 9: the clusters of the path and the best of the others"}
+        others: {$ref: "#/components/schemas/PathBand", description: "the remaining clusters; absent = there are none"}
+        withoutValue: {type: integer, description: "the number of clusters that may run the component, and have no value in this unit"}
+        outlook: {$ref: "#/components/schemas/Outlook", description: the least certain source of coming values}
+        legs: {type: array, items: {$ref: "#/components/schemas/PathLeg"}, description: "the newest 60 stays in the period, in order, the foreseen ones included"}
+        nextMove: {$ref: "#/components/schemas/ForeseenMove", description: "absent = none is foreseen"}
+        foreseenUntil: {type: string, format: date-time, description: "the end of the time that the forecast of moves covers; absent = no forecast is possible"}
+        remark: {type: string, description: "why no forecast is possible, or why the component stays although a cluster ranks higher"}
+    PathLine:
+      description: The values of a cluster.
+      type: object
+      required: [cluster, values, available, why]
+      properties:
+        cluster: {type: string}
+        values: {$ref: "#/components/schemas/SampledValues"}
+        available: {type: boolean, description: whether the cluster could take the component now}
+        why: {type: string, description: "why the component runs there now, or why not"}
+    PathBand:
+      description: The lowest and the highest value of several clusters at each time.
+      type: object
+      required: [clusters, low, high]
+      properties:
+        clusters: {type: integer}
+        low: {$ref: "#/components/schemas/SampledValues"}
+        high: {$ref: "#/components/schemas/SampledValues"}
+    PathLeg:
+      description: "The time of a component in one cluster, with the cluster's values meanwhile."
+      type: object
+      required: [cluster, why, lost, foreseen, points]
+      properties:
+        cluster: {type: string}
+        from: {type: string, format: date-time, description: "absent = since before the oldest record"}
+        until: {type: string, format: date-time, description: "absent = the stay goes on"}
+        cause: {type: string, description: "why the component came, such as `BetterOffer`; absent = not known"}
+        why: {type: string, description: "the reason for the cluster; empty = not known"}
+        lost: {type: boolean, description: whether the stay ended because the cluster fell silent}
+        served: {type: string, format: date-time, description: "when the component began to serve there; absent = not yet, or not known"}
+        foreseen: {type: boolean, description: whether the stay has not begun yet}
+        points: {type: array, items: {type: array, items: {type: number}}, description: "pairs of seconds since 1970 and a value, which holds until the next pair"}
+    ForeseenMove:
+      description: "A move that the lead will decide if calendars and forecasts come true."
+      type: object
+      required: [component, at, from, to, why]
+      properties:
+        component: {type: string}
+        at: {type: string, format: date-time}
+        from: {type: string}
+        to: {type: string}
+        cause: {type: string, description: "such as `BetterOffer`"}
+        why: {type: string, description: "the lead's reason for the new cluster"}
     Curves:
       description: The past and coming values of a cluster.
       type: object

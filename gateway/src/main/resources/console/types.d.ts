@@ -220,6 +220,42 @@ interface SourceStatus {
   lastValue?: string;
   problem?: string;
 }
+type SampledValues = (number | null)[];
+interface ComparedCurves {
+  metric: string;
+  unit: string;
+  now: number;
+  times: number[];
+  clusters: Record<string, SampledValues>;
+}
+interface PathLine {
+  cluster: string;
+  values: SampledValues;
+  available: boolean;
+  why: string;
+}
+interface PathLeg extends Stay {
+  foreseen: boolean;
+  points: [number, number][];
+}
+interface ComponentPath {
+  application: string;
+  component: string;
+  measure: string;
+  measures: string[];
+  unit: string;
+  perNode: boolean;
+  now: number;
+  times: number[];
+  lines: PathLine[];
+  others?: { clusters: number; low: SampledValues; high: SampledValues };
+  withoutValue: number;
+  outlook: string;
+  legs: PathLeg[];
+  nextMove?: { at: string; from: string; to: string; cause?: string; why: string };
+  foreseenUntil?: string;
+  remark?: string;
+}
 interface Curve {
   metric: string;
   unit: string;
@@ -310,6 +346,8 @@ interface Stay {
   until?: string;
   cause?: string;
   why?: string;
+  lost?: boolean;
+  served?: string;
 }
 interface Lane {
   component: string;

@@ -1,6 +1,9 @@
 package io.qonnect.gateway.api;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.qonnect.client.path.PastValues;
+import io.qonnect.client.path.TimeGrid;
+import io.qonnect.client.path.ValueCurve;
 import io.qonnect.client.view.ClusterStatus;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.gateway.access.Rights;
@@ -14,11 +17,16 @@ import io.qonnect.kb.cluster.Metric;
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.qos.objective.AmountFormatter;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +34,11 @@ import org.jspecify.annotations.Nullable;
 final class ClusterQueryHandlers {
     private static final List<Metric> SUMMARY_METRICS =
             List.of(Metric.COST, Metric.ENERGY_PRICE, Metric.POWER, Metric.CARBON);
+
+    /** The most steps of compared curves, which gives hourly values for a day and its forecast. */
+    private static final int COMPARED_STEPS = 48;
+
+    private static final Duration SHORTEST_CURVE = Duration.ofMinutes(10);
 
     private final GatewayModels models;
 
@@ -64,6 +77,19 @@ final class ClusterQueryHandlers {
     /** The past and forecast metric values of a cluster. */
     record Curves(List<ClusterMetricHistory.MetricCurve> curves) {}
 
+    /**
+     * One metric of all clusters over time.
+     *
+     * @param now the present among {@code times}
+     * @param times Unix times in seconds; a value holds until the next time
+     * @param clusters one value for each time, by cluster; null = not known. Clusters without a value in this unit are left out
+     */
+    record ComparedCurves(
+            String metric, String unit, long now, List<Long> times, Map<String, List<@Nullable Double>> clusters) {}
+
+    /** The names of all clusters, in order. */
+    record ClusterNames(List<String> names) {}
+
     ClusterQueryHandlers(GatewayModels models) {
         this.models = models;
     }
@@ -98,6 +124,42 @@ final class ClusterQueryHandlers {
         });
         return ApiReply.json(new Curves(
                 profile.map(known -> models.past().curves(known, request.now())).orElse(List.of())));
+    }
+
+    ApiReply compare(ApiRequest request) {
+        String metric = request.text("measure").orElse(Metric.CARBON.id());
+        if (!Metric.isId(metric)) {
+            throw request.invalidParameter("measure", "the id of a metric, such as energy.price");
+        }
+        Instant now = request.now();
+        TimeGrid grid = TimeGrid.of(startOfCurves(request), now, COMPARED_STEPS);
+        PastValues past = models.past().values(now);
+        Map<String, ValueCurve> curves = ValueCurve.comparable(
+                models
+                        .present()
+                        .read(present -> List.copyOf(present.view().profiles().values()))
+                        .stream()
+                        .filter(ClusterProfile::registered)
+                        .collect(Collectors.toMap(
+                                ClusterProfile::cluster,
+                                profile -> ValueCurve.ofMetric(profile.at(now), metric, past, now))));
+        Map<String, List<@Nullable Double>> values = new TreeMap<>();
+        curves.forEach((cluster, curve) -> values.put(cluster, curve.at(grid)));
+        String unit = curves.values().stream().findFirst().map(ValueCurve::unit).orElse("");
+        return ApiReply.json(new ComparedCurves(metric, unit, now.getEpochSecond(), grid.times(), values));
+    }
+
+    /** Returns the parameter {@code since}, within the time for which values are kept. */
+    static Instant startOfCurves(ApiRequest request) {
+        Instant since = Collections.max(
+                List.of(request.since(Duration.ofDays(1)), request.now().minus(ClusterMetricHistory.KEPT)));
+        return Collections.min(List.of(since, request.now().minus(SHORTEST_CURVE)));
+    }
+
+    ApiReply names(ApiRequest request) {
+        return ApiReply.json(new ClusterNames(models.present()
+                .read(present ->
+                        present.view().clusters().keySet().stream().sorted().toList())));
     }
 
     static ApiError missing(String cluster) {

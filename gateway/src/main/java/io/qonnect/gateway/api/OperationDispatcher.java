@@ -56,6 +56,11 @@ public final class OperationDispatcher {
         byId.put("listClusters", clusters::list);
         byId.put("getCluster", clusters::get);
         byId.put("getCurves", clusters::curves);
+        byId.put("compareCurves", clusters::compare);
+        byId.put("listClusterNames", clusters::names);
+        PathQueryHandlers paths = new PathQueryHandlers(models);
+        byId.put("getPath", paths::path);
+        byId.put("getFeaturedComponent", paths::featured);
         byId.put("listTenants", new TenantQueryHandlers(model)::list);
         byId.put("listSources", new SourceQueryHandlers(models)::list);
 

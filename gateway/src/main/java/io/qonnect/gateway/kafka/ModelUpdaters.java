@@ -30,6 +30,9 @@ public final class ModelUpdaters implements AutoCloseable {
     private static final Duration CHECKUP_INTERVAL = Duration.ofSeconds(30);
     private static final Duration TRIM_INTERVAL = Duration.ofMinutes(15);
 
+    /** How long before its values a calendar is usually published, as day-ahead prices are. */
+    private static final Duration CALENDAR_LEAD = Duration.ofDays(1);
+
     private final KafkaConnectionSettings kafka;
     private final GatewayModels models;
     private final List<TopicConsumerThread> feeds;
@@ -47,7 +50,8 @@ public final class ModelUpdaters implements AutoCloseable {
                         kafka,
                         HistoryModel::needsTopic,
                         follower -> follower.skipBefore(
-                                Topics.READINGS, Instant.now().minus(ClusterMetricHistory.KEPT)),
+                                Topics.READINGS,
+                                Instant.now().minus(ClusterMetricHistory.KEPT).minus(CALENDAR_LEAD)),
                         records -> records.forEach(record -> models.past().accept(record, Instant.now()))));
     }
 

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  */
 public final class ClusterMetricHistory {
     /** How far the time series reach back. */
-    public static final Duration KEPT = Duration.ofDays(3);
+    public static final Duration KEPT = Duration.ofDays(7);
 
     /**
      * The maximum number of time series built from the {@code readings} topic. It bounds memory use, because producers
@@ -119,7 +119,8 @@ public final class ClusterMetricHistory {
         return curves;
     }
 
-    private NavigableMap<Long, Double> past(ClusterProfile profile, String metric, Fact fact, Instant now) {
+    /** Returns a copy of the values that a cluster had before now, in the unit of its present value. */
+    NavigableMap<Long, Double> past(ClusterProfile profile, String metric, Fact fact, Instant now) {
         NavigableMap<Long, Double> past = new TreeMap<>();
         Optional.ofNullable(inForce.get(new Key(profile.cluster(), metric)))
                 .filter(curve -> curve.unit().equals(fact.unit()))

@@ -1,6 +1,7 @@
 package io.qonnect.gateway.model;
 
 import io.qonnect.client.history.UsageHistoryAggregator;
+import io.qonnect.client.path.PastValues;
 import io.qonnect.client.source.LatestReadings;
 import io.qonnect.client.source.ReceivedReading;
 import io.qonnect.client.view.TopicRecord;
@@ -73,6 +74,15 @@ public final class HistoryModel {
 
     public synchronized List<ClusterMetricHistory.MetricCurve> curves(ClusterProfile profile, Instant now) {
         return metricHistory.of(profile, now);
+    }
+
+    /** Returns the source of the values that clusters had before now. */
+    public PastValues values(Instant now) {
+        return (cluster, metric) -> {
+            synchronized (this) {
+                return metricHistory.past(cluster, metric, cluster.fact(metric), now);
+            }
+        };
     }
 
     /** Returns the last record of each series of readings, oldest first. */

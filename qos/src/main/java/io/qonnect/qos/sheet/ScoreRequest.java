@@ -81,7 +81,7 @@ public record ScoreRequest(
     }
 
     /** Returns the demand by which clusters are compared for a component. A sleeping component is compared as it would wake. */
-    Demand demandOf(ComponentSpec component) {
+    public Demand demandOf(ComponentSpec component) {
         Demand running = demands.get(component.name());
         Demand demand = running == null ? Demand.of(component) : running;
         return (demand.isAsleep() ? demand.running(component.totalRequest()) : demand)

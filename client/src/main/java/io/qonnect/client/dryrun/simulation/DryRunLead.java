@@ -11,6 +11,7 @@ import io.qonnect.planner.lead.LeadEffect;
 import io.qonnect.planner.lead.LeadInput;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -118,6 +119,29 @@ public final class DryRunLead {
         }
         dryRunLoop.runUntil(SimulatedClockLead.HORIZON);
         return dryRunLoop.result();
+    }
+
+    /**
+     * Simulates the coming time for one application, while the values of the clusters follow their calendars and forecasts. All other applications stay where they are.
+     *
+     * @param changes the times at which values change, in order; each is before {@code end}
+     * @return the decisions on the application, in order, with the times at which the lead would make them
+     */
+    public List<Decision> runAhead(Wish wish, List<Instant> changes, Instant end) {
+        SimulatedClockLead lead = new SimulatedClockLead(dryRunInput, now);
+        ScoreSimulator score = new ScoreSimulator(dryRunInput, now);
+        score.onWish(wish);
+        score.wake(wish.application());
+        List<Decision> decisions = new ArrayList<>();
+        DryRunLoop dryRunLoop = new DryRunLoop(lead, score, decisions::add);
+        for (Instant change : changes) {
+            dryRunLoop.passUntil(Duration.between(now, change));
+            score.advanceTo(change);
+        }
+        dryRunLoop.runUntil(Duration.between(now, end));
+        return decisions.stream()
+                .filter(decision -> wish.application().equals(decision.application()))
+                .toList();
     }
 
     /** Whether an application has a copy in a cluster that is lost, or whose registration changes. */

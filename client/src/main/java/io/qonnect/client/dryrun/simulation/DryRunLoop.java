@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /** Runs the lead, the Score stage and the agents of a dry run in turn, until none of them has work left. */
 final class DryRunLoop {
@@ -29,11 +30,18 @@ final class DryRunLoop {
     private final SimulatedClockLead lead;
     private final ScoreSimulator score;
     private final Map<String, SimulatedAgent> working;
+    private final Consumer<Decision> listener;
     private Duration measured = Duration.ZERO;
     private long wakeAt;
     private int rounds;
 
     DryRunLoop(SimulatedClockLead lead, ScoreSimulator score) {
+        this(lead, score, decision -> {});
+    }
+
+    /** Creates a loop that passes each decision to a listener. */
+    DryRunLoop(SimulatedClockLead lead, ScoreSimulator score, Consumer<Decision> listener) {
+        this.listener = listener;
         this.lead = lead;
         this.score = score;
         this.working = lead.working();
@@ -63,6 +71,7 @@ final class DryRunLoop {
     private void dispatch(Decision decision) {
         AppKey key = decision.application();
         if (key != null) {
+            listener.accept(decision);
             score.onDecision(key, decision);
             decision.copies()
                     .forEach(copy -> lead.agent(copy.cluster())
@@ -92,6 +101,15 @@ final class DryRunLoop {
                 return;
             }
             advanceClock(idle);
+        }
+    }
+
+    /** Runs the simulation until {@code end}, and leaves the clock there even if the work ends earlier. */
+    void passUntil(Duration end) {
+        runUntil(end);
+        Duration left = end.minus(lead.elapsed());
+        if (!left.isNegative()) {
+            advanceClock(left);
         }
     }
 

@@ -83,6 +83,12 @@ final class ScoreSimulator {
         }
     }
 
+    /** Sets the time, and gives the clusters the values that are announced or forecast for that time. */
+    void advanceTo(Instant time) {
+        core.advance(time);
+        List.copyOf(core.profiles()).forEach(profile -> putProfile(SimulatedProfileFactory.expectedAt(profile, time)));
+    }
+
     void onSilence(String cluster) {
         core.profileOf(cluster).map(SimulatedProfileFactory::silent).ifPresent(this::putProfile);
     }

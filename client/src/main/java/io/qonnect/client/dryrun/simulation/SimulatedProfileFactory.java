@@ -4,7 +4,11 @@ import io.qonnect.kb.cluster.Capacity;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.ElasticCapacity;
+import io.qonnect.kb.cluster.Fact;
+import io.qonnect.kb.cluster.ValueTrend;
 import io.qonnect.kb.cluster.reading.NodeAutoscalingLimitsReader;
+import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -48,6 +52,25 @@ final class SimulatedProfileFactory {
                 original.untrustedLabels().stream()
                         .filter(key -> !next.labels().containsKey(key))
                         .toList());
+    }
+
+    /** Returns the profile that a cluster has at a later time, if its calendars and forecasts come true. */
+    static ClusterProfile expectedAt(ClusterProfile profile, Instant time) {
+        return profile.withEachFacts(facts -> facts.replaceAll((metric, fact) -> expectedAt(fact, time)));
+    }
+
+    private static Fact expectedAt(Fact fact, Instant time) {
+        ValueTrend trend = fact.course();
+        Double present = fact.value();
+        if (trend == null || present == null || trend.outlook() != ValueTrend.Outlook.PastWeek) {
+            return fact.at(time);
+        }
+        double value = trend.valueAt(time, present);
+        ValueTrend.Range exact = ValueTrend.Range.of(value);
+        List<ValueTrend.Step> later =
+                trend.steps().stream().filter(step -> step.from().isAfter(time)).toList();
+        return fact.withValue(value)
+                .withCourse(new ValueTrend(trend.until(), exact, exact, null, trend.outlook(), later));
     }
 
     static ClusterProfile silent(ClusterProfile profile) {

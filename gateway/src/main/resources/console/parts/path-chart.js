@@ -1,0 +1,98 @@
+// The chart of a component's path through the prices or emissions of its clusters, with its last and its next move.
+import { useState } from 'preact/hooks';
+import { applicationPath, here, setParameters, useParameter, withQuery } from '../lib/address.js';
+import { applicationName } from '../lib/format.js';
+import { html } from '../lib/html.js';
+import { never, ofApplication, useResource } from '../lib/resource.js';
+import { varies } from '../path/geometry.js';
+import { legId, Plot } from '../path/plot.js';
+import { Arrival, captionOf, measureName, NextMove, PathTables } from '../path/words.js';
+import { useClusterColour } from './cluster-colour.js';
+import { Card, Empty, Loaded, Tabs } from './layout.js';
+
+const PERIODS = { '1h': 'Hour', '24h': '24 hours', '7d': '7 days' };
+
+/**
+ * Shows the path of a component, or of one that the user picks from `components`. Without an application, it shows
+ * the component that the gateway features, and nothing if no value changes over time.
+ * @param {{application?: string, component?: string, components?: string[]}} props
+ */
+export function PathChart({ application, component, components = [] }) {
+  const featured = useResource(application ? null : '/featured-component', never).data;
+  const picked = useParameter('path');
+  if (!application) {
+    return featured?.component && html`<${PathCard} ...${featured} featured />`;
+  }
+  const shown = components.includes(picked) ? picked : (component ?? components[0]);
+  return shown && html`<${PathCard} application=${application} component=${shown} components=${components} />`;
+}
+
+/** @param {{application: string, component: string, components?: string[], featured?: boolean}} props */
+function PathCard({ application, component, components = [], featured }) {
+  const [measure, asked] = [useParameter('measure'), useParameter('period')];
+  const since = Object.hasOwn(PERIODS, asked) ? asked : '24h';
+  const address = `${applicationPath(application)}/components/${encodeURIComponent(component)}/path`;
+  const resource = useResource(withQuery(address, { since, measure: measure || null }), ofApplication(application));
+  /** @type {ComponentPath | undefined} */
+  const path = resource.data;
+  const untouched = !measure && !asked;
+  if (featured && untouched && !(path && varies(path))) return null;
+  const measures = (path?.measures ?? []).map((one) => ({
+    name: measureName(one),
+    href: here({ measure: one }),
+    current: one === path?.measure,
+  }));
+  const periods = Object.entries(PERIODS).map(([period, name]) => ({
+    name,
+    href: here({ period }),
+    current: period === since,
+  }));
+  const choices = html`
+    <div class="row">
+      ${components.length > 1 && html`<${ComponentChoice} components=${components} chosen=${component} />`}
+      ${measures.length > 1 && html`<${Tabs} label="Value of the lines" kind="segments" items=${measures} />`}
+      <${Tabs} label="Period of the path" kind="segments" items=${periods} />
+    </div>`;
+  const name = featured ? `${applicationName(application)} / ${component}` : component;
+  return html`
+    <${Card} title="Where ${name} runs, and why" note=${path?.lines.length ? captionOf(path) : null} aside=${choices}>
+      <${Loaded} resource=${resource}>${(/** @type {ComponentPath} */ data) => html`<${Path} path=${data} />`}<//>
+    <//>`;
+}
+
+/** @param {{components: string[], chosen: string}} props */
+const ComponentChoice = ({ components, chosen }) => html`
+  <select aria-label="Component whose path is drawn" value=${chosen}
+    onChange=${(/** @type {InputOf} */ event) => setParameters({ path: event.currentTarget.value })}>
+    ${components.map((name) => html`<option value=${name}>${name}</option>`)}
+  </select>`;
+
+/** @param {{path: ComponentPath}} props */
+function Path({ path }) {
+  const colour = useClusterColour();
+  const [chosen, choose] = useState('');
+  const [tables, showTables] = useState(false);
+  const latest = path.legs.filter(({ foreseen }) => !foreseen).at(-1);
+  const selected = path.legs.find((leg) => legId(leg) === chosen);
+  const told = selected ?? latest;
+  const before = told && path.legs[path.legs.indexOf(told) - 1];
+  const title = told !== latest ? 'Selected' : before ? 'Last move' : latest?.lost ? 'Last place' : 'Now';
+  const select = (/** @type {PathLeg} */ leg) => choose(leg === selected ? '' : legId(leg));
+  const label = `${captionOf(path)} The tables below have the values and the moves.`;
+  return html`
+    <div class="path">
+      ${
+        path.lines.length
+          ? html`<${Plot} path=${path} label=${label} colour=${colour} selected=${selected} select=${select} />`
+          : html`<${Empty} icon="savings" title="No cluster has this value">Declare prices or carbon with <code>qonnect set cluster</code>, or let a source publish them.<//>`
+      }
+      <dl class="path-moves">
+        ${told && html`<${Arrival} title=${title} leg=${told} before=${before} now=${path.now} />`}
+        <${NextMove} path=${path} />
+      </dl>
+      <details onToggle=${(/** @type {{currentTarget: HTMLDetailsElement}} */ event) => showTables(event.currentTarget.open)}>
+        <summary class="small">Values and moves as tables</summary>
+        ${tables && html`<${PathTables} path=${path} />`}
+      </details>
+    </div>`;
+}

@@ -1,0 +1,110 @@
+// The arithmetic of the path chart: scales, ticks, outlines and the places of labels. Times are Unix seconds.
+
+/** @typedef {(value: number) => number} Scale */
+
+const TIME_STEPS = [60, 120, 300, 600, 900, 1800, 3600, 7200, 10_800, 21_600, 43_200, 86_400, 172_800];
+
+/** @param {string} time */
+export const seconds = (time) => Math.floor(Date.parse(time) / 1000);
+
+/** @type {(domain: number[], range: number[]) => Scale} */
+export const scale =
+  ([low, high], [start, end]) =>
+  (value) =>
+    Math.round(10 * (start + ((value - low) / (high - low || 1)) * (end - start))) / 10;
+
+/**
+ * Returns round values that enclose the given ones. The axis starts at zero unless that would flatten the lines.
+ * @param {number[]} values at least one
+ */
+export function valueTicks(values, wanted = 5) {
+  const [least, most] = [Math.min(...values), Math.max(...values)];
+  const flat = least === most;
+  const low = flat || least < most / 2 ? Math.min(0, least) : least;
+  const high = flat ? Math.max(0, most) : most;
+  const rough = (high - low || 1) / wanted;
+  const power = 10 ** Math.floor(Math.log10(rough));
+  const step = power * ([1, 2, 2.5, 5].find((factor) => factor * power >= rough) ?? 10);
+  const first = Math.floor(low / step);
+  const length = Math.max(2, Math.ceil(high / step) - first + 1);
+  return Array.from({ length }, (_, index) => Number(((first + index) * step).toPrecision(12)));
+}
+
+/**
+ * Returns at most `most` round times of the browser's time zone.
+ * @type {(from: number, until: number, most: number) => number[]}
+ */
+export function timeTicks(from, until, most) {
+  const step = TIME_STEPS.find((one) => (until - from) / one <= most) ?? 604_800;
+  const ticks = [];
+  const date = new Date(from * 1000);
+  // The steps are taken on the wall clock, so that a tick stays at midnight when daylight saving time begins.
+  for (date.setHours(0, 0, 0, 0); date.getTime() <= until * 1000; ) {
+    const time = date.getTime() / 1000;
+    if (time >= from) ticks.push(time);
+    date.setSeconds(step);
+  }
+  return ticks;
+}
+
+/**
+ * Returns the outline of values that each hold until the next. A value that is not known leaves a gap.
+ * @type {(points: [number, number | null][], end: number, x: Scale, y: Scale) => string}
+ */
+export function steps(points, end, x, y) {
+  return points
+    .map(([time, value], index) => {
+      if (value == null) return '';
+      const start = points[index - 1]?.[1] == null ? `M${x(time)} ${y(value)}` : `V${y(value)}`;
+      return `${start}H${x(points[index + 1]?.[0] ?? end)}`;
+    })
+    .join('');
+}
+
+/**
+ * Returns the area between two series of steps.
+ * @type {(times: number[], band: {low: SampledValues, high: SampledValues}, x: Scale, y: Scale) => string}
+ */
+export function area(times, { low, high }, x, y) {
+  return times
+    .slice(0, -1)
+    .map((time, index) => {
+      const [bottom, top] = [low[index], high[index]];
+      if (bottom == null || top == null) return '';
+      return `M${x(time)} ${y(top) - 1}H${x(times[index + 1])}V${y(bottom) + 1}H${x(time)}z`;
+    })
+    .join('');
+}
+
+/**
+ * Moves labels apart until each has its room, and keeps their order and their bounds.
+ * @type {(wanted: number[], room: number, top: number, bottom: number) => number[]}
+ */
+export function spread(wanted, room, top, bottom) {
+  const order = wanted.map((_, index) => index).sort((a, b) => wanted[a] - wanted[b]);
+  const places = [...wanted];
+  let limit = top;
+  for (const index of order) {
+    places[index] = Math.max(places[index], limit);
+    limit = places[index] + room;
+  }
+  limit = bottom;
+  for (const index of order.reverse()) {
+    places[index] = Math.min(places[index], limit);
+    limit = places[index] - room;
+  }
+  return places;
+}
+
+/**
+ * Returns the first time that is worth drawing: the one from which some cluster has a value.
+ * @param {Pick<ComponentPath, 'times' | 'lines' | 'now'>} path
+ */
+export const firstKnown = ({ times, lines, now }) =>
+  times.find((_, index) => lines.some(({ values }) => values[index] != null)) ?? now;
+
+/** @param {SampledValues} values */
+export const known = (values) => values.filter((value) => value != null);
+
+/** @param {Pick<ComponentPath, 'lines'>} path */
+export const varies = ({ lines }) => lines.some(({ values }) => new Set(known(values)).size > 1);

@@ -1,0 +1,206 @@
+// The drawing of a component's path. It is SVG, so that the style sheets colour it in both themes.
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { causeName, moment, number, quantity, unitName } from '../lib/format.js';
+import { html } from '../lib/html.js';
+import { outagesOf } from '../parts/outages.js';
+import { area, firstKnown, known, scale, seconds, spread, steps, timeTicks, valueTicks, varies } from './geometry.js';
+
+/** @typedef {import('./geometry.js').Scale} Scale */
+/** @typedef {{path: ComponentPath, x: Scale, y: Scale, colour: (cluster: string) => string}} Drawing */
+
+const TOP = 26;
+const LABEL_HEIGHT = 15;
+const LETTER_WIDTH = 6.7;
+const NARROW = 560;
+
+/** @param {PathLeg} leg */
+export const legId = ({ cluster, from, foreseen }) => `${cluster}@${foreseen ? from?.slice(0, 16) : (from ?? '')}`;
+
+/**
+ * @param {{path: ComponentPath, label: string, colour: Drawing['colour'], selected?: PathLeg, select: (leg: PathLeg) => void}} props
+ */
+export function Plot({ path, label, colour, selected, select }) {
+  const frame = useRef(/** @type {HTMLElement | null} */ (null));
+  const [width, setWidth] = useState(0);
+  const [pointed, setPointed] = useState(/** @type {number | null} */ (null));
+  useLayoutEffect(() => {
+    const element = frame.current;
+    if (!element) return;
+    const sizes = new ResizeObserver(() => setWidth(element.clientWidth));
+    sizes.observe(element);
+    setWidth(element.clientWidth);
+    return () => sizes.disconnect();
+  }, []);
+  const { times, lines, others, now } = path;
+  const narrow = width < NARROW;
+  const bottom = TOP + Math.max(varies(path) ? (narrow ? 190 : 250) : 110, (lines.length + 1) * LABEL_HEIGHT);
+  const values = [...lines.map((line) => line.values), others?.low ?? [], others?.high ?? []].flatMap(known);
+  const ticks = valueTicks(values);
+  const longest = Math.max(9, ...lines.map(({ cluster }) => cluster.length));
+  const letters = Math.min(longest, narrow ? 10 : 24);
+  const left = 12 + LETTER_WIDTH * Math.max(...ticks.map((tick) => number(tick).length));
+  const right = Math.max(left + 1, width - 18 - letters * LETTER_WIDTH);
+  const [start, end] = [firstKnown(path), times[times.length - 1]];
+  const toX = scale([start, end], [left, right]);
+  /** @type {Drawing} */
+  const drawing = {
+    path,
+    colour,
+    x: (time) => toX(Math.min(end, Math.max(start, time))),
+    y: scale([ticks[0], ticks[ticks.length - 1]], [bottom, TOP]),
+  };
+  const { x, y } = drawing;
+  /** @param {PointerEvent} event */
+  const point = ({ clientX }) => {
+    const offset = clientX - (frame.current?.getBoundingClientRect().x ?? 0);
+    setPointed(offset < left || offset > right ? null : times.filter((time) => x(time) <= offset).length - 1);
+  };
+  const hours = timeTicks(start, end, (right - left) / 72);
+  return html`
+    <div class="plot" ref=${frame}>
+      <svg width=${width} height=${bottom + 24} role="img" aria-label=${label} onPointerMove=${point} onPointerLeave=${() => setPointed(null)}>
+        <rect class="future" x=${x(now)} y=${TOP} width=${right - x(now)} height=${bottom - TOP} />
+        <text y=${TOP - 12}>${unitName(path.unit)}</text>
+        ${ticks.map(
+          (tick) => html`
+            <path class="grid" d="M${left} ${y(tick)}H${right}" />
+            <text x=${left - 8} y=${y(tick) + 4} text-anchor="end">${number(tick)}</text>`,
+        )}
+        ${hours.map((time) => html`<text x=${x(time)} y=${bottom + 17} text-anchor="middle">${timeLabel(time)}</text>`)}
+        ${others && html`<path class="others" d=${area(times, others, x, y)} />`}
+        <${Lines} ...${drawing} />
+        <path class="now" d="M${x(now)} ${TOP - 6}V${bottom}" />
+        <text class="strong" x=${x(now)} y=${TOP - 12} text-anchor="middle">now</text>
+        ${right - x(now) > 110 && path.outlook !== 'None' && html`<text x=${right} y=${TOP - 12} text-anchor="end">forecast</text>`}
+        <${Legs} ...${drawing} selected=${selected} select=${select} bottom=${bottom} />
+        <${Labels} ...${drawing} letters=${letters} bottom=${bottom} />
+        ${pointed != null && times[pointed] && html`<path class="pointer" d="M${x(times[pointed])} ${TOP}V${bottom}" />`}
+      </svg>
+      <${Strip} ...${drawing} selected=${selected} select=${select} />
+      ${pointed != null && times[pointed] && html`<${Readout} ...${drawing} index=${pointed} width=${width} />`}
+    </div>`;
+}
+
+/** @param {number} time */
+function timeLabel(time) {
+  const date = new Date(time * 1000);
+  const clock = date.toLocaleTimeString('en-GB', { hour: '2-digit', minute: '2-digit' });
+  return clock === '00:00' ? date.toLocaleDateString('en-GB', { weekday: 'short', day: 'numeric' }) : clock;
+}
+
+/** @param {Drawing} props */
+const Lines = ({ path: { lines, times }, x, y, colour }) =>
+  lines.map(({ cluster, values, available }) => {
+    const points = times.map((time, index) => /** @type {[number, number | null]} */ ([time, values[index]]));
+    const outline = steps(points, times[times.length - 1], x, y);
+    return html`<path class="thin ${colour(cluster)} ${available ? '' : 'closed'}" d=${outline} />`;
+  });
+
+/** @type {(leg: PathLeg, path: ComponentPath) => number[]} */
+const extentOf = ({ from, until }, { times }) => [
+  from ? seconds(from) : times[0],
+  until ? seconds(until) : times[times.length - 1],
+];
+
+/**
+ * The bold line, solid up to now and dashed after it, with a mark where each move arrives.
+ * @param {Drawing & {selected?: PathLeg, select: (leg: PathLeg) => void, bottom: number}} props
+ */
+function Legs({ path, x, y, colour, selected, select, bottom }) {
+  const { legs, now } = path;
+  const lines = legs.map((leg) => {
+    const [, until] = extentOf(leg, path);
+    const past = leg.points.filter(([time]) => time <= now);
+    const coming = until > now ? leg.points.filter(([time]) => time >= now) : [];
+    return html`
+      <path class="bold ${colour(leg.cluster)}" d=${steps(past, Math.min(until, now), x, y)} />
+      <path class="bold coming ${colour(leg.cluster)}" d=${steps(coming, until, x, y)} />`;
+  });
+  const moves = legs.flatMap((leg, index) => {
+    const [arrival, departure] = [leg.points[0], legs[index - 1]?.points.at(-1)];
+    if (!leg.from || arrival?.[0] !== seconds(leg.from)) return [];
+    const [across, down] = [x(arrival[0]), y(arrival[1])];
+    return html`
+      <g class="mark ${colour(leg.cluster)} ${leg.foreseen ? 'coming' : ''}" onClick=${() => select(leg)}>
+        <title>${moment(leg.from)}: to ${leg.cluster}. ${leg.cause ? causeName(leg.cause) : ''}</title>
+        ${departure && html`<path d="M${across} ${y(departure[1])}V${down}" />`}
+        ${leg === selected && html`<circle class="halo" cx=${across} cy=${down} r="10" />`}
+        <circle cx=${across} cy=${down} r="4.5" />
+      </g>`;
+  });
+  const outages = outagesOf(legs.filter(({ foreseen }) => !foreseen)).map(({ from, until }) => {
+    const [start, end] = [x(seconds(from)), x(until ? seconds(until) : now)];
+    return html`<rect class="outage" x=${start - 1.5} y=${TOP} width=${end - start + 3} height=${bottom - TOP} />`;
+  });
+  return [outages, lines, moves];
+}
+
+/** @param {Drawing & {letters: number, bottom: number}} props */
+function Labels({ path: { lines, others, times, legs }, x, y, colour, letters, bottom }) {
+  const last = (/** @type {SampledValues} */ values) => y(known(values.slice(0, -1)).at(-1) ?? known(values)[0]);
+  const here = legs.filter(({ foreseen, lost }) => !foreseen && !lost).at(-1)?.cluster;
+  const labels = [
+    ...lines.map(({ cluster, values }) => ({ name: cluster, tone: colour(cluster), at: last(values) })),
+    ...(others
+      ? [{ name: `${others.clusters} others`, tone: 'neutral', at: (last(others.low) + last(others.high)) / 2 }]
+      : []),
+  ];
+  const places = spread(
+    labels.map(({ at }) => at),
+    LABEL_HEIGHT,
+    TOP,
+    bottom,
+  );
+  const right = x(times[times.length - 1]);
+  return labels.map(
+    ({ name, tone, at }, index) => html`
+      <g class="label ${tone}">
+        <path d="M${right} ${at}L${right + 10} ${places[index]}" />
+        <text class=${name === here ? 'strong' : ''} x=${right + 14} y=${places[index] + 4}>${shortened(name, letters)}</text>
+      </g>`,
+  );
+}
+
+/**
+ * Cuts the middle out of a name, because the names of clusters often differ only at their end.
+ * @type {(name: string, letters: number) => string}
+ */
+const shortened = (name, letters) =>
+  name.length <= letters ? name : `${name.slice(0, letters - 5)}…${name.slice(-4)}`;
+
+/**
+ * The stays as a row of buttons below the axis, by which a keyboard reaches the reason of each move.
+ * @param {Drawing & {selected?: PathLeg, select: (leg: PathLeg) => void}} props
+ */
+const Strip = ({ path, x, colour, selected, select }) => html`
+  <div class="strip" role="group" aria-label="Stays of ${path.component}">
+    ${path.legs.map((leg) => {
+      const [start, end] = extentOf(leg, path).map(x);
+      const name = `${leg.foreseen ? 'Foreseen: ' : ''}${leg.cluster} ${leg.from ? `from ${moment(leg.from)}` : 'at first'}`;
+      return (
+        end > start &&
+        html`
+          <button type="button" key=${legId(leg)} class="stay ${colour(leg.cluster)} ${leg.foreseen ? 'coming' : ''}"
+            style=${{ left: `${start}px`, width: `${end - start - 1}px` }} aria-pressed=${leg === selected}
+            aria-label=${name} title=${name} onClick=${() => select(leg)}>
+            ${end - start > 36 && html`<span>${leg.cluster}</span>`}
+          </button>`
+      );
+    })}
+  </div>`;
+
+/** @param {Drawing & {index: number, width: number}} props */
+function Readout({ path: { times, lines, unit }, x, colour, index, width }) {
+  const at = x(times[index]);
+  const rows = lines.flatMap(({ cluster, values }) => known([values[index]]).map((value) => ({ cluster, value })));
+  return html`
+    <div class="readout small" aria-hidden="true" style=${at < width / 2 ? { left: `${at + 14}px` } : { right: `${width - at + 14}px` }}>
+      <strong>${moment(times[index] * 1000)}</strong>
+      ${rows
+        .sort((a, b) => b.value - a.value)
+        .map(
+          ({ cluster, value }) =>
+            html`<p><span class="swatch ${colour(cluster)}">${cluster}</span>${quantity(value, unit)}</p>`,
+        )}
+    </div>`;
+}

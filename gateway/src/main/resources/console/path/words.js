@@ -1,0 +1,121 @@
+// What the path chart says in words: its title, its moves, and all its values for readers who cannot see it.
+import { causeName, count, metricName, moment, quantity, reasonAfter, span } from '../lib/format.js';
+import { html } from '../lib/html.js';
+import { Sentence } from '../parts/code.js';
+import { ClusterLink } from '../parts/links.js';
+import { Table } from '../parts/table.js';
+import { known, seconds } from './geometry.js';
+
+const MEASURES = new Map([
+  ['cost', 'Cost'],
+  ['carbon', 'Emissions'],
+  ['carbon.intensity', 'Grid carbon'],
+]);
+
+/** @param {string} measure */
+export const measureName = (measure) => MEASURES.get(measure) ?? metricName(measure);
+
+/**
+ * Says what the lines are.
+ * @param {ComponentPath} path
+ */
+export function captionOf({ measure, component, perNode, withoutValue, outlook }) {
+  const subject = measure.includes('.') ? '' : perNode ? ' of one node' : ` of ${component}`;
+  return [
+    `${measureName(measure)}${subject} in each cluster that may run ${subject && !perNode ? 'it' : component}.`,
+    'The bold line is where it runs.',
+    outlook === 'PastWeek' && 'The forecast follows last week.',
+    withoutValue > 0 && `${count(withoutValue, 'cluster has', 'clusters have')} no such value.`,
+  ]
+    .filter(Boolean)
+    .join(' ');
+}
+
+/**
+ * Returns the time of a foreseen move, to the minute, because a forecast is no more exact.
+ * @type {(at: string, now: number) => string}
+ */
+export function foreseenTime(at, now) {
+  const left = seconds(at) - now;
+  if (left < 60) return 'within a minute';
+  const clock = new Date(at).toLocaleTimeString('en-GB', { hour: '2-digit', minute: '2-digit' });
+  return `at ${clock}, in ${left < 7200 ? `${Math.round(left / 60)} min` : `${Math.round(left / 3600)} h`}`;
+}
+
+/** @param {{why?: string, cause?: string}} move */
+const reasonOf = ({ why = '', cause = '' }) => reasonAfter(why, cause) || 'The reason is no longer known.';
+
+/**
+ * Says where the component goes next, or that it stays.
+ * @param {{path: ComponentPath}} props
+ */
+export function NextMove({ path: { nextMove, foreseenUntil, remark, now } }) {
+  const none = foreseenUntil ? `None is foreseen in the next ${span(seconds(foreseenUntil) - now)}` : 'Not known';
+  const why = nextMove ? nextMove.why : remark;
+  return html`
+    <div class="next-move">
+      <dt>Next move</dt>
+      <dd>
+        <p>
+          ${nextMove ? html`<strong>To <${ClusterLink} name=${nextMove.to} /> ${foreseenTime(nextMove.at, now)}</strong>` : html`<strong>${none}</strong>`}
+        </p>
+        ${why && html`<p class="muted"><${Sentence} text=${why} /></p>`}
+      </dd>
+    </div>`;
+}
+
+/**
+ * Says when and why the component came to a cluster.
+ * @param {{title: string, leg: PathLeg, before?: PathLeg, now: number}} props
+ */
+export function Arrival({ title, leg, before, now }) {
+  const when = leg.from && (leg.foreseen ? foreseenTime(leg.from, now) : `at ${moment(leg.from)}`);
+  const route = before ? html`From ${before.cluster} to ` : 'In ';
+  return html`
+    <div class="arrival" aria-live="polite">
+      <dt>${title}</dt>
+      <dd>
+        <p>
+          <strong>${route}<${ClusterLink} name=${leg.cluster} /> ${before ? when : leg.from && `since ${moment(leg.from)}`}</strong>
+          ${before && leg.cause && html` <span class="chip">${causeName(leg.cause)}</span>`}
+        </p>
+        ${leg.from && html`<p class="muted"><${Sentence} text=${reasonOf(leg)} /></p>`}
+      </dd>
+    </div>`;
+}
+
+/**
+ * The content of the chart as two tables.
+ * @param {{path: ComponentPath}} props
+ */
+export function PathTables({ path: { lines, others, legs, times, now, unit } }) {
+  const present = times.indexOf(now);
+  /** @type {(values: SampledValues) => string} */
+  const range = (values) => {
+    const ends = known(values).length ? [Math.min(...known(values)), Math.max(...known(values))] : [];
+    return [...new Set(ends.map((value) => quantity(value, unit)))].join(' to ') || '–';
+  };
+  /** @type {(name: Children, series: SampledValues[], why: string) => Children[]} */
+  const row = (name, series, why) => [
+    name,
+    range(series.flatMap((values) => values.slice(0, present))),
+    range(series.map((values) => values[present])),
+    range(series.flatMap((values) => values.slice(present + 1))),
+    html`<${Sentence} text=${why} />`,
+  ];
+  const clusters = [
+    ...lines.map(({ cluster, values, why }) => row(html`<${ClusterLink} name=${cluster} />`, [values], why)),
+    ...(others ? [row(`${others.clusters} others`, [others.low, others.high], '')] : []),
+  ];
+  const stays = legs.map((leg) => [
+    html`<${ClusterLink} name=${leg.cluster} />`,
+    leg.from ? `${moment(leg.from)}${leg.foreseen ? ' (foreseen)' : ''}` : 'Earlier',
+    leg.until ? `${moment(leg.until)}${leg.lost ? ' (lost)' : ''}` : '–',
+    html`<${Sentence} text=${reasonOf(leg)} />`,
+  ]);
+  /** @param {string[]} names */
+  const columns = (names) => names.map((name, index) => [name, (/** @type {Children[]} */ cells) => cells[index]]);
+  return html`
+    <${Table} columns=${columns(['Cluster', 'Past', 'Now', 'Coming', 'Why there, or why not'])} rows=${clusters} />
+    ${stays.length > 0 && html`<${Table} columns=${columns(['Stay', 'From', 'Until', 'Reason'])} rows=${stays} />`}`;
+}
