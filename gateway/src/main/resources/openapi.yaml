@@ -180,8 +180,13 @@ paths:
     get:
       operationId: listApplications
       tags: [applications]
-      description: "Lists applications by namespace and name."
+      description: "Lists applications, by default by namespace and name."
       parameters:
+      - $ref: "#/components/parameters/labelSelector"
+      - name: sort
+        in: query
+        description: "the order; a leading `-` reverses it"
+        schema: {type: string, default: name, pattern: "^-?(name|state|components|decidedAt)$"}
       - $ref: "#/components/parameters/namespace"
       - $ref: "#/components/parameters/cluster"
       - $ref: "#/components/parameters/state"
@@ -243,6 +248,7 @@ paths:
       tags: [applications]
       description: "Publishes the application that the path names."
       parameters:
+      - $ref: "#/components/parameters/keepSecrets"
       - $ref: "#/components/parameters/inNamespace"
       - $ref: "#/components/parameters/name"
       - $ref: "#/components/parameters/dryRun"
@@ -417,6 +423,28 @@ paths:
       responses:
         "202": {$ref: "#/components/responses/Accepted"}
         default: {$ref: "#/components/responses/Problem"}
+  /applications/{namespace}/{name}/pause:
+    post:
+      operationId: pauseApplication
+      tags: [applications]
+      description: "Pauses an application: changes by hand are not reverted, and only a failover moves it. `pause` in its status says when the order is in effect."
+      parameters:
+      - $ref: "#/components/parameters/inNamespace"
+      - $ref: "#/components/parameters/name"
+      responses:
+        "202": {$ref: "#/components/responses/Accepted"}
+        default: {$ref: "#/components/responses/Problem"}
+  /applications/{namespace}/{name}/unpause:
+    post:
+      operationId: unpauseApplication
+      tags: [applications]
+      description: "Ends the pause of an application."
+      parameters:
+      - $ref: "#/components/parameters/inNamespace"
+      - $ref: "#/components/parameters/name"
+      responses:
+        "202": {$ref: "#/components/responses/Accepted"}
+        default: {$ref: "#/components/responses/Problem"}
   /held-deletions:
     get:
       operationId: listHeldDeletions
@@ -430,6 +458,19 @@ paths:
           content:
             application/json:
               schema: {$ref: "#/components/schemas/HeldDeletionList"}
+        default: {$ref: "#/components/responses/Problem"}
+  /namespaces:
+    get:
+      operationId: listNamespaces
+      tags: [applications]
+      description: "Lists the namespaces in which you may view an application."
+      parameters:
+      - $ref: "#/components/parameters/limit"
+      - $ref: "#/components/parameters/after"
+      responses:
+        "200":
+          description: OK
+          content: {application/json: {schema: {$ref: "#/components/schemas/NamespaceSummaryPage"}}}
         default: {$ref: "#/components/responses/Problem"}
   /namespaces/{namespace}/resume-deletions:
     post:
@@ -445,8 +486,13 @@ paths:
     get:
       operationId: listClusters
       tags: [clusters]
-      description: "Lists clusters by name."
+      description: "Lists clusters, by default by name."
       parameters:
+      - $ref: "#/components/parameters/labelSelector"
+      - name: sort
+        in: query
+        description: "the order; a leading `-` reverses it"
+        schema: {type: string, default: name, pattern: "^-?(name|state|tier|components|cpu|cost[.]node|energy[.]price|power[.]node|carbon[.]intensity)$"}
       - $ref: "#/components/parameters/tier"
       - $ref: "#/components/parameters/clusterState"
       - $ref: "#/components/parameters/q"
@@ -710,6 +756,16 @@ components:
       in: query
       description: "change nothing and answer with the preview, which needs only the right to view unless the body has Secrets"
       schema: {type: boolean, default: false}
+    labelSelector:
+      name: labelSelector
+      in: query
+      description: "only what has these labels, in the grammar of Kubernetes"
+      schema: {type: string, examples: ["team=retail,stage in (live,test)"]}
+    keepSecrets:
+      name: keepSecrets
+      in: query
+      description: "a value `***` of a Secret keeps the value in force of the same component, Secret and key"
+      schema: {type: boolean, default: false}
     orphan:
       name: orphan
       in: query
@@ -804,6 +860,7 @@ components:
         author: {type: string, description: "who published the version in force; absent = not said"}
         publishedAt: {type: string, format: date-time, description: "absent = not known"}
         owner: {type: string, description: "the hub whose Application resource owns it, so that the API refuses changes; absent = none"}
+        resumable: {type: boolean, description: "whether a component has failed in a cluster, where `resume` would try it again"}
         components: {type: array, items: {$ref: "#/components/schemas/ComponentStatus"}}
         calls: {type: array, items: {$ref: "#/components/schemas/ComponentCall"}}
         timeline: {type: array, items: {$ref: "#/components/schemas/Lane"}}
@@ -829,6 +886,20 @@ components:
         risks: {type: array, items: {$ref: "#/components/schemas/PlacementRisk"}, description: "data or protection that its components lack, or would lose in a failover; absent = none are known"}
         pause: {$ref: "#/components/schemas/Pause", description: "absent = it is not paused"}
         author: {type: string, description: "who published the version in force; absent = not said"}
+    NamespaceSummary:
+      description: A namespace with the number of its applications.
+      type: object
+      required: [namespace, applications]
+      properties:
+        namespace: {type: string}
+        applications: {type: integer}
+    NamespaceSummaryPage:
+      type: object
+      required: [items, total]
+      properties:
+        items: {type: array, items: {$ref: "#/components/schemas/NamespaceSummary"}}
+        total: {type: integer, description: the number of items on all pages}
+        next: {type: string, description: "the value of `after` for the next page; absent on the last one"}
     ApplicationSummaryPage:
       type: object
       required: [items, total]
@@ -1580,6 +1651,7 @@ components:
         places: {type: array, items: {$ref: "#/components/schemas/Place"}, description: the present and the future cluster of each component}
         explanation: {$ref: "#/components/schemas/AppExplanation", description: the reasons; absent for a deletion}
         deletions: {type: array, items: {$ref: "#/components/schemas/Deletion"}, description: "the objects that would be deleted, claims first"}
+        destroyedClaims: {type: array, items: {type: string}, description: the volume claims that would be deleted with their data}
         endedCalls: {type: array, items: {type: string}, description: the calls that would no longer be linked}
         replacements: {type: array, items: {type: string}, description: the objects that would be deleted and created again}
         unlinked: {type: array, items: {type: string}, description: the calls that cannot be linked}

@@ -358,6 +358,7 @@ interface AppDetail {
   author?: string;
   publishedAt?: string;
   owner?: string;
+  resumable?: boolean;
   components: ComponentStatus[];
   calls: Call[];
   timeline: Lane[];
@@ -396,10 +397,12 @@ interface Receipt {
   generation?: number;
 }
 interface Preview {
+  application: string;
   generation?: number;
   places: { component: string; now?: string; then?: string }[];
   explanation?: Explanation;
   deletions?: { object: string; kept?: boolean }[];
+  destroyedClaims?: string[];
   endedCalls?: string[];
   replacements?: string[];
   unlinked?: string[];

@@ -5,7 +5,7 @@ import { html } from '../lib/html.js';
 import { Empty, PageHead } from '../parts/layout.js';
 import { Age, ApplicationLink, NONE } from '../parts/links.js';
 import { ApplicationState } from '../parts/status.js';
-import { ChoiceFilter, PagedTable, TextFilter } from '../parts/table.js';
+import { ChoiceFilter, LabelFilter, Labels, NamespaceFilter, PagedTable, TextFilter } from '../parts/table.js';
 
 const STATES = [
   'Serving',
@@ -35,23 +35,39 @@ function clustersOf(status) {
 
 /** @type {import('../parts/table.js').Columns<AppStatus>} */
 const COLUMNS = [
-  ['Application', ({ application }) => html`<${ApplicationLink} application=${application} />`],
-  ['State', (status) => html`<${ApplicationState} status=${status} />`],
-  ['Serving', ({ serving, components }) => `${serving} of ${components}`, 'minor'],
+  ['Application', ({ application }) => html`<${ApplicationLink} application=${application} />`, '', 'name'],
+  ['State', (status) => html`<${ApplicationState} status=${status} />`, '', 'state'],
+  ['Serving', ({ serving, components }) => `${serving} of ${components}`, 'minor', 'components'],
   ['Optimises', ({ weights }) => weightsText(weights), 'minor'],
   ['Clusters', clustersOf, 'wide'],
-  ['Last decision', ({ decidedAt }) => html`<span class="muted"><${Age} at=${decidedAt} /></span>`, 'minor'],
+  ['Labels', ({ labels }) => html`<${Labels} labels=${labels} list="/applications" />`, 'minor'],
+  [
+    'Last decision',
+    ({ decidedAt }) => html`<span class="muted"><${Age} at=${decidedAt} /></span>`,
+    'minor',
+    'decidedAt',
+  ],
 ];
 
 export function ApplicationList() {
-  const query = { q: useParameter('q'), state: useParameter('state'), namespace: useParameter('namespace') };
+  const query = {
+    q: useParameter('q'),
+    state: useParameter('state'),
+    namespace: useParameter('namespace'),
+    labelSelector: useParameter('labels'),
+  };
   const empty = Object.values(query).some(Boolean)
     ? html`<${Empty} title="No application matches"><a href="/applications">Clear the filters</a><//>`
     : html`<${Empty} icon="application" title="No applications yet">Publish one here, or with <code>qonnect publish</code>.<//>`;
   return html`
     <${PageHead} title="Applications"><${PublishButton} primary /><//>
     <div class="card">
-      <div class="row filters"><${TextFilter} label="Filter by name" /><${ChoiceFilter} name="state" all="All states" options=${STATES} /></div>
-      <${PagedTable} path="/applications" query=${query} columns=${COLUMNS} empty=${empty} />
+      <div class="row filters">
+        <${TextFilter} label="Filter by name" />
+        <${LabelFilter} />
+        <${NamespaceFilter} />
+        <${ChoiceFilter} name="state" all="All states" options=${STATES} />
+      </div>
+      <${PagedTable} path="/applications" query=${{ ...query, sort: useParameter('sort') }} columns=${COLUMNS} empty=${empty} />
     </div>`;
 }

@@ -1,13 +1,16 @@
 import { EventTable } from '../activity/events.js';
 import { DeleteButton, WeightsButton } from '../changes/application.js';
+import { EditButton } from '../changes/edit.js';
+import { OrderButton } from '../changes/orders.js';
 import { weightsText } from '../changes/weights.js';
 import { applicationPath } from '../lib/address.js';
 import { html } from '../lib/html.js';
 import { ofApplication, useResource } from '../lib/resource.js';
 import { Sentence } from '../parts/code.js';
 import { Facts, Loaded, Notice, PageHead, Tabs } from '../parts/layout.js';
-import { Age, NONE } from '../parts/links.js';
+import { Age, NamespaceLink, NONE } from '../parts/links.js';
 import { ApplicationState } from '../parts/status.js';
+import { Labels } from '../parts/table.js';
 import { Placement } from './placement.js';
 import { Versions } from './versions.js';
 import { Why } from './why.js';
@@ -28,8 +31,10 @@ export function ApplicationPage({ application, tab = '', component }) {
     current: path === tab,
   }));
   return html`
-    <${PageHead} title=${application.split('/')[1]} parent=${['Applications', '/applications']} badge=${status && html`<${ApplicationState} status=${status} />`}>
-      ${status && !status.state.startsWith('Delet') && html`<${DeleteButton} application=${application} /><${WeightsButton} status=${status} />`}
+    <${PageHead} title=${application.split('/')[1]} parent=${['Applications', '/applications']}
+      lead=${!!Object.keys(status?.labels ?? {}).length && html`<${Labels} labels=${status?.labels} list="/applications" />`}
+      badge=${status && html`<${ApplicationState} status=${status} />`}>
+      ${status && !status.state.startsWith('Delet') && html`<${Changes} detail=${resource.data} />`}
     <//>
     <${Loaded} resource=${resource}>
       ${(/** @type {AppDetail} */ detail) => html`
@@ -43,9 +48,17 @@ export function ApplicationPage({ application, tab = '', component }) {
 }
 
 /** @param {{detail: AppDetail}} props */
+const Changes = ({ detail: { status, resumable } }) => html`
+  <${DeleteButton} application=${status.application} />
+  ${resumable && html`<${OrderButton} application=${status.application} name="resume" />`}
+  <${OrderButton} application=${status.application} name=${status.pause ? 'unpause' : 'pause'} />
+  <${EditButton} status=${status} />
+  <${WeightsButton} status=${status} />`;
+
+/** @param {{detail: AppDetail}} props */
 const Summary = ({ detail: { status, author, publishedAt, owner } }) => html`
   <${Facts} items=${[
-    ['Namespace', status.application.split('/')[0]],
+    ['Namespace', html`<${NamespaceLink} name=${status.application.split('/')[0]} />`],
     ['Serving', `${status.serving} of ${status.components}`],
     ['Optimises', weightsText(status.weights)],
     ['Method', status.algorithm ?? NONE],
@@ -53,17 +66,17 @@ const Summary = ({ detail: { status, author, publishedAt, owner } }) => html`
     ['Published', html`<${Age} at=${publishedAt} />${author && ` by ${author}`}`],
   ]} />
   ${owner && html`<${Notice}><p>This application belongs to its Application resource in ${owner}. Preview changes here, and make them there.</p><//>`}
-  ${status.pause && html`<${Pause} application=${status.application} ...${status.pause} />`}
+  ${status.pause && html`<${Pause} ...${status.pause} />`}
   <${Warnings} texts=${[
     ...(status.troubles ?? []),
     ...(status.undoneWork ?? []).map(({ component, cluster, message }) => `${component} in ${cluster}: ${message}`),
     ...(status.risks ?? []).map(({ message }) => message),
   ]} />`;
 
-/** @param {{application: string, since: string, author?: string}} props */
-const Pause = ({ application, since, author }) => html`
+/** @param {{since: string, author?: string}} props */
+const Pause = ({ since, author }) => html`
   <${Notice} tone="warning">
-    <p>Paused <${Age} at=${since} />${author && ` by ${author}`}. Changes by hand are not reverted, and only a failover moves it, until <code>qonnect unpause ${application}</code>.</p>
+    <p>Paused <${Age} at=${since} />${author && ` by ${author}`}. Changes by hand are not reverted, and only a failover moves it, until you unpause it.</p>
   <//>`;
 
 /** @param {{texts: string[]}} props */

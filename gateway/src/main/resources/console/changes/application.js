@@ -3,11 +3,8 @@ import { useState } from 'preact/hooks';
 import { applicationPath, go, useParameter } from '../lib/address.js';
 import { applicationName } from '../lib/format.js';
 import { html } from '../lib/html.js';
-import { ChangeButton, ChangeDialog } from './change.js';
+import { ChangeButton, ChangeDialog, needFor } from './change.js';
 import { positive, readWeights, WeightSliders } from './weights.js';
-
-/** @param {string} application */
-const needFor = (application) => ({ namespace: application.split('/')[0] });
 
 /** @param {{status: AppStatus}} props */
 export const WeightsButton = ({ status }) =>

@@ -34,6 +34,9 @@ export function ChangeButton({ name, label, icon, primary, children }) {
     ${open && children}`;
 }
 
+/** @param {string} application */
+export const needFor = (application) => ({ namespace: application.split('/')[0] });
+
 const close = () => setParameters({ do: null, weights: null });
 
 /**
@@ -45,28 +48,34 @@ const close = () => setParameters({ do: null, weights: null });
  * @param {Need} props.need
  * @param {Request | null} props.request null while the form is incomplete
  * @param {boolean} [props.danger]
+ * @param {boolean} [props.order] the request is an order to the lead, which has no preview
+ * @param {number} [props.basedOn] the generation that the form was filled from, if not the one that the preview saw
  * @param {(receipt: Receipt) => void} [props.onDone]
  * @param {Children} [props.children] the form
  */
-export function ChangeDialog({ title, verb, need, request, danger, onDone, children }) {
+export function ChangeDialog({ title, verb, need, request, danger, order, basedOn, onDone, children }) {
   const user = useStore(session);
   const live = useStore(connection).state === 'live';
   const allowed = !!user && may(user, need);
   const [attempt, setAttempt] = useState(0);
   const [sending, setSending] = useState(false);
   const [failure, setFailure] = useState(/** @type {import('../lib/api.js').RequestError | null} */ (null));
-  const dryRun = request ? { ...request, path: withQuery(request.path, { dryRun: 'true' }) } : null;
+  const [typedName, setTypedName] = useState('');
+  const dryRun = request && !order ? { ...request, path: withQuery(request.path, { dryRun: 'true' }) } : null;
   // The preview is made again after a time without updates, in which anything may have changed.
   const preview = useAnswer(dryRun, { attempt: [attempt, live] });
+  const destroys = !!preview.data?.destroyedClaims?.length;
+  const previewed =
+    order || (preview.current && !!preview.data && (!destroys || typedName.trim() === nameOf(preview.data)));
   const confirm = async () => {
     if (!request) return;
     setSending(true);
     setFailure(null);
-    const generation = need === 'operate' ? undefined : (preview.data.generation ?? null);
+    const generation = need === 'operate' || order ? undefined : (basedOn ?? preview.data.generation ?? null);
     await api(request.path, { ...request, generation }).then(
       (receipt) => {
         close();
-        const waits = receipt.application && receipt.generation == null;
+        const waits = !order && receipt.application && receipt.generation == null;
         toast.set(
           waits
             ? 'The change is recorded, and not accepted yet. Events will show the verdict.'
@@ -87,7 +96,7 @@ export function ChangeDialog({ title, verb, need, request, danger, onDone, child
         ${user && !allowed && html`<${NotAllowed} user=${user} />`}
         ${
           failure?.status === CONFLICT
-            ? html`<${Notice} tone="warning">Somebody changed the application meanwhile, so nothing was sent. Check the new preview.<//>`
+            ? html`<${Notice} tone="warning">Somebody changed the application meanwhile, so nothing was sent. ${basedOn === undefined ? 'Check the new preview.' : 'Copy your change, and open the editor again.'}<//>`
             : failure && html`<${Problem} error=${failure} />`
         }
         ${children}
@@ -100,13 +109,28 @@ export function ChangeDialog({ title, verb, need, request, danger, onDone, child
         </section>`
         }
       </div>
+      ${destroys && html`<${NameConfirmation} preview=${preview.data} value=${typedName} onInput=${setTypedName} />`}
       <footer class="row">
         <span class="muted small grow">${live ? 'Nothing changes until you confirm.' : 'Changes are off until the page is live.'}</span>
         <button type="button" onClick=${close}>Cancel</button>
-        <button type="button" class=${danger ? 'danger' : 'primary'} disabled=${!live || !allowed || sending || !preview.current || !preview.data} onClick=${confirm}>${verb}</button>
+        <button type="button" class=${danger || destroys ? 'danger' : 'primary'} disabled=${!live || !allowed || sending || !previewed} onClick=${confirm}>${verb}</button>
       </footer>
     <//>`;
 }
+
+/** @param {Preview} preview */
+const nameOf = ({ application }) => application.split('/')[1];
+
+/**
+ * Asks for the application's name before a change that deletes data.
+ * @param {{preview: Preview, value: string, onInput: (text: string) => void}} props
+ */
+const NameConfirmation = ({ preview, value, onInput }) => html`
+  <label class="field confirmation">
+    <span>This deletes the data in ${preview.destroyedClaims?.join(', ')}. Type <strong>${nameOf(preview)}</strong> to confirm.</span>
+    <input type="text" autocomplete="off" autocapitalize="off" spellcheck=${false} value=${value}
+      onInput=${(/** @type {InputOf} */ event) => onInput(event.currentTarget.value)} />
+  </label>`;
 
 /** @param {{user: Session}} props */
 function NotAllowed({ user }) {

@@ -1,5 +1,5 @@
 // The names, times and routes that many pages show.
-import { applicationPath, clusterPath, whyPath } from '../lib/address.js';
+import { applicationPath, clusterPath, whyPath, withQuery } from '../lib/address.js';
 import { applicationName, moment, span } from '../lib/format.js';
 import { html } from '../lib/html.js';
 import { useNow } from '../lib/resource.js';
@@ -8,6 +8,9 @@ export const NONE = html`<span class="muted">–</span>`;
 
 /** @param {{name?: string}} props */
 export const ClusterLink = ({ name }) => (name ? html`<a class="name" href=${clusterPath(name)}>${name}</a>` : NONE);
+
+/** @param {{name: string}} props */
+export const NamespaceLink = ({ name }) => html`<a href=${withQuery('/applications', { namespace: name })}>${name}</a>`;
 
 /** @param {{application: string}} props */
 export const ApplicationLink = ({ application }) =>

@@ -1,23 +1,23 @@
 import { here, setParameters, useParameter, withQuery } from '../lib/address.js';
 import { number, words } from '../lib/format.js';
 import { html } from '../lib/html.js';
-import { useResource } from '../lib/resource.js';
+import { never, useResource } from '../lib/resource.js';
 import { Loaded, Tabs } from './layout.js';
 
 const PAGE_SIZE = 50;
 
 /**
  * @template T
- * @typedef {[name: string, cell: (row: T) => Children, style?: string][]} Columns
+ * @typedef {[name: string, cell: (row: T) => Children, style?: string, sort?: string][]} Columns
  */
 
 /**
- * A table. At the width of a phone, each row becomes a block of named values.
+ * A table. A column with the name of one of the API's orders can be sorted. At the width of a phone, each row becomes a block of named values.
  * @param {{columns: Columns<unknown>, rows: unknown[]}} props
  */
 export const Table = ({ columns, rows }) => html`
   <table>
-    <thead><tr>${columns.map(([name, , style]) => html`<th scope="col" class=${style}>${name}</th>`)}</tr></thead>
+    <thead><tr>${columns.map(([name, , style, sort]) => html`<${Heading} name=${name} style=${style} sort=${sort} />`)}</tr></thead>
     <tbody>
       ${rows.map(
         (row) =>
@@ -25,6 +25,17 @@ export const Table = ({ columns, rows }) => html`
       )}
     </tbody>
   </table>`;
+
+/** @param {{name: string, style?: string, sort?: string}} props */
+function Heading({ name, style, sort }) {
+  const present = useParameter('sort') || 'name';
+  if (!sort) return html`<th scope="col" class=${style}>${name}</th>`;
+  const direction = { [sort]: 'ascending', [`-${sort}`]: 'descending' }[present];
+  return html`
+    <th scope="col" class=${style} aria-sort=${direction}>
+      <a href=${here({ sort: present === sort ? `-${sort}` : sort, after: null })}>${name}</a>
+    </th>`;
+}
 
 /**
  * One page of a list that the server filters. The address holds the position under the name `cursor`.
@@ -61,12 +72,38 @@ const filterBy = (name) => (event) => setParameters({ [name]: event.currentTarge
 export const TextFilter = ({ label }) =>
   html`<input type="search" aria-label=${label} placeholder=${label} value=${useParameter('q')} onInput=${filterBy('q')} />`;
 
-/** @param {{name: string, all: string, options: string[]}} props */
-export const ChoiceFilter = ({ name, all, options }) => html`
+/** @param {{name: string, all: string, options: string[], show?: (option: string) => string}} props */
+export const ChoiceFilter = ({ name, all, options, show = words }) => html`
   <select aria-label=${words(name)} value=${useParameter(name)} onChange=${filterBy(name)}>
     <option value="">${all}</option>
-    ${options.map((option) => html`<option value=${option}>${words(option)}</option>`)}
+    ${options.map((option) => html`<option value=${option}>${show(option)}</option>`)}
   </select>`;
+
+export const LabelFilter = () => html`
+  <input type="search" aria-label="Filter by labels" placeholder="Labels, such as team=retail" spellcheck=${false}
+    autocapitalize="off" defaultValue=${useParameter('labels')} key=${useParameter('labels')} onChange=${filterBy('labels')} />`;
+
+/** A choice of the user's namespaces, if there are several. */
+export function NamespaceFilter() {
+  const chosen = useParameter('namespace');
+  /** @type {{namespace: string}[]} */
+  const known = useResource('/namespaces?limit=1000', never).data?.items ?? [];
+  const names = [...new Set([...known.map(({ namespace }) => namespace), chosen])].filter(Boolean);
+  if (names.length < 2 && !chosen) return null;
+  return html`<${ChoiceFilter} name="namespace" all="All namespaces" options=${names} show=${String} />`;
+}
+
+/**
+ * Shows labels as links that filter a list by them.
+ * @param {{labels?: Record<string, string>, list: string}} props
+ */
+export const Labels = ({ labels = {}, list }) => html`
+  <span class="chips">
+    ${Object.entries(labels).map(
+      ([key, value]) =>
+        html`<a class="chip" href=${withQuery(list, { labels: `${key}=${value}` })}>${key}=${value}</a>`,
+    )}
+  </span>`;
 
 const PERIODS = { '1h': 'Hour', '24h': '24 hours', '7d': '7 days', '30d': '30 days' };
 

@@ -31,7 +31,7 @@ export function Shell() {
       <button type="button" class="skip" onClick=${() => main.current?.focus()}>Skip to the content</button>
       <${Navigation} pathname=${pathname} version=${user.version} />
       <${TopBar} supposing=${supposing} />
-      <main ref=${main} tabindex="-1"><${StaleBanner} /><${Page} path=${pathname} /></main>
+      <main ref=${main} tabindex="-1"><${StaleBanner} />${user.example && html`<p class="example"><strong>Example</strong> ${user.example}</p>`}<${Page} path=${pathname} /></main>
       ${supposing && html`<${WhatIfPanel} />`}
       <${SignInPrompt} />
       <${Toast} />

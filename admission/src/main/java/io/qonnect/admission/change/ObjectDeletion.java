@@ -93,13 +93,18 @@ public record ObjectDeletion(
 
     /** Returns one line that names the volume claims whose data is destroyed; empty = there are none. */
     public static Optional<String> dataWarning(List<ObjectDeletion> deletions) {
-        List<String> claims = deletions.stream()
-                .filter(ObjectDeletion::destroysData)
-                .map(deletion -> ObjectIds.name(deletion.object))
-                .toList();
+        List<String> claims = destroyedClaims(deletions);
         return claims.isEmpty()
                 ? Optional.empty()
                 : Optional.of("Warning: this deletes the " + (claims.size() == 1 ? "claim " : "claims ")
                         + String.join(", ", claims) + ", with the data.");
+    }
+
+    /** Returns the names of the volume claims that are deleted with their data. */
+    public static List<String> destroyedClaims(List<ObjectDeletion> deletions) {
+        return deletions.stream()
+                .filter(ObjectDeletion::destroysData)
+                .map(deletion -> ObjectIds.name(deletion.object))
+                .toList();
     }
 }

@@ -7,10 +7,10 @@ import java.util.List;
 
 /**
  * A field that holds a value of a Secret.
- *
  * @param secret the name of the Secret
+ * @param section the part of the Secret that has the field, such as {@code data}
  */
-public record SecretValue(String secret, ObjectNode parent, String field) {
+public record SecretValue(String secret, String section, ObjectNode parent, String field) {
     /** The text that is shown in place of a value. */
     public static final String MASK = "***";
 
@@ -42,13 +42,13 @@ public record SecretValue(String secret, ObjectNode parent, String field) {
         String name = secret.at("/metadata/name").asText();
         for (String field : List.of("data", "stringData")) {
             if (secret.path(field) instanceof ObjectNode entries) {
-                entries.forEachEntry((key, content) -> values.add(new SecretValue(name, entries, key)));
+                entries.forEachEntry((key, content) -> values.add(new SecretValue(name, field, entries, key)));
             } else if (secret.hasNonNull(field)) {
-                values.add(new SecretValue(name, secret, field));
+                values.add(new SecretValue(name, "", secret, field));
             }
         }
         if (secret.at("/metadata/annotations") instanceof ObjectNode annotations && annotations.has(LAST_APPLIED)) {
-            values.add(new SecretValue(name, annotations, LAST_APPLIED));
+            values.add(new SecretValue(name, "annotations", annotations, LAST_APPLIED));
         }
     }
 

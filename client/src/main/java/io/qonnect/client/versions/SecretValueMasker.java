@@ -76,4 +76,18 @@ public final class SecretValueMasker {
         }
         return values;
     }
+
+    /**
+     * Replaces each mask in an edited document with the value that the stored version has in the same place: the same
+     * component, Secret, section and key. Any other mask stays, and is refused when the document is checked.
+     */
+    public static void unmask(ObjectNode edited, AppKey application, ApplicationSpec stored) {
+        Map<String, SecretValue> kept = values(unmasked(application, stored));
+        values(edited).forEach((place, value) -> {
+            SecretValue old = kept.get(place);
+            if (value.isMask() && old != null && old.section().equals(value.section())) {
+                value.parent().set(value.field(), old.content());
+            }
+        });
+    }
 }

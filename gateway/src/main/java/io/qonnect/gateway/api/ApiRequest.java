@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.client.select.LabelSelector;
 import io.qonnect.gateway.access.Rights;
 import io.qonnect.gateway.access.User;
 import io.qonnect.gateway.model.HistoryModel;
@@ -210,5 +211,10 @@ public record ApiRequest(
         return new ApiError(
                 400,
                 name + " is " + SafeText.quoted(parameters.getOrDefault(name, "")) + "; it must be " + allowed + ".");
+    }
+
+    /** Returns the label selector of the request. It selects everything if the parameter is not given. */
+    LabelSelector labelSelector() {
+        return LabelSelector.parse(text("labelSelector").orElse(""));
     }
 }

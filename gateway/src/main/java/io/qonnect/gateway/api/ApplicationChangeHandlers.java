@@ -1,5 +1,6 @@
 package io.qonnect.gateway.api;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.admission.application.ApplicationReader;
 import io.qonnect.admission.change.AdmissionResult;
 import io.qonnect.client.change.ApplicationChange;
@@ -11,7 +12,6 @@ import io.qonnect.client.versions.Rollback;
 import io.qonnect.client.versions.SecretValueMasker;
 import io.qonnect.client.view.ChangeVerdict;
 import io.qonnect.client.view.ComponentStatus;
-import io.qonnect.client.view.PlacementBlockers;
 import io.qonnect.gateway.access.Rights;
 import io.qonnect.gateway.model.CurrentFederationState;
 import io.qonnect.gateway.model.FederationModel;
@@ -19,14 +19,14 @@ import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.application.Wish;
-import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.name.AppKey;
-import io.qonnect.kb.order.OperatorOrder;
 import io.qonnect.kb.reader.ReadResult;
 import io.qonnect.kb.reader.SafeText;
+import io.qonnect.kb.reader.StrictDocumentParser;
 import io.qonnect.kb.record.ChangeHeaders;
 import io.qonnect.kb.record.DeadLetter;
 import io.qonnect.kb.record.ExpectedGeneration;
+import io.qonnect.kb.record.Json;
 import io.qonnect.kb.topic.Topics;
 import java.time.Clock;
 import java.time.Duration;
@@ -49,7 +49,7 @@ final class ApplicationChangeHandlers {
     private static final Duration VERDICT_TIMEOUT = Duration.ofSeconds(2);
 
     private final FederationModel model;
-    private final UserChangeWriter writer;
+
     private final ApplicationChangeService changes;
 
     /** Limits how many documents are parsed at once, because parsing a document takes many times its size in memory. */
@@ -63,7 +63,7 @@ final class ApplicationChangeHandlers {
 
     ApplicationChangeHandlers(FederationModel model, UserChangeWriter writer) {
         this.model = model;
-        this.writer = writer;
+
         this.changes = new ApplicationChangeService(new GatewayFederation(model, writer), Clock.systemUTC());
     }
 
@@ -85,7 +85,23 @@ final class ApplicationChangeHandlers {
                     List.of("The document is that of " + application.key() + ", but the path names " + key
                             + ". Change one of them."));
         }
+
+        if (request.flag("keepSecrets") && SecretValueMasker.hidesAnything(key, application.spec())) {
+            requireChange(request.rights(), key);
+            byte[] unmasked = withStoredSecrets(key, bytes);
+            return publishDocument(request, request.rights(), read(unmasked), unmasked);
+        }
         return publishDocument(request, request.rights(), application, bytes);
+    }
+
+    /** Returns an edited document with the values of the version in force in place of its masks. */
+    private byte[] withStoredSecrets(AppKey key, byte[] edited) {
+        Wish inForce = currentWish(key);
+        ObjectNode document =
+                (ObjectNode) read(() -> StrictDocumentParser.read(edited)).value();
+        SecretValueMasker.unmask(
+                document, key, model.read(state -> ApplicationExporter.written(state.view(), inForce)));
+        return Json.bytes(document);
     }
 
     /**
@@ -168,19 +184,6 @@ final class ApplicationChangeHandlers {
         }
         requireChange(request.rights(), key);
         return write(ApplicationChange.deleting(key, orphan, headers(request, request.expected())));
-    }
-
-    ApiReply resume(ApiRequest request) {
-        AppKey key = request.application();
-        requireChange(request.rights(), key);
-        Decision decision = model.read(state -> state.view().decisionState().decision(key))
-                .orElseThrow(() -> ApplicationQueryHandlers.missing(key));
-        if (PlacementBlockers.failureMessages(decision).isEmpty()) {
-            throw new ApiError(409, "Nothing of " + key + " has failed: there is nothing to resume.");
-        }
-        OperatorOrder order = new OperatorOrder(OperatorOrder.Kind.Resume, key, decision.stamp(), request.now());
-        return ApiReply.accepted(new ChangeReceipt(
-                Topics.ORDERS, writer.order(order, request.user().name()), key, null));
     }
 
     private ApiReply publish(ApiRequest request, Rights rights, ApplicationChange change) {

@@ -1,5 +1,6 @@
 package io.qonnect.gateway.api;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.qonnect.admission.change.AdmissionResult;
 import io.qonnect.admission.change.ObjectDeletion;
 import io.qonnect.client.change.ChangeWarnings;
@@ -100,5 +101,11 @@ record ApplicationChangePreview(
                 inForce.map(wish -> SpecDiffGenerator.Side.of(wish.generation(), wish.spec()))
                         .orElse(new SpecDiffGenerator.Side("now", null)),
                 new SpecDiffGenerator.Side("after this change", wanted));
+    }
+
+    /** Returns the names of the volume claims that would be deleted with their data. */
+    @JsonProperty
+    List<String> destroyedClaims() {
+        return ObjectDeletion.destroyedClaims(deletions);
     }
 }

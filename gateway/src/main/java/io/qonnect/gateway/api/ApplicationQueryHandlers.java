@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.dryrun.DryRunSnapshot;
 import io.qonnect.client.publish.ApplicationExporter;
+import io.qonnect.client.select.LabelSelector;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.versions.ApplicationVersionMetadata;
 import io.qonnect.client.versions.SecretValueMasker;
@@ -25,16 +26,28 @@ import io.qonnect.kb.name.AppKey;
 import io.qonnect.planner.connectivity.CallGraph;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The operations that read applications and their components. */
 final class ApplicationQueryHandlers {
+    private static final ListSorter<AppStatus> SORTER = new ListSorter<AppStatus>(
+                    one -> one.application().toString())
+            .column("state", one -> one.state().name())
+            .column("components", one -> ListSorter.numberKey(one.components()))
+            .column(
+                    "decidedAt",
+                    one -> one.decidedAt() == null
+                            ? null
+                            : ListSorter.numberKey((double) one.decidedAt().toEpochMilli()));
+
     private final GatewayModels models;
 
     /**
@@ -58,6 +71,7 @@ final class ApplicationQueryHandlers {
             @Nullable String author,
             @Nullable Instant publishedAt,
             @Nullable String owner,
+            boolean resumable,
             List<ComponentStatus> components,
             List<ComponentCall> calls,
             List<MoveTimelineBuilder.Lane> timeline) {}
@@ -91,6 +105,9 @@ final class ApplicationQueryHandlers {
     /** A unified diff of two versions, in which the values of Secrets are masked; empty = they are the same. */
     record VersionDiff(long from, long to, String diff) {}
 
+    /** A namespace with the number of its applications. */
+    record NamespaceSummary(String namespace, long applications) {}
+
     ApplicationQueryHandlers(GatewayModels models) {
         this.models = models;
     }
@@ -102,16 +119,29 @@ final class ApplicationQueryHandlers {
                 .flatMap(key -> state.application(key, request.rights()).stream());
     }
 
+    /** Lists the namespaces in which the user may view an application. */
+    ApiReply namespaces(ApiRequest request) {
+        Map<String, Long> counts = models.present()
+                .read(state -> state.applicationKeys().stream()
+                        .filter(request::includes)
+                        .collect(Collectors.groupingBy(AppKey::namespace, Collectors.counting())));
+        Stream<NamespaceSummary> found =
+                counts.entrySet().stream().map(count -> new NamespaceSummary(count.getKey(), count.getValue()));
+        return ApiReply.json(ResultPage.of(request, found, NamespaceSummary::namespace));
+    }
+
     ApiReply list(ApiRequest request) {
+        LabelSelector selector = request.labelSelector();
         Predicate<AppState> wanted = request.oneOf("state", AppState.class);
         return ApiReply.json(models.present().read(state -> {
             Stream<AppStatus> found = visibleApplications(state, request)
                     .filter(one -> request.text("cluster").isEmpty()
                             || one.components().stream().anyMatch(component -> isIn(request, component)))
                     .map(VisibleApplication::status)
+                    .filter(one -> selector.matches(one.labels()))
                     .filter(one -> wanted.test(one.state())
                             && request.matchesSearch(one.application().toString()));
-            return ResultPage.of(request, found, one -> one.application().toString())
+            return SORTER.page(request, found)
                     .map(one -> new ApplicationSummary(
                             one,
                             wish(state, one.application()).map(Wish::author).orElse(null)));
@@ -148,6 +178,11 @@ final class ApplicationQueryHandlers {
                     wish.map(Wish::author).orElse(null),
                     wish.map(Wish::at).orElse(null),
                     wish.map(Wish::owner).orElse(null),
+                    state.view()
+                            .decisionState()
+                            .decision(key)
+                            .filter(ApplicationOrderHandlers::isResumable)
+                            .isPresent(),
                     entry.components(),
                     wish.flatMap(Wish::wanted)
                             .map(spec -> calls(ServiceCallLister.of(state.view(), key, request.rights()), spec))

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.qonnect.client.path.PastValues;
 import io.qonnect.client.path.TimeGrid;
 import io.qonnect.client.path.ValueCurve;
+import io.qonnect.client.select.LabelSelector;
 import io.qonnect.client.view.ClusterStatus;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.gateway.access.Rights;
@@ -97,11 +98,12 @@ final class ClusterQueryHandlers {
     ApiReply list(ApiRequest request) {
         Predicate<Tier> tier = request.oneOf("tier", Tier.class);
         Predicate<ClusterStatus.State> state = request.oneOf("state", ClusterStatus.State.class);
+        LabelSelector selector = request.labelSelector();
         Stream<ClusterStatus> found = models.present().read(present -> all(present, request.rights())).stream()
+                .filter(one -> selector.matches(one.labels()))
                 .filter(one ->
                         tier.test(one.tier()) && state.test(one.state()) && request.matchesSearch(one.cluster()));
-        return ApiReply.json(
-                ResultPage.of(request, found, ClusterStatus::cluster).map(ClusterQueryHandlers::card));
+        return ApiReply.json(sorter().page(request, found.map(ClusterQueryHandlers::card)));
     }
 
     ApiReply get(ApiRequest request) {
@@ -204,5 +206,19 @@ final class ClusterQueryHandlers {
 
     private static double share(long part, long whole) {
         return whole <= 0 ? 0 : Math.min(1, Math.round(1000.0 * part / whole) / 1000.0);
+    }
+
+    /** Returns the orders of the list. Values in different units, such as two currencies, are not mixed. */
+    private static ListSorter<ClusterCard> sorter() {
+        ListSorter<ClusterCard> sorter = new ListSorter<>(ClusterCard::cluster)
+                .column("state", card -> card.state().name())
+                .column("tier", card -> card.tier().name())
+                .column("components", card -> ListSorter.numberKey(card.components()))
+                .column("cpu", card -> ListSorter.numberKey(card.reserved().cpu()));
+        SUMMARY_METRICS.forEach(metric -> sorter.column(metric.id(), card -> {
+            ShownValue shown = card.values().get(metric.id());
+            return shown == null ? null : shown.unit() + ListSorter.numberKey(shown.value());
+        }));
+        return sorter;
     }
 }

@@ -46,7 +46,11 @@ public final class OperationDispatcher {
         byId.put("deleteApplication", applicationChanges::delete);
         byId.put("setWeights", applicationChanges::setWeights);
         byId.put("rollBack", applicationChanges::rollBack);
-        byId.put("resumeApplication", applicationChanges::resume);
+        ApplicationOrderHandlers orders = new ApplicationOrderHandlers(models.present(), writer);
+        byId.put("listNamespaces", applications::namespaces);
+        byId.put("resumeApplication", orders::resume);
+        byId.put("pauseApplication", orders::pause);
+        byId.put("unpauseApplication", orders::unpause);
 
         HeldDeletionHandlers heldDeletions = new HeldDeletionHandlers(model, writer);
         byId.put("listHeldDeletions", heldDeletions::list);

@@ -1,6 +1,7 @@
 package io.qonnect.gateway.api;
 
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.TreeMap;
@@ -23,12 +24,18 @@ record ResultPage<T>(List<T> items, int total, @Nullable String next) {
      * items do not shift it.
      */
     static <T> ResultPage<T> of(ApiRequest request, Stream<T> all, Function<T, String> key) {
+        return of(request, all, key, Comparator.naturalOrder());
+    }
+
+    /** Like {@link #of(ApiRequest, Stream, Function)}, with the keys in another order. */
+    static <T> ResultPage<T> of(ApiRequest request, Stream<T> all, Function<T, String> key, Comparator<String> order) {
         int limit = (int) request.number("limit", 1, MAX_LIMIT).orElse(DEFAULT_LIMIT);
-        TreeMap<String, T> sorted = new TreeMap<>();
+        TreeMap<String, T> sorted = new TreeMap<>(order);
         all.forEach(item -> sorted.put(key.apply(item), item));
-        List<T> items = sorted.tailMap(request.text("after").orElse(""), false).values().stream()
-                .limit(limit)
-                .toList();
+        List<T> items =
+                request.text("after").map(after -> sorted.tailMap(after, false)).orElse(sorted).values().stream()
+                        .limit(limit)
+                        .toList();
         String last = items.isEmpty() ? null : key.apply(items.get(items.size() - 1));
         return new ResultPage<>(items, sorted.size(), last == null || last.equals(sorted.lastKey()) ? null : last);
     }

@@ -15,6 +15,8 @@ import io.qonnect.kb.record.ExpectedGeneration;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.List;
+import java.util.Locale;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -177,5 +179,85 @@ class ChangingTest {
         api.send("POST", "/clusters/fog-cost/cordon", "").is(503);
 
         assertThat(gateway.written()).isEmpty();
+    }
+
+    @Test
+    void anEditedDocumentKeepsTheSecretsThatItLeavesMasked() {
+        gateway.accept(DOCUMENT);
+        String edited = api.get(SHOP + "/spec").text().replace("energy:", "cost:");
+        assertThat(edited).doesNotContain("first-password");
+
+        api.send("PUT", SHOP, edited).is(422);
+        assertThat(api.send("PUT", SHOP + "?keepSecrets=true&dryRun=true", edited)
+                        .is(200)
+                        .text())
+                .contains("cost")
+                .doesNotContain("first-password");
+        gateway.as("viewer")
+                .send("PUT", SHOP + "?keepSecrets=true&dryRun=true", edited)
+                .is(403);
+        api.send("PUT", SHOP + "?keepSecrets=true", edited).is(202);
+
+        assertThat(gateway.written())
+                .singleElement()
+                .satisfies(written -> assertThat(written.value()).contains("first-password", "\"cost\""));
+    }
+
+    @Test
+    void anEditedDocumentCanGiveASecretANewValue() {
+        gateway.accept(DOCUMENT);
+
+        api.send("PUT", SHOP + "?keepSecrets=true", DOCUMENT.replace("first-password", "second-password"))
+                .is(202);
+
+        assertThat(gateway.written().get(0).value()).contains("second-password").doesNotContain("first-password");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"stringData:>data:", "password:>token:"})
+    void aMaskInAnotherPlaceGetsNoStoredValue(String change) {
+        gateway.accept(DOCUMENT);
+        String[] words = change.split(">", -1);
+        String masked = api.get(SHOP + "/spec").text();
+        assertThat(masked).contains(words[0]);
+
+        api.send("PUT", SHOP + "?keepSecrets=true", masked.replace(words[0], words[1]))
+                .is(422);
+
+        assertThat(gateway.written()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Pause", "Unpause"})
+    void ordersAPauseAndItsEndInTheNameOfTheUser(String kind) {
+        String order = "/" + kind.toLowerCase(Locale.ROOT);
+        gateway.as("viewer")
+                .send("POST", "/applications/bookinfo/bookinfo" + order, "")
+                .is(403);
+        api.send("POST", "/applications/bookinfo/none" + order, "").is(404);
+
+        api.send("POST", "/applications/bookinfo/bookinfo" + order, "").is(202);
+
+        assertThat(gateway.written()).singleElement().satisfies(written -> {
+            assertThat(written.value()).contains("\"" + kind + "\"");
+            assertThat(written.headers()).isEqualTo(ChangeHeaders.by("admin"));
+        });
+    }
+
+    @Test
+    void aPreviewNamesTheClaimsWhoseDataWouldBeDeleted() {
+        gateway.accept(DOCUMENT);
+        assertThat(api.send("DELETE", SHOP + "?dryRun=true", "").json().path("destroyedClaims"))
+                .isEmpty();
+        String claim =
+                "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: uploads}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}";
+        gateway.accept(DOCUMENT.replace("manifests:", "manifests:\n    - " + claim));
+
+        for (ApiClient.Reply preview : List.of(
+                api.send("DELETE", SHOP + "?dryRun=true", ""), api.send("PUT", SHOP + "?dryRun=true", DOCUMENT))) {
+            assertThat(preview.json().path("destroyedClaims"))
+                    .extracting(JsonNode::asText)
+                    .containsExactly("uploads");
+        }
     }
 }
