@@ -186,7 +186,12 @@ paths:
       - name: sort
         in: query
         description: "the order; a leading `-` reverses it"
-        schema: {type: string, default: name, pattern: "^-?(name|state|components|decidedAt)$"}
+        schema: {type: string, default: name, pattern: "^-?(name|health|components|decidedAt)$"}
+      - name: health
+        in: query
+        description: "only these kinds of health"
+        explode: false
+        schema: {type: array, items: {type: string, enum: [Up, Degraded, Down]}}
       - $ref: "#/components/parameters/namespace"
       - $ref: "#/components/parameters/cluster"
       - $ref: "#/components/parameters/state"
@@ -885,6 +890,7 @@ components:
         undoneWork: {type: array, items: {$ref: "#/components/schemas/UndoneWork"}, description: "work that its components fail to do, whatever their states are; absent = none is known"}
         risks: {type: array, items: {$ref: "#/components/schemas/PlacementRisk"}, description: "data or protection that its components lack, or would lose in a failover; absent = none are known"}
         pause: {$ref: "#/components/schemas/Pause", description: "absent = it is not paused"}
+        labels: {type: object, additionalProperties: {type: string}, description: "its `metadata.labels`; absent = none"}
         author: {type: string, description: "who published the version in force; absent = not said"}
     NamespaceSummary:
       description: A namespace with the number of its applications.

@@ -7,19 +7,7 @@ import { Age, ApplicationLink, NONE } from '../parts/links.js';
 import { ApplicationState } from '../parts/status.js';
 import { ChoiceFilter, LabelFilter, Labels, NamespaceFilter, PagedTable, TextFilter } from '../parts/table.js';
 
-const STATES = [
-  'Serving',
-  'Accepted',
-  'Placing',
-  'Moving',
-  'Stalled',
-  'FailingOver',
-  'Pending',
-  'NotAvailable',
-  'Disconnected',
-  'Retiring',
-  'Deleting',
-];
+const HEALTH = ['Down', 'Degraded', 'Up'];
 const NAMED_CLUSTERS = 3;
 
 /** @param {AppStatus} status */
@@ -36,7 +24,7 @@ function clustersOf(status) {
 /** @type {import('../parts/table.js').Columns<AppStatus>} */
 const COLUMNS = [
   ['Application', ({ application }) => html`<${ApplicationLink} application=${application} />`, '', 'name'],
-  ['State', (status) => html`<${ApplicationState} status=${status} />`, '', 'state'],
+  ['Health', (status) => html`<${ApplicationState} status=${status} />`, '', 'health'],
   ['Serving', ({ serving, components }) => `${serving} of ${components}`, 'minor', 'components'],
   ['Optimises', ({ weights }) => weightsText(weights), 'minor'],
   ['Clusters', clustersOf, 'wide'],
@@ -52,6 +40,7 @@ const COLUMNS = [
 export function ApplicationList() {
   const query = {
     q: useParameter('q'),
+    health: useParameter('health'),
     state: useParameter('state'),
     namespace: useParameter('namespace'),
     labelSelector: useParameter('labels'),
@@ -66,7 +55,7 @@ export function ApplicationList() {
         <${TextFilter} label="Filter by name" />
         <${LabelFilter} />
         <${NamespaceFilter} />
-        <${ChoiceFilter} name="state" all="All states" options=${STATES} />
+        <${ChoiceFilter} name="health" all="Any health" options=${HEALTH} />
       </div>
       <${PagedTable} path="/applications" query=${{ ...query, sort: useParameter('sort') }} columns=${COLUMNS} empty=${empty} />
     </div>`;

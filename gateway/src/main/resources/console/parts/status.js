@@ -5,7 +5,19 @@ import { Icon } from './icon.js';
 /** The health, activities and states of applications, copies, clusters, calls, events and findings by tone. Others are neutral. */
 const TONES = {
   good: ['Up', 'Serving', 'Ready', 'Working', 'ok'],
-  busy: ['Accepted', 'Placing', 'Moving', 'Retiring', 'Deleting', 'Preparing', 'Draining', 'NotUpYet', 'Starting', 'RollingOut', 'CleaningUp'],
+  busy: [
+    'Accepted',
+    'Placing',
+    'Moving',
+    'Retiring',
+    'Deleting',
+    'Preparing',
+    'Draining',
+    'NotUpYet',
+    'Starting',
+    'RollingOut',
+    'CleaningUp',
+  ],
   warning: [
     'Degraded',
     'NeverRan',

@@ -24,6 +24,7 @@ import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.planner.connectivity.CallGraph;
+import io.qonnect.planner.status.HealthStatus;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -38,9 +39,10 @@ import org.jspecify.annotations.Nullable;
 
 /** The operations that read applications and their components. */
 final class ApplicationQueryHandlers {
+    @SuppressWarnings("EnumOrdinal") // the causes are declared in the order of their harm
     private static final ListSorter<AppStatus> SORTER = new ListSorter<AppStatus>(
                     one -> one.application().toString())
-            .column("state", one -> one.state().name())
+            .column("health", one -> ListSorter.numberKey(one.health().cause().ordinal()))
             .column("components", one -> ListSorter.numberKey(one.components()))
             .column(
                     "decidedAt",
@@ -131,6 +133,7 @@ final class ApplicationQueryHandlers {
     }
 
     ApiReply list(ApiRequest request) {
+        Predicate<HealthStatus> health = request.oneOf("health", HealthStatus.class);
         LabelSelector selector = request.labelSelector();
         Predicate<AppState> wanted = request.oneOf("state", AppState.class);
         return ApiReply.json(models.present().read(state -> {
@@ -138,7 +141,7 @@ final class ApplicationQueryHandlers {
                     .filter(one -> request.text("cluster").isEmpty()
                             || one.components().stream().anyMatch(component -> isIn(request, component)))
                     .map(VisibleApplication::status)
-                    .filter(one -> selector.matches(one.labels()))
+                    .filter(one -> health.test(one.health().status()) && selector.matches(one.labels()))
                     .filter(one -> wanted.test(one.state())
                             && request.matchesSearch(one.application().toString()));
             return SORTER.page(request, found)

@@ -184,14 +184,14 @@ class ChangingTest {
     @Test
     void anEditedDocumentKeepsTheSecretsThatItLeavesMasked() {
         gateway.accept(DOCUMENT);
-        String edited = api.get(SHOP + "/spec").text().replace("energy:", "cost:");
+        String edited = api.get(SHOP + "/spec").text().replace("nginx:1.29", "nginx:1.30");
         assertThat(edited).doesNotContain("first-password");
 
         api.send("PUT", SHOP, edited).is(422);
         assertThat(api.send("PUT", SHOP + "?keepSecrets=true&dryRun=true", edited)
                         .is(200)
                         .text())
-                .contains("cost")
+                .contains("nginx:1.30")
                 .doesNotContain("first-password");
         gateway.as("viewer")
                 .send("PUT", SHOP + "?keepSecrets=true&dryRun=true", edited)
@@ -200,7 +200,7 @@ class ChangingTest {
 
         assertThat(gateway.written())
                 .singleElement()
-                .satisfies(written -> assertThat(written.value()).contains("first-password", "\"cost\""));
+                .satisfies(written -> assertThat(written.value()).contains("first-password", "nginx:1.30"));
     }
 
     @Test

@@ -72,7 +72,7 @@ class ListingTest {
     @Test
     void saysWhatIsWrongWithAnOrderOrASelector() {
         assertThat(api.send("GET", "/clusters?sort=price", "").is(400).text()).contains("cost.node");
-        api.send("GET", "/applications?labelSelector=team+in+(", "").is(400);
+        api.send("GET", "/applications?labelSelector=team+in+(", "").is(422);
     }
 
     @Test
@@ -89,5 +89,13 @@ class ListingTest {
                 .map(card -> card.at("/values/carbon.intensity/value"))
                 .map(JsonNode::asDouble)
                 .toList();
+    }
+
+    @Test
+    void findsWhatIsNotUp() {
+        gateway.accept(Documents.withSecret("hello", "new", "password"));
+
+        assertThat(api.get("/applications?health=Down").items("application")).containsExactly("hello/new");
+        assertThat(api.get("/applications?sort=health").items("application")).startsWith("hello/new");
     }
 }
