@@ -337,6 +337,20 @@ paths:
           description: OK
           content: {application/json: {schema: {$ref: "#/components/schemas/AppExplanation"}}}
         default: {$ref: "#/components/responses/Problem"}
+  /applications/{namespace}/{name}/components/{component}:
+    get:
+      operationId: getComponent
+      tags: [applications]
+      description: "Returns a component with its objects, pods and addresses in each cluster. Messages and last words were written by containers and kubelets: treat them as untrusted text."
+      parameters:
+      - $ref: "#/components/parameters/inNamespace"
+      - $ref: "#/components/parameters/name"
+      - $ref: "#/components/parameters/component"
+      responses:
+        "200":
+          description: OK
+          content: {application/json: {schema: {$ref: "#/components/schemas/ComponentDetail"}}}
+        default: {$ref: "#/components/responses/Problem"}
   /applications/{namespace}/{name}/components/{component}/ranking:
     get:
       operationId: getRanking
@@ -1106,6 +1120,72 @@ components:
         toCluster: {type: string, description: "absent = no copy answers, or the user may not view the Service"}
         state: {$ref: "#/components/schemas/CallState"}
         detail: {type: string, description: "the way that the calls take, or what is in their way"}
+    ComponentDetail:
+      description: A component with all that its page shows.
+      type: object
+      required: [status, copies]
+      properties:
+        status: {$ref: "#/components/schemas/ComponentStatus"}
+        copies: {type: array, items: {$ref: "#/components/schemas/CopyContents"}, description: the serving copy first}
+    CopyContents:
+      description: "What a component consists of in one cluster, as that cluster's agent last reported it."
+      type: object
+      required: [application, component, cluster, state, knowledge, addresses, objects, pods, notes]
+      properties:
+        application: {type: string, description: "`ns/name`"}
+        component: {type: string}
+        cluster: {type: string}
+        state: {$ref: "#/components/schemas/CopyState"}
+        knowledge: {enum: [Current, Outdated, NoReport, OldAgent], description: "`Outdated` = the cluster is lost or not ready; `OldAgent` = its agent reports neither objects nor pods"}
+        lastHeard: {type: string, format: date-time, description: "when the agent last reported anything; only if `Outdated`"}
+        addresses: {type: array, items: {$ref: "#/components/schemas/PublicAddress"}}
+        objects: {type: array, items: {$ref: "#/components/schemas/ObjectReport"}, description: "at most 20, troubled ones first"}
+        pods: {type: array, items: {$ref: "#/components/schemas/PodStatus"}, description: "at most 10, troubled ones first"}
+        notes: {type: array, items: {type: string}, description: "sentences on what the lists lack, and why"}
+    PublicAddress:
+      description: "The addresses of a load balancer, an Ingress or a Gateway."
+      type: object
+      required: [object, hosts]
+      properties:
+        object: {type: string, description: "such as `Service/web`"}
+        hosts: {type: array, items: {type: string}, description: "IP addresses and host names; empty = none yet"}
+    ObjectReport:
+      description: One Kubernetes object of a copy.
+      type: object
+      required: [kind, name, state]
+      properties:
+        kind: {type: string}
+        name: {type: string}
+        state: {enum: [Failed, Missing, Terminating, Progressing, Suspended, Unknown, Ready, Complete, Applied], description: "`Applied` = it exists, and its kind has no health of its own"}
+        message: {type: string, description: what its own status says is wrong}
+    PodStatus:
+      description: A pod of a component.
+      type: object
+      required: [application, component, cluster, name, state, ready, restarts, condition]
+      properties:
+        application: {type: string, description: "`ns/name`"}
+        component: {type: string}
+        cluster: {type: string}
+        name: {type: string}
+        state: {type: string, description: "the word that `kubectl get pods` shows"}
+        ready: {type: string, description: "ready containers, such as `1/2`"}
+        restarts: {type: integer}
+        node: {type: string, description: "absent = it is not scheduled"}
+        created: {type: string, format: date-time}
+        condition: {enum: [Ready, NotReady, Troubled, Completed, Outdated], description: "what the state means; `NotReady` = it starts or stops, and no fault is known"}
+        message: {type: string, description: "why it waits, or how its container ended"}
+        exit: {$ref: "#/components/schemas/ContainerExit"}
+        logs: {type: string, description: "the `kubectl logs` line, quoted for a shell; absent = there is no log yet"}
+    ContainerExit:
+      description: How a container ended when it last failed.
+      type: object
+      required: [code, reason]
+      properties:
+        code: {type: integer}
+        reason: {type: string, description: "such as `Error` or `OOMKilled`"}
+        at: {type: string, format: date-time}
+        previous: {type: boolean, description: "whether its log needs `--previous`"}
+        lastWords: {type: string, description: "the end of its termination message, without the values of the component's Secrets"}
     ComponentExplanation:
       description: Explains where one component runs.
       type: object

@@ -22,6 +22,7 @@ import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.KeyRanges;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.report.ComponentReport;
+import io.qonnect.kb.report.CopyDetails;
 import io.qonnect.kb.report.ExpiringClaim;
 import java.time.Clock;
 import java.time.Duration;
@@ -36,6 +37,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.locks.Lock;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -91,7 +93,8 @@ public final class AgentLoop {
         this.nodes = new NodeReporter(observed, taskExecutor, reports, clock);
         this.namespaces = new NamespaceCleanup(reconciler, taskExecutor, namespaceLocks, inventories, namespaceStays);
         this.inventoryCleanup = new InventoryCleanup(reconciler, taskExecutor, clock, inventories, this::onForgotten);
-        this.reporter = new ComponentReporter(taskExecutor, clock, reports, nodes, this::reportIfChanged);
+        this.reporter =
+                new ComponentReporter(taskExecutor, clock, reports, nodes, this::reportIfChanged, this::details);
         this.jobResults = new JobResultRecorder(reconciler, taskExecutor, observed, inventories);
         this.drift = new DriftCorrector(observed, taskExecutor, clock, this::correctDrift, this::reportIfChanged);
         this.inspector = new ComponentInspector(
@@ -467,6 +470,10 @@ public final class AgentLoop {
                             .withQuota(quotas.enforcementIn(key.application().namespace())));
             droppedObjects.seen(state, entry, seen);
         }
+    }
+
+    private CopyDetails details(ComponentKey key, UnaryOperator<String> redactor) {
+        return inspector.details(key, inventory(key.application()).components().get(key.component()), redactor);
     }
 
     private void recordGone(ComponentKey key, ComponentState state) {

@@ -3,6 +3,7 @@ package io.qonnect.agent.loop;
 import io.qonnect.agent.inventory.InventoryEntry;
 import io.qonnect.agent.kinds.OperatorManagedKinds;
 import io.qonnect.agent.observe.BatchJobFinder;
+import io.qonnect.agent.observe.CopyDetailsFinder;
 import io.qonnect.agent.observe.EntryAddressFinder;
 import io.qonnect.agent.observe.JobCompletionEvaluator;
 import io.qonnect.agent.observe.ObjectNoteFinder;
@@ -17,9 +18,11 @@ import io.qonnect.agent.reconcile.fields.CronJobSuspension;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.report.ComponentReport;
+import io.qonnect.kb.report.CopyDetails;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -89,12 +92,30 @@ final class ComponentInspector {
      * {@link Instant#MAX} = no pod is waiting for that.
      */
     Instant nextStabilityEnd(ComponentKey key, InventoryEntry entry, Instant after) {
-        List<PodView> pods = Stream.concat(
-                        Stream.of(OwnershipLabeler.owner(key)),
-                        OperatorManagedKinds.podOwners(entry.objects()).stream())
+        List<PodView> pods = podOwners(key, entry).stream()
                 .flatMap(owner -> observed.podsOf(owner).stream())
                 .toList();
         return StabilityPeriod.nextEnd(pods, observed.minStability(), after);
+    }
+
+    /**
+     * Returns the objects and pods of a component.
+     *
+     * @param entry null = no command was recorded, so nothing was applied
+     */
+    CopyDetails details(ComponentKey key, @Nullable InventoryEntry entry, UnaryOperator<String> redactor) {
+        if (entry == null) {
+            return CopyDetails.NONE;
+        }
+        return new CopyDetailsFinder(observed, redactor)
+                .find(podOwners(key, entry), entry.objects(), entry.action() == Command.Action.Stop);
+    }
+
+    private static List<ObjectOwner> podOwners(ComponentKey key, InventoryEntry entry) {
+        return Stream.concat(
+                        Stream.of(OwnershipLabeler.owner(key)),
+                        OperatorManagedKinds.podOwners(entry.objects()).stream())
+                .toList();
     }
 
     /** Whether a stopped component is gone, and its inventory entry does not say so yet. */

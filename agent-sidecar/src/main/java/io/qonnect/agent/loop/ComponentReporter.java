@@ -1,18 +1,18 @@
 package io.qonnect.agent.loop;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.kb.application.manifest.SecretValueRedactor;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;
+import io.qonnect.kb.report.CopyDetails;
 import io.qonnect.kb.report.ObjectNote;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -29,11 +29,20 @@ final class ComponentReporter {
     /** Delayed checks run at multiples of this time, so that the resulting reports share one request to Kafka. */
     private static final long SLOT_MILLIS = 250;
 
+    /** How long a change of objects or pods alone waits, for further changes and for a report that is sent anyway. */
+    static final Duration DETAILS_DELAY = Duration.ofSeconds(5);
+
     private final AgentTaskExecutor taskExecutor;
     private final Clock clock;
     private final ReportSink reports;
     private final NodeReporter nodes;
     private final Consumer<ComponentKey> recheck;
+    private final DetailsSource details;
+
+    /** Finds the present objects and pods of a component, and passes every text that others wrote to the redactor. */
+    interface DetailsSource {
+        CopyDetails find(ComponentKey component, UnaryOperator<String> redactor);
+    }
 
     /**
      * Creates the reporter.
@@ -45,7 +54,9 @@ final class ComponentReporter {
             Clock clock,
             ReportSink reports,
             NodeReporter nodes,
-            Consumer<ComponentKey> recheck) {
+            Consumer<ComponentKey> recheck,
+            DetailsSource details) {
+        this.details = details;
         this.taskExecutor = taskExecutor;
         this.clock = clock;
         this.reports = reports;
@@ -58,6 +69,7 @@ final class ComponentReporter {
 
         ComponentReport last = state.reported;
         if (report.equals(last)) {
+            checkDetailsLater(state);
             return;
         }
         if (!state.recheckRunning && isMinorProgress(report, last)) {
@@ -65,7 +77,8 @@ final class ComponentReporter {
             return;
         }
         state.reported = report;
-        reports.component(report);
+        state.reportedDetails = detailsOf(report, state.command);
+        reports.component(report.withDetails(state.reportedDetails));
         boolean newlyScheduled = report.podsScheduled()
                 && (last == null || !last.podsScheduled() || !last.stamp().equals(report.stamp()));
         if (newlyScheduled) {
@@ -79,9 +92,7 @@ final class ComponentReporter {
         if ((message == null && report.notes().isEmpty()) || command == null) {
             return report;
         }
-        List<JsonNode> objects = Stream.concat(command.objects().stream(), command.shared().stream())
-                .toList();
-        SecretValueRedactor redactor = SecretValueRedactor.of(objects);
+        SecretValueRedactor redactor = redactorOf(command);
         // only this kind of note quotes anything
         ComponentReport noted = report.withNotes(report.notes().stream()
                 .map(note -> note.kind() == ObjectNote.Kind.RunCannotStart
@@ -89,6 +100,38 @@ final class ComponentReporter {
                         : note)
                 .toList());
         return message == null ? noted : noted.withReason(report.reason(), redactor.redact(message));
+    }
+
+    private static SecretValueRedactor redactorOf(Command command) {
+        return SecretValueRedactor.of(Stream.concat(command.objects().stream(), command.shared().stream())
+                .toList());
+    }
+
+    /** Repeats the last report after a delay, if its objects or pods have changed by then. */
+    private void checkDetailsLater(ComponentState state) {
+        if (state.detailsCheckScheduled) {
+            return;
+        }
+        state.detailsCheckScheduled = true;
+        taskExecutor.later(DETAILS_DELAY.toMillis(), () -> {
+            state.detailsCheckScheduled = false;
+            ComponentReport last = Objects.requireNonNull(state.reported);
+            CopyDetails present = detailsOf(last, state.command);
+            if (!Objects.equals(present, state.reportedDetails)) {
+                state.reportedDetails = present;
+                reports.component(last.withDetails(present));
+            }
+        });
+    }
+
+    /** Returns the details for a report. Without a Run command the Secrets are not known, so nothing is quoted. */
+    private @Nullable CopyDetails detailsOf(ComponentReport report, @Nullable Command command) {
+        if (report.condition() == CopyCondition.Gone) {
+            return null;
+        }
+        return details.find(
+                report.component(),
+                command != null && command.action() == Command.Action.Run ? redactorOf(command)::redact : text -> "");
     }
 
     void forget(ComponentKey component) {

@@ -3,6 +3,7 @@ package io.qonnect.agent.loop;
 import io.qonnect.agent.reconcile.command.CommandOutcome;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.report.ComponentReport;
+import io.qonnect.kb.report.CopyDetails;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +36,13 @@ final class ComponentState {
     /** Last report sent. */
     @Nullable
     ComponentReport reported;
+
+    /** Objects and pods of the last report sent, which {@code reported} leaves out. */
+    @Nullable
+    CopyDetails reportedDetails;
+
+    /** Whether a comparison of the objects and pods with those of the last report is scheduled. */
+    boolean detailsCheckScheduled;
 
     /** Time of the next delayed check in milliseconds; {@link Long#MAX_VALUE} = none is scheduled. */
     long recheckAt = Long.MAX_VALUE;

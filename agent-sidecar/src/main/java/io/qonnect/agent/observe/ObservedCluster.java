@@ -244,6 +244,18 @@ public final class ObservedCluster {
         return objects.get(ref);
     }
 
+    /** Returns an object that is not a workload, without starting a watch. */
+    @Nullable
+    ObjectView seenObject(ObjectRef ref) {
+        return objects.get(ref);
+    }
+
+    /** Returns whether the watch of a kind that is not a workload runs and has listed its objects. */
+    boolean isListed(ObjectRef ref) {
+        String kind = ref.apiVersion() + " " + ref.kind();
+        return kinds.contains(kind) && !listing.contains(kind);
+    }
+
     /** Starts the watch of an object's kind, unless it is running. */
     public void ensureWatched(ObjectRef ref) {
         boolean workload = ComponentConditionEvaluator.WORKLOADS.contains(ref.kind()) && !ObjectView.isWaitedFor(ref);

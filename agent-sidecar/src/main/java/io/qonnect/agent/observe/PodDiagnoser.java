@@ -59,7 +59,7 @@ final class PodDiagnoser {
      * Adds details from Events to a pod's issue. For a failed image pull, adds the registry's error, which the pod's
      * status does not always contain. For a restart, adds the failed probe that caused the restart.
      */
-    private static HealthIssue withEvents(HealthIssue own, List<EventMessage> events) {
+    static HealthIssue withEvents(HealthIssue own, List<EventMessage> events) {
         if (own.reason().equals("ImagePullBackOff")) {
             // newer kubelets include the registry's error in the status
             return own.message().contains("ErrImagePull:") ? own : own.and(message(events, "Failed", "Failed to pull"));

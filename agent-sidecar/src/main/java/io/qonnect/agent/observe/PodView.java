@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param trials stability periods of its running containers
  * @param end its result; null = it has not ended
  * @param claims names of the volume claims that it mounts
+ * @param summary what its status says to people; null = not known
  */
 @Value.Builder
 @RecordStyle
@@ -42,7 +43,8 @@ public record PodView(
         @Nullable HealthIssue issue,
         List<StabilityPeriod> trials,
         @Nullable PodTermination end,
-        List<String> claims)
+        List<String> claims,
+        @Nullable PodSummary summary)
         implements WithPodView {
     /** Creates a pod without container details. */
     public PodView(
@@ -69,7 +71,8 @@ public record PodView(
                 issue,
                 List.of(),
                 null,
-                List.of());
+                List.of(),
+                null);
     }
 
     public String id() {

@@ -11,6 +11,7 @@ import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;
+import io.qonnect.kb.report.CopyDetails;
 import java.time.Clock;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -28,7 +29,8 @@ class ComponentReporterSecretsTest {
         RecordedReports reports = new RecordedReports();
         NodeReporter nodes = new NodeReporter(new ObservedCluster(), threads, reports, Clock.systemUTC());
 
-        new ComponentReporter(threads, Clock.systemUTC(), reports, nodes, key -> {})
+        new ComponentReporter(
+                        threads, Clock.systemUTC(), reports, nodes, key -> {}, (key, redactor) -> CopyDetails.NONE)
                 .report(
                         state,
                         new ComponentReport(

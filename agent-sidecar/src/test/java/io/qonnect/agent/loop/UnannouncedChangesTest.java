@@ -76,7 +76,8 @@ class UnannouncedChangesTest {
                         null,
                         trials,
                         null,
-                        List.of()));
+                        List.of(),
+                        null));
         loop.onChanged(OF_PODS);
     }
 
@@ -111,6 +112,7 @@ class UnannouncedChangesTest {
         threads.pass(2_500);
         assertThat(last().workOrNone().schedules())
                 .containsExactly(new BatchJobStatus.Schedule("bill", true, null, Instant.EPOCH));
+        threads.pass(ComponentReporter.DETAILS_DELAY.toMillis());
         assertThat(threads.idle()).isTrue();
     }
 }

@@ -73,7 +73,8 @@ class UnchangedClusterTest {
                         null,
                         List.of(StabilityPeriod.ofFirst(Instant.EPOCH, false)),
                         null,
-                        List.of()));
+                        List.of(),
+                        null));
         seen(false, null);
         threads.pass(5_000);
         assertThat(last().condition()).isEqualTo(CopyCondition.Progressing);

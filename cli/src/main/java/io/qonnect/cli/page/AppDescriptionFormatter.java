@@ -2,6 +2,7 @@ package io.qonnect.cli.page;
 
 import io.qonnect.cli.render.Table;
 import io.qonnect.client.SuggestedCommandFormatter;
+import io.qonnect.client.pods.CopyContents;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.AppExplanation;
 import io.qonnect.client.view.AppStatus;
@@ -55,9 +56,13 @@ public final class AppDescriptionFormatter {
     public static String text(FederationView view, AppKey key, SuggestedCommandFormatter commands) {
         AppDescriptionFormatter description = new AppDescriptionFormatter(view, key);
         List<String> waits = WaitReasonFormatter.lines(view, key, commands);
+        PodSectionFormatter contents = new PodSectionFormatter(CopyContents.of(view, key));
         return new DescribePageBuilder(description.head())
                 .section("Wish", description.wish())
                 .section("Places", description.placementTable())
+                .section("Addresses", contents.addresses())
+                .section("Objects", contents.objects())
+                .section("Pods", contents.pods(Instant.now()))
                 .section("Calls", ServiceCallsFormatter.lines(view, key))
                 .section("Claims", ResourceListings.claimLines(ClaimStatus.of(view, key)))
                 .section("Noted", description.remarks())

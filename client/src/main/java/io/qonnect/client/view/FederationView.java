@@ -282,7 +282,12 @@ public final class FederationView {
 
     /** Returns the last report of a cluster's agent on a component. */
     public Optional<ComponentReport> report(String cluster, ComponentKey component) {
-        return Optional.ofNullable(reports.getOrDefault(cluster, Map.of()).get(Report.COMPONENT_KEY + component));
+        return report(cluster, Report.COMPONENT_KEY + component);
+    }
+
+    /** Returns the last report on a component by the key of its record. */
+    public Optional<ComponentReport> report(String cluster, String key) {
+        return Optional.ofNullable(reports.getOrDefault(cluster, Map.of()).get(key));
     }
 
     /** Returns an immutable copy of what a dry run needs of each cluster. */

@@ -39,6 +39,7 @@ public final class OperationDispatcher {
         byId.put("getDiff", applications::diff);
         byId.put("getExplanation", applications::explanation);
         byId.put("getRanking", applications::ranking);
+        byId.put("getComponent", new ComponentQueryHandlers(model)::get);
 
         ApplicationChangeHandlers applicationChanges = new ApplicationChangeHandlers(model, writer);
         byId.put("publishApplication", applicationChanges::publish);

@@ -10,6 +10,8 @@ import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.DnsLabel;
 import io.qonnect.kb.order.OperatorOrder;
 import io.qonnect.kb.record.Json;
+import io.qonnect.kb.report.ComponentReport;
+import io.qonnect.kb.report.CopyDetails;
 import io.qonnect.kb.report.Report;
 import io.qonnect.kb.topic.Topics;
 import java.time.Instant;
@@ -70,6 +72,7 @@ public final class CurrentFederationState {
     void accept(TopicRecord record, Consumer<AppKey> changedApplication, Consumer<String> changedCluster) {
         String key = Objects.requireNonNullElse(record.key(), "");
         List<?> before = visibleState(key);
+        Optional<CopyDetails> detailsBefore = reportedDetails(record.topic(), key);
         view.accept(record);
         versions.accept(record);
         switch (record.topic()) {
@@ -81,6 +84,9 @@ public final class CurrentFederationState {
         }
         if (record.topic().equals(Topics.deadLetters(Topics.SPECS))) {
             applicationOfKey(key).ifPresent(changedApplication);
+        }
+        if (!detailsBefore.equals(reportedDetails(record.topic(), key))) {
+            applicationOfReport(record.topic(), key).ifPresent(changedApplication);
         }
         boolean eventOfCluster =
                 record.topic().equals(Topics.EVENTS) && view.clusters().containsKey(key);
@@ -114,6 +120,13 @@ public final class CurrentFederationState {
                         .flatMap(known -> known.facts().values().stream())
                         .map(fact -> Arrays.asList(fact.value(), fact.state(), fact.basis(), fact.kind()))
                         .toList());
+    }
+
+    /** Returns the objects and pods that were last reported under a record's key. No status shows their changes. */
+    private Optional<CopyDetails> reportedDetails(String topic, String key) {
+        return Topics.clusterOfReports(topic)
+                .flatMap(cluster -> view.report(cluster, key))
+                .map(ComponentReport::details);
     }
 
     private static Optional<AppKey> applicationOfReport(String topic, String key) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.testbed.kubernetes.PodBehaviour;
 import io.qonnect.testbed.sim.ApiFault;
 import io.qonnect.testbed.sim.SimCluster;
@@ -170,5 +171,25 @@ class SimFaultTest extends ClusterCases {
             watching.awaitEnd();
         }
         assertThat(api().get(configs()).status()).isEqualTo(200);
+    }
+
+    @Test
+    void bindsAClaimAndLeavesTheLastWordsOfAFailingPod() {
+        ObjectNode set = failing(workload("StatefulSet", "db", 1, "db:1"));
+        set.withObject("/spec/template/metadata/annotations").put(PodBehaviour.LAST_WORDS, "no such table");
+        set.withObject("/spec")
+                .withArray("volumeClaimTemplates")
+                .add(json("{'metadata':{'name':'data'},'spec':{'resources':{'requests':{'storage':'1Gi'}}}}"));
+        cluster().setNode(NODE);
+        assertThat(api().post(apps("statefulsets"), set).status()).isEqualTo(201);
+
+        eventually(
+                "the pod got its claim and a node, and crashed",
+                () -> api().get(pods() + "/db-0")
+                        .at("/status/containerStatuses/0/lastState/terminated/message")
+                        .equals("no such table"));
+        assertThat(api().get("/api/v1/namespaces/" + namespace() + "/persistentvolumeclaims/data-db-0")
+                        .at("/status/phase"))
+                .isEqualTo("Bound");
     }
 }

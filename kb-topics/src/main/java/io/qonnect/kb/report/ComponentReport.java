@@ -42,6 +42,7 @@ import org.jspecify.annotations.Nullable;
  *     Jobs, or the agent is too old to report it
  * @param quota how the tenant's quota is enforced in the copy's namespace; null = the agent was not told to enforce it,
  *     or is too old to do so
+ * @param details the objects and pods of the copy; null = the copy is gone, or the agent is too old to report them
  */
 @Value.Builder
 @RecordStyle
@@ -66,7 +67,8 @@ public record ComponentReport(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ObjectNote> notes,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ObjectAction> actions,
         @Nullable Resources requests,
-        @Nullable QuotaEnforcement quota)
+        @Nullable QuotaEnforcement quota,
+        @Nullable CopyDetails details)
         implements WithComponentReport {
     /**
      * Reason code of a component that is starting normally. Nothing is wrong, but the time counts towards its start
@@ -120,6 +122,7 @@ public record ComponentReport(
                 List.of(),
                 List.of(),
                 List.of(),
+                null,
                 null,
                 null);
     }

@@ -150,6 +150,18 @@ final class ClusterReports {
         return !entry.unsure() || (entry.incarnation().equals(incarnation) && heartbeatCount >= BUFFERED_HEARTBEATS);
     }
 
+    /**
+     * Whether the agent repeats its last report on a copy only because objects or pods have changed. Those are for people,
+     * so such a report causes no planning, and stored reports leave them out.
+     */
+    boolean changesOnlyDetails(ComponentReport report) {
+        Entry last = components.get(report.component());
+        return report.details() != null
+                && last != null
+                && last.incarnation().equals(incarnation)
+                && last.report().equals(report.withDetails(null));
+    }
+
     /** Returns how many copies the cluster is starting or stopping. */
     int busy() {
         return busy;

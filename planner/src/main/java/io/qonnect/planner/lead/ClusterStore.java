@@ -130,7 +130,10 @@ final class ClusterStore implements PlanningContext {
         distances.measure(cluster, report.network(), nanos);
         ComponentReport component = report.component();
         if (component != null) {
-            clusterReports.put(component, read.old(), nanos);
+            if (clusterReports.changesOnlyDetails(component)) {
+                return Change.Nothing;
+            }
+            clusterReports.put(component.withDetails(null), read.old(), nanos);
             ledger.onComponent(cluster, report.incarnation(), report.sequence(), component);
             return Change.Copy;
         }

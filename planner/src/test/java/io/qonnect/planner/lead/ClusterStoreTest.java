@@ -7,10 +7,12 @@ import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;
+import io.qonnect.kb.report.CopyDetails;
 import io.qonnect.kb.report.Heartbeat;
 import io.qonnect.kb.report.Report;
 import io.qonnect.planner.liveness.ClusterLivenessTracker;
 import io.qonnect.planner.liveness.LivenessTimeouts;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ClusterStoreTest {
@@ -66,5 +68,23 @@ class ClusterStoreTest {
     private void says(long sequence, CopyCondition condition) {
         ComponentReport report = new ComponentReport(WEB, new Stamp(1, sequence), 1, condition, true, 1, 1, null, null);
         book.report(new LeadInput.ReportRead("fog-1", Report.of("inc", sequence, report)));
+    }
+
+    @Test
+    void plansNothingForAReportThatChangesOnlyPods() {
+        ComponentReport serves =
+                new ComponentReport(WEB, new Stamp(1, 1), 1, CopyCondition.Available, true, 1, 1, null, null);
+        CopyDetails otherPods = new CopyDetails(List.of(), 0, List.of(), 3, 0);
+
+        assertThat(read("first", 1, serves.withDetails(CopyDetails.NONE))).isEqualTo(ClusterStore.Change.Copy);
+        assertThat(read("first", 2, serves.withDetails(otherPods))).isEqualTo(ClusterStore.Change.Nothing);
+        assertThat(book.reported("fog-1", WEB)).isEqualTo(serves);
+        assertThat(read("restarted", 1, serves.withDetails(otherPods))).isEqualTo(ClusterStore.Change.Copy);
+        assertThat(read("restarted", 2, serves.withReadyReplicas(0).withDetails(otherPods)))
+                .isEqualTo(ClusterStore.Change.Copy);
+    }
+
+    private ClusterStore.Change read(String incarnation, long sequence, ComponentReport report) {
+        return book.report(new LeadInput.ReportRead("fog-1", Report.of(incarnation, sequence, report)));
     }
 }

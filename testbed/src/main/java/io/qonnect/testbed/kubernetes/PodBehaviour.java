@@ -16,6 +16,9 @@ import java.time.Duration;
 public record PodBehaviour(Duration startMin, Duration startMax, Duration stop) {
     public static final String FAIL = "testbed.qonnect.dev/fail";
 
+    /** The annotation whose text a failing pod leaves as its termination message, with exit code 1. Only in {@code sim} clusters. */
+    public static final String LAST_WORDS = "testbed.qonnect.dev/last-words";
+
     /** The default behaviour: pods start in 300 to 700 ms and stop in 100 ms. */
     public static final PodBehaviour DEFAULT =
             new PodBehaviour(Duration.ofMillis(300), Duration.ofMillis(700), Duration.ofMillis(100));

@@ -2,6 +2,7 @@ package io.qonnect.agent.kubernetes.views;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.agent.observe.HealthIssue;
+import io.qonnect.kb.application.manifest.SecretValueRedactor;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -113,6 +114,8 @@ public final class ContainerExitDescriber {
         String line = text.strip().replaceAll("\\s+", " ");
         return line.length() <= MAX_LENGTH
                 ? line
-                : line.substring(0, START_LENGTH) + " ... " + line.substring(line.length() - MAX_LENGTH + START_LENGTH);
+                : line.substring(0, START_LENGTH)
+                        + SecretValueRedactor.OMISSION
+                        + line.substring(line.length() - MAX_LENGTH + START_LENGTH);
     }
 }

@@ -60,7 +60,8 @@ public final class KubeObjectViewMapper {
                 foreign ? null : PodIssueDetector.of(pod),
                 foreign ? List.of() : PodStabilityReader.of(pod),
                 foreign ? null : PodStabilityReader.end(pod),
-                claims(pod));
+                claims(pod),
+                PodSummaryReader.of(pod));
     }
 
     private static List<String> claims(JsonNode pod) {

@@ -18,7 +18,7 @@ record PodContainer(JsonNode pod, JsonNode status, boolean init) {
                 + pod.path("metadata").path("name").asText();
     }
 
-    private String name() {
+    String name() {
         return status.path("name").asText();
     }
 

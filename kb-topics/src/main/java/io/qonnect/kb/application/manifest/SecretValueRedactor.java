@@ -10,12 +10,16 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * Holds the values of a set of Secrets, in order to redact those values from texts that an admission webhook, a
  * container or a user wrote.
  */
 public final class SecretValueRedactor {
+    /** Marks where the middle of a long text was left out. The parts of a value that touch the mark are hidden too. */
+    public static final String OMISSION = " ... ";
+
     /** The text that replaces a value. */
     private static final String HIDDEN = "***";
 
@@ -85,6 +89,34 @@ public final class SecretValueRedactor {
                 hidden = hidden.replaceAll("(?<![\\p{Alnum}])" + Pattern.quote(form) + "(?![\\p{Alnum}])", HIDDEN);
             }
         }
-        return hidden;
+        return hidden.contains(OMISSION) ? redactAtOmissions(hidden) : hidden;
+    }
+
+    private String redactAtOmissions(String text) {
+        String[] parts = text.split(Pattern.quote(OMISSION), -1);
+        for (int i = 1; i < parts.length; i++) {
+            int before = longestFragment(
+                    parts[i - 1], (part, form, length) -> part.regionMatches(part.length() - length, form, 0, length));
+            int after = longestFragment(
+                    parts[i], (part, form, length) -> part.regionMatches(0, form, form.length() - length, length));
+            parts[i - 1] =
+                    before == 0 ? parts[i - 1] : parts[i - 1].substring(0, parts[i - 1].length() - before) + HIDDEN;
+            parts[i] = after == 0 ? parts[i] : HIDDEN + parts[i].substring(after);
+        }
+        return String.join(OMISSION, parts);
+    }
+
+    /** Tests whether a part of a text shares so many characters with one end of a value. */
+    private interface Overlap {
+        boolean exists(String part, String form, int length);
+    }
+
+    /** Returns the length of the longest distinctive fragment of a value that overlaps a part; 0 = there is none. */
+    private int longestFragment(String part, Overlap overlap) {
+        return forms.stream()
+                .flatMapToInt(form -> IntStream.rangeClosed(DISTINCT_LENGTH / 2, Math.min(part.length(), form.length()))
+                        .filter(length -> overlap.exists(part, form, length)))
+                .max()
+                .orElse(0);
     }
 }

@@ -42,6 +42,7 @@ public final class ControllerManager {
         reconcilers.put("Job", new JobController(client));
         reconcilers.put("Namespace", new NamespaceController(client, kinds, work));
         reconcilers.put("CustomResourceDefinition", definitions);
+        reconcilers.put("PersistentVolumeClaim", new VolumeProvisioner(client));
         reconcilers.put("Pod", kubelets);
         writes.store().addListener(this::onChange);
     }

@@ -106,6 +106,7 @@ final class KubeletSimulator implements Reconciler {
             ready(status, "ContainersReady", !fails, fails ? "ContainersNotReady" : "", "");
             if (fails) {
                 containers(pod, status, false, 5, "waiting", "CrashLoopBackOff");
+                recordCrash(pod, status);
             } else {
                 containers(pod, status, true, 0, "running", "");
             }
@@ -113,6 +114,22 @@ final class KubeletSimulator implements Reconciler {
         JsonNode owner = pod.metadata().path("ownerReferences").path(0);
         if (!fails && owner.path("kind").asText().equals("Job")) {
             after(0, "finish", pod, this::finish);
+        }
+    }
+
+    /** Gives the first container of a failing pod the exit and the last words that {@link PodBehaviour#LAST_WORDS} asks for. */
+    private static void recordCrash(StoredObject pod, ObjectNode status) {
+        JsonNode words = pod.metadata().path("annotations").path(PodBehaviour.LAST_WORDS);
+        if (words.isTextual() && status.at("/containerStatuses/0") instanceof ObjectNode container) {
+            String now = ObjectClient.now();
+            container
+                    .putObject("lastState")
+                    .putObject("terminated")
+                    .put("exitCode", 1)
+                    .put("reason", "Error")
+                    .put("message", words.textValue())
+                    .put("startedAt", now)
+                    .put("finishedAt", now);
         }
     }
 

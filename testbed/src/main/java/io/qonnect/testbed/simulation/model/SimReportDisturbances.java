@@ -136,7 +136,8 @@ final class SimReportDisturbances {
                         List.of(),
                         truth.actions(),
                         null,
-                        truth.quota())
+                        truth.quota(),
+                        truth.details())
                 .withWork(new BatchJobStatus(work.schedules(), ofCronJobs));
     }
 }
