@@ -127,6 +127,21 @@ paths:
           description: OK
           content: {application/json: {schema: {$ref: "#/components/schemas/SearchHitPage"}}}
         default: {$ref: "#/components/responses/Problem"}
+  /advice:
+    get:
+      operationId: listAdvice
+      tags: [federation]
+      description: "Lists advice, the largest first. It is computed in the background; the reply says how old it is and what is not examined yet."
+      parameters:
+      - $ref: "#/components/parameters/namespace"
+      - {name: application, in: query, description: "only the advice for this application, as `namespace/name`", schema: {type: string}}
+      - $ref: "#/components/parameters/limit"
+      - $ref: "#/components/parameters/after"
+      responses:
+        "200":
+          description: OK
+          content: {application/json: {schema: {$ref: "#/components/schemas/AdvicePage"}}}
+        default: {$ref: "#/components/responses/Problem"}
   /savings:
     get:
       operationId: getSavings
@@ -146,8 +161,9 @@ paths:
     get:
       operationId: exportSavings
       tags: [federation]
-      description: "Returns the estimates against the first cluster, with a row for each application and quantity."
+      description: "Returns the estimates against the first cluster with their period, with a row for each quantity of each application."
       parameters:
+      - {name: by, in: query, description: "other rows: `namespace`, or `month` for each calendar month and namespace", schema: {type: string, enum: [application, namespace, month]}}
       - $ref: "#/components/parameters/since"
       - $ref: "#/components/parameters/namespace"
       responses:
@@ -833,6 +849,51 @@ components:
     Algorithm:
       description: The method that turns weighted objectives into a ranking.
       enum: [Borda, WeightedSum, TOPSIS, Proportional, UNKNOWN]
+    Advice:
+      description: "One piece of advice, for the applications that the request selects."
+      type: object
+      required: [kind, title, detail, size, components, applications, change, commands, preview, examinedAt]
+      properties:
+        kind: {type: string, description: "`ClusterLoss`, `Uncordon`, `Tier`, `Affinity`, `Constraint` or `IdleWeight`"}
+        title: {type: string}
+        detail: {type: string}
+        size: {type: number, description: "the share, from 0 to 1, of the money, energy, carbon or components that is at stake"}
+        components: {type: integer, description: "how many would move or be down, or have the weight"}
+        applications: {type: array, items: {type: string}, description: the first 20}
+        cluster: {type: string, description: the cluster that is lost or uncordoned}
+        saving: {$ref: "#/components/schemas/AdviceSaving"}
+        change: {type: string, description: what to do}
+        commands: {type: array, items: {type: string}, description: the first 20 commands that do it}
+        question: {$ref: "#/components/schemas/WhatIfQuestion", description: "gives the preview anew; absent = there is nothing to ask"}
+        preview: {$ref: "#/components/schemas/WhatIfAnswer", description: with at most 20 components in each list}
+        examinedAt: {type: string, format: date-time}
+    AdvicePage:
+      type: object
+      required: [items, total, examined, notExamined, remarks]
+      properties:
+        items: {type: array, items: {$ref: "#/components/schemas/Advice"}}
+        total: {type: integer, description: the number of items on all pages}
+        next: {type: string, description: "the value of `after` for the next page; absent on the last one"}
+        examined: {type: integer, description: the number of questions that have been answered}
+        oldest: {type: string, format: date-time, description: when the oldest answer was computed}
+        notExamined: {type: array, items: {$ref: "#/components/schemas/AdviceNotExamined"}}
+        remarks: {type: array, items: {type: string}, description: "what was not examined, and why"}
+    AdviceNotExamined:
+      description: The questions of one kind that have no answer yet.
+      type: object
+      required: [kind, count, subjects]
+      properties:
+        kind: {type: string}
+        count: {type: integer}
+        subjects: {type: array, items: {type: string}, description: "the first 20 clusters, applications or objectives"}
+    AdviceSaving:
+      description: What a change would save if the present values held for a month.
+      type: object
+      required: [unit, share, perMonth]
+      properties:
+        unit: {type: string, description: "of the quantity for which the change is advised: a currency, `Wh` or `g`"}
+        share: {type: number, description: the part of that quantity that the changed applications would save}
+        perMonth: {$ref: "#/components/schemas/Consumption", description: a loss is negative}
     AppExplanation:
       description: "Explains where the components of an application run: the sentences of the decision, and the terms of the newest score sheet."
       type: object
@@ -1500,12 +1561,15 @@ components:
     MonthlyRate:
       description: The amounts of the counted time, scaled to 730 hours.
       type: object
-      required: [used, saved, savedByGain, savedAgainstBestFixed, countedSeconds, rough]
+      required: [used, saved, savedByGain, savedAgainstBestFixed, baseline, savedByChoice, savedByForcedMoves, countedSeconds, rough]
       properties:
         used: {$ref: "#/components/schemas/Consumption"}
         saved: {$ref: "#/components/schemas/Consumption"}
         savedByGain: {$ref: "#/components/schemas/Consumption"}
         savedAgainstBestFixed: {$ref: "#/components/schemas/Consumption"}
+        baseline: {$ref: "#/components/schemas/Consumption"}
+        savedByChoice: {$ref: "#/components/schemas/Consumption"}
+        savedByForcedMoves: {$ref: "#/components/schemas/Consumption"}
         countedSeconds: {type: integer, description: the time from which the rate is projected}
         rough: {type: boolean, description: whether that is less than 23 hours}
     Health:
@@ -1727,6 +1791,23 @@ components:
         from: {type: string, description: "its cluster without the change; absent = it has none"}
         to: {type: string}
         why: {type: string}
+    PlacementChange:
+      description: A change of the rules by which an application restricts its clusters.
+      type: object
+      required: [application]
+      properties:
+        application: {type: string, description: "`namespace/name`"}
+        components: {type: array, items: {type: string}, description: "those whose tiers or affinity change; absent = all"}
+        tiers: {type: array, items: {type: string}, description: "the new tiers in order of preference, or only `any`"}
+        noAffinity: {type: boolean, description: "true = the `clusterAffinity` is removed"}
+        noConstraint: {type: string, description: the metric whose constraints are removed}
+    PreviewConsumption:
+      description: "What an application uses per hour now and after a change. What is unknown for one of its components is left out."
+      type: object
+      required: [before, after]
+      properties:
+        before: {$ref: "#/components/schemas/Consumption"}
+        after: {$ref: "#/components/schemas/Consumption"}
     Preview:
       description: What a change of an application would do if it were made now.
       type: object
@@ -1743,6 +1824,7 @@ components:
         unlinked: {type: array, items: {type: string}, description: the calls that cannot be linked}
         warnings: {type: array, items: {type: string}}
         diff: {type: string, description: "a unified diff in which the values of Secrets are masked; empty = nothing would change"}
+        perHour: {$ref: "#/components/schemas/PreviewConsumption", description: absent for a deletion}
     ProblemDetails:
       description: "A refusal or failure, as RFC 9457 describes it."
       type: object
@@ -1844,7 +1926,7 @@ components:
     SavingsLine:
       description: "The sums of an application, of a namespace or of all."
       type: object
-      required: [name, used, baseline, saved, moves, uncountedSeconds, movesByCause, savedBy, traffic, baselineTraffic, bestFixed]
+      required: [name, used, baseline, saved, moves, uncountedSeconds, movesByCause, savedBy, traffic, baselineTraffic, bestFixed, savedByChoice, outagesAvoided]
       properties:
         name: {type: string}
         used: {$ref: "#/components/schemas/Consumption"}
@@ -1857,6 +1939,8 @@ components:
         traffic: {$ref: "#/components/schemas/TrafficUse", description: "its price is in `used`"}
         baselineTraffic: {$ref: "#/components/schemas/TrafficUse", description: "its price is in `baseline`"}
         bestFixed: {$ref: "#/components/schemas/BestFixed"}
+        savedByChoice: {$ref: "#/components/schemas/Consumption", description: "`saved` without what forced moves, such as failovers, saved or lost"}
+        outagesAvoided: {type: integer, description: how often a component served again in another cluster after its own was lost}
         perMonth: {$ref: "#/components/schemas/MonthlyRate", description: "absent = less than a minute is counted"}
     SavingsLinePage:
       type: object
@@ -1865,11 +1949,34 @@ components:
         items: {type: array, items: {$ref: "#/components/schemas/SavingsLine"}}
         total: {type: integer, description: the number of items on all pages}
         next: {type: string, description: "the value of `after` for the next page; absent on the last one"}
+    SavingsMonth:
+      description: "The sums of a calendar month in UTC, as far as it lies in the period."
+      type: object
+      required: [month, countedFrom, countedUntil, countedSeconds, total, namespaces]
+      properties:
+        month: {type: string, description: such as 2026-05}
+        countedFrom: {type: string, format: date-time}
+        countedUntil: {type: string, format: date-time}
+        countedSeconds: {type: integer}
+        total: {$ref: "#/components/schemas/SavingsMonthSums"}
+        namespaces: {type: array, items: {$ref: "#/components/schemas/SavingsMonthSums"}}
+    SavingsMonthSums:
+      type: object
+      required: [name, used, baseline, saved, savedByChoice, savedByForcedMoves, outagesAvoided]
+      properties:
+        name: {type: string}
+        used: {$ref: "#/components/schemas/Consumption"}
+        baseline: {$ref: "#/components/schemas/Consumption"}
+        saved: {$ref: "#/components/schemas/Consumption"}
+        savedByChoice: {$ref: "#/components/schemas/Consumption"}
+        savedByForcedMoves: {$ref: "#/components/schemas/Consumption"}
+        outagesAvoided: {type: integer}
     SavingsReport:
       description: What applications used and saved. All amounts are estimates.
       type: object
-      required: [estimates, baseline, since, total, namespaces, applications, period, periods, unknown, notes]
+      required: [estimates, baseline, since, total, namespaces, applications, period, periods, unknown, notes, months]
       properties:
+        months: {type: array, items: {$ref: "#/components/schemas/SavingsMonth"}, description: the oldest first}
         estimates: {type: boolean}
         baseline: {type: string, description: what the use is compared with}
         since: {type: string, format: date-time}
@@ -2069,4 +2176,6 @@ components:
         values: {type: array, items: {$ref: "#/components/schemas/ValueChange"}}
         added: {type: array, items: {$ref: "#/components/schemas/AddedCluster"}}
         weights: {type: array, items: {$ref: "#/components/schemas/WeightChange"}}
+        uncordoned: {type: array, items: {type: string}, description: clusters that take new components again}
+        placements: {type: array, items: {$ref: "#/components/schemas/PlacementChange"}}
         cloudEstimates: {type: boolean, description: "true = the estimates for AWS, Google Cloud and Azure are turned on"}

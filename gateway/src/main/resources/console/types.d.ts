@@ -55,14 +55,27 @@ interface SavingsLine extends Sums {
   traffic: TrafficUse;
   baselineTraffic: TrafficUse;
   bestFixed: { saved: Consumption; clusters: Record<string, string[]>; atLeast: string[] };
-  perMonth?: {
-    used: Consumption;
-    saved: Consumption;
-    savedByGain: Consumption;
-    savedAgainstBestFixed: Consumption;
-    countedSeconds: number;
-    rough: boolean;
-  };
+  savedByChoice: Consumption;
+  outagesAvoided: number;
+  perMonth?: MonthlyRate;
+}
+interface ChoiceSums {
+  used: Consumption;
+  baseline: Consumption;
+  savedByChoice: Consumption;
+}
+interface MonthlyRate extends ChoiceSums {
+  saved: Consumption;
+  savedByGain: Consumption;
+  savedByForcedMoves: Consumption;
+  savedAgainstBestFixed: Consumption;
+  countedSeconds: number;
+  rough: boolean;
+}
+interface SavingsMonth {
+  month: string;
+  countedSeconds: number;
+  total: ChoiceSums & { outagesAvoided: number };
 }
 interface TrafficUse {
   gigabytes: number;
@@ -81,6 +94,8 @@ interface Savings {
   baseline: string;
   countedFrom?: string;
   total: SavingsLine;
+  namespaces: SavingsLine[];
+  months: SavingsMonth[];
   applications: Page<SavingsLine>;
   period: string;
   periods: { at: string; used: Consumption; baseline: Consumption }[];
@@ -408,6 +423,31 @@ interface Preview {
   unlinked?: string[];
   warnings?: string[];
   diff?: string;
+  perHour?: { before: Consumption; after: Consumption };
+}
+interface AdviceQuestion {
+  lost?: string[];
+  uncordoned?: string[];
+  weights?: { application: string; weights: Weights }[];
+  placements?: { application: string; components?: string[]; tiers?: string[]; noConstraint?: string }[];
+}
+interface Advice {
+  kind: string;
+  title: string;
+  detail: string;
+  applications: string[];
+  cluster?: string;
+  saving?: { unit: string; share: number; perMonth: Consumption };
+  change: string;
+  commands: string[];
+  question?: AdviceQuestion;
+  preview: Answer;
+  examinedAt: string;
+}
+interface AdvicePage extends Page<Advice> {
+  examined: number;
+  oldest?: string;
+  remarks: string[];
 }
 interface Answer {
   moves: Transfer[];

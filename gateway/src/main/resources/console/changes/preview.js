@@ -1,6 +1,7 @@
 import { count, reasonAfter } from '../lib/format.js';
 import { html } from '../lib/html.js';
 import { Diff, Sentence } from '../parts/code.js';
+import { Comparison } from '../parts/consumption.js';
 import { Notice } from '../parts/layout.js';
 import { Route } from '../parts/links.js';
 
@@ -22,7 +23,7 @@ function summaryOf(places) {
  * @param {{preview: Preview}} props
  */
 export function ApplicationPreview({ preview }) {
-  const { places, explanation, diff, deletions = [] } = preview;
+  const { places, explanation, diff, perHour, deletions = [] } = preview;
   const cautions = [preview.endedCalls, preview.replacements, preview.unlinked, preview.warnings].flatMap(
     (some) => some ?? [],
   );
@@ -46,5 +47,6 @@ export function ApplicationPreview({ preview }) {
           </li>`;
       })}
     </ul>
+    ${perHour && Object.keys(perHour.after).length > 0 && html`<div class="stack tight"><h3>Estimated use per hour</h3><${Comparison} amount=${perHour.after} reference=${perHour.before} /></div>`}
     ${diff && html`<details open=${diff.split('\n').length < 40}><summary>Changes to the application</summary><${Diff} diff=${diff} /></details>`}`;
 }

@@ -23,12 +23,25 @@ export function measuresOf(...amounts) {
   ];
 }
 
+/** @type {(amounts: Consumption, unit: string) => number | undefined} */
+export const amountIn = (amounts, unit) =>
+  measuresOf(amounts)
+    .find((measure) => measure.unit === unit)
+    ?.of(amounts);
+
+/**
+ * Returns a saving in words and without a sign: `2 EUR saved`, or `2 EUR more` for a loss.
+ * @type {(saved: number, unit: string) => string}
+ */
+export const savingText = (saved, unit) =>
+  saved ? `${quantity(Math.abs(saved), unit)} ${saved < 0 ? 'more' : 'saved'}` : 'no change';
+
 /**
  * Says how much less or more an amount is than its reference.
  * @param {{amount: number, reference: number}} props
  */
 export function Difference({ amount, reference }) {
-  const share = reference ? amount / reference - 1 : Math.sign(amount);
+  const share = reference ? (amount - reference) / Math.abs(reference) : Math.sign(amount);
   if (Math.abs(share) < 0.0005) return html`<span class="difference muted">no change</span>`;
   const size = reference ? `${percent(Math.abs(share))} ` : '';
   return html`<span class="difference ${share < 0 ? 'good' : 'warning'}">${share < 0 ? `↓ ${size}less` : `↑ ${size}more`}</span>`;

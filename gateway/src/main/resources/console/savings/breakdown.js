@@ -1,5 +1,6 @@
 import { count, number, quantity, span, words } from '../lib/format.js';
 import { html } from '../lib/html.js';
+import { savingText } from '../parts/consumption.js';
 import { Card, Notice } from '../parts/layout.js';
 import { NONE } from '../parts/links.js';
 import { Table } from '../parts/table.js';
@@ -12,12 +13,12 @@ const forcedCauses = ({ movesByCause }) =>
   Object.entries(movesByCause).filter(([cause]) => cause !== 'Gain' && cause !== 'UNKNOWN');
 
 /** @param {SavingsLine} line */
-export const forcedMoves = (line) => forcedCauses(line).reduce((sum, [, moves]) => sum + moves, 0);
+const forcedMoves = (line) => forcedCauses(line).reduce((sum, [, moves]) => sum + moves, 0);
 
 /** @type {(amounts: Consumption | undefined, measure: Measure) => string | undefined} */
-function amountText(amounts, { unit, of }) {
+function savedText(amounts, { unit, of }) {
   const amount = of(amounts);
-  return amount == null ? undefined : quantity(amount, unit);
+  return amount == null ? undefined : savingText(amount, unit);
 }
 
 /**
@@ -25,14 +26,15 @@ function amountText(amounts, { unit, of }) {
  * @param {Pick<SavingsLine, 'bestFixed'>} line
  * @param {Measure} measure
  */
-export function againstBestFixed({ bestFixed }, measure) {
-  const text = amountText(bestFixed.saved, measure);
+function againstBestFixed({ bestFixed }, measure) {
+  const text = savedText(bestFixed.saved, measure);
   const quantityName = { Wh: 'energy', g: 'carbon' }[measure.unit] ?? 'money';
-  return text && (bestFixed.atLeast.includes(quantityName) ? `at least ${text}` : text);
+  const bound = (measure.of(bestFixed.saved) ?? 0) < 0 ? 'at most' : 'at least';
+  return text && (bestFixed.atLeast.includes(quantityName) ? `${bound} ${text}` : text);
 }
 
 /** @type {(name: string, amounts: Consumption | undefined, note?: string) => Row} */
-const row = (name, amounts, note) => ({ name, note, text: (measure) => amountText(amounts, measure) });
+const row = (name, amounts, note) => ({ name, note, text: (measure) => savedText(amounts, measure) });
 
 /** @type {(first: string, measures: Measure[]) => import('../parts/table.js').Columns<Row>} */
 const columnsOf = (first, measures) => [
@@ -88,20 +90,20 @@ export function Breakdown({ total, measures, notes }) {
     },
   ];
   const rates = perMonth && [
-    row('Used', perMonth.used),
-    row('Saved against the first cluster', perMonth.saved),
+    row('Against the first cluster', perMonth.saved),
     row('By moves for gain', perMonth.savedByGain),
+    row('By forced moves', perMonth.savedByForcedMoves),
     {
-      name: 'Saved against the best fixed cluster',
+      name: 'Against the best fixed cluster',
       text: (/** @type {Measure} */ measure) =>
         againstBestFixed({ bestFixed: { ...bestFixed, saved: perMonth.savedAgainstBestFixed } }, measure),
     },
   ];
   return html`
     <${Card} title="Where the saving comes from" note=${!rates && 'A rate per month needs a minute of totals.'}>
-      <${Table} columns=${columnsOf('Saved', measures)} rows=${parts} />
+      <${Table} columns=${columnsOf('In this time', measures)} rows=${parts} />
     <//>
-    ${rates && html`<${Card} title="Per month" note=${projection(perMonth)}><${Table} columns=${columnsOf('Amount', measures)} rows=${rates} /><//>`}`;
+    ${rates && html`<${Card} title="Per month" note=${projection(perMonth)}><${Table} columns=${columnsOf('Per month', measures)} rows=${rates} /><//>`}`;
 }
 
 /** @param {TrafficUse} traffic */

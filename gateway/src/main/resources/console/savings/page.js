@@ -1,78 +1,146 @@
-import { useParameter, withQuery } from '../lib/address.js';
+import { here, useParameter, withQuery } from '../lib/address.js';
 import { API } from '../lib/api.js';
-import { moment, quantity } from '../lib/format.js';
+import { count, moment, percent, quantity, span } from '../lib/format.js';
 import { html } from '../lib/html.js';
 import { never, useResource } from '../lib/resource.js';
 import { Chart } from '../parts/chart.js';
-import { Difference, measuresOf } from '../parts/consumption.js';
+import { Difference, measuresOf, savingText } from '../parts/consumption.js';
 import { Icon } from '../parts/icon.js';
-import { Card, Empty, Loaded, PageHead } from '../parts/layout.js';
+import { Card, Empty, Loaded, Notice, PageHead } from '../parts/layout.js';
 import { ApplicationLink, NONE } from '../parts/links.js';
 import { Pager, PeriodFilter, Table, usePeriod } from '../parts/table.js';
-import { againstBestFixed, Breakdown, Caveats, forcedMoves } from './breakdown.js';
+import { Breakdown, Caveats } from './breakdown.js';
 
 /** @typedef {import('../parts/consumption.js').Measure} Measure */
 
+/** The history is kept for 35 days, so this period has every month that is known. */
+const ALL_MONTHS = '35d';
+
 export function SavingsPage() {
-  const since = usePeriod();
+  const query = { since: usePeriod(), namespace: useParameter('namespace') || null };
   const resource = useResource(
-    withQuery('/savings', { since, limit: 50, after: useParameter('after') || null }),
+    withQuery('/savings', { ...query, limit: 50, after: useParameter('after') || null }),
     never,
   );
   return html`
-    <${PageHead} title="Savings" lead="Estimates, against leaving each component where it was first placed, and against the best fixed cluster in hindsight.">
+    <${PageHead} title="Savings" lead="What chosen moves save, estimated against leaving each component where it was first placed. Failovers and other forced moves count apart.">
       <${PeriodFilter} />
-      <a class="button" download href=${withQuery(`${API}/savings.csv`, { since })}><${Icon} name="download" />CSV</a>
+      <${Download} query=${query} />
     <//>
-    <${Loaded} resource=${resource}>${(/** @type {Savings} */ savings) => html`<${Content} ...${savings} />`}<//>`;
+    ${query.namespace && html`<${Notice}>Only the team ${query.namespace}. <a href=${here({ namespace: null, after: null })}>Show all teams</a><//>`}
+    <${Loaded} resource=${resource}>${(/** @type {Savings} */ savings) => html`<${Content} savings=${savings} query=${query} />`}<//>`;
 }
 
-/** @param {Savings} props */
-function Content({ countedFrom, total, applications, period, periods, unknown, notes }) {
+/** @typedef {{since: string, namespace: string | null}} Query */
+
+/** @param {{query: Query, by?: string}} props */
+const Download = ({ query, by }) => html`
+  <a class="button" download aria-label=${by && `CSV by ${by}`} href=${withQuery(`${API}/savings.csv`, { ...query, by })}><${Icon} name="download" />CSV</a>`;
+
+/** @param {{savings: Savings, query: Query}} props */
+function Content({
+  savings: { countedFrom, total, namespaces, applications, period, periods, unknown, notes },
+  query,
+}) {
   if (!countedFrom) {
-    return html`<div class="card"><${Empty} icon="savings" title="Nothing is counted in this time">The first sums come some minutes after an application starts.<//></div>`;
+    return html`
+      <div class="card"><${Empty} icon="savings" title="Nothing is counted in this time">The first sums come some minutes after an application starts.<//></div>
+      <${Months} namespace=${query.namespace} />`;
   }
   const measures = measuresOf(total.used, total.baseline);
+  const note = `Per month, at the rate since ${moment(countedFrom)}.`;
   /** @type {import('../parts/table.js').Columns<SavingsLine>} */
-  const columns = [
-    ['Application', ({ name }) => html`<${ApplicationLink} application=${name} />`],
-    ['Moves', movesCell, 'number'],
-    ...measures.map(savedColumn),
-  ];
+  const columns = [['Moves', movesCell, 'number'], ...measures.map(rateColumn)];
+  /** @param {SavingsLine} line */
+  const team = ({ name }) => html`<a class="name strong" href=${here({ namespace: name, after: null })}>${name}</a>`;
+  /** @param {SavingsLine} line */
+  const application = ({ name }) => html`<${ApplicationLink} application=${name} />`;
   return html`
     <div class="columns">${measures.map((measure) => html`<${Total} measure=${measure} total=${total} period=${period} periods=${periods} />`)}</div>
-    <${Card} title="By application" note="Counted from ${moment(countedFrom)}. A negative saving is a loss.">
-      <${Table} columns=${columns} rows=${applications.items} />
+    <${Forced} total=${total} measures=${measures} />
+    ${
+      namespaces.length > 1 &&
+      html`
+      <${Card} title="By team" note="A team is a namespace. ${note}" aside=${html`<${Download} query=${query} by="namespace" />`}>
+        <${Table} columns=${[['Team', team], ...columns]} rows=${namespaces} />
+      <//>`
+    }
+    <${Months} namespace=${query.namespace} />
+    <${Card} title="By application" note=${note}>
+      <${Table} columns=${[['Application', application], ...columns]} rows=${applications.items} />
       <${Pager} page=${applications} />
     <//>
     <${Breakdown} total=${total} measures=${measures} notes=${notes} />
     <${Caveats} total=${total} unknown=${unknown} notes=${notes} />`;
 }
 
+/** @param {{total: SavingsLine, measures: Measure[]}} props */
+function Forced({ total, measures }) {
+  const amounts = measures.flatMap(({ name, unit, of }) => {
+    const amount = of(total.savedBy.forced);
+    return amount ? `${name.toLowerCase()} ${savingText(amount, unit)}` : [];
+  });
+  if (!total.outagesAvoided && !amounts.length) return null;
+  return html`
+    <${Notice} tone=${total.outagesAvoided ? 'good' : 'info'}>
+      ${total.outagesAvoided > 0 && html`<p><strong>${count(total.outagesAvoided, 'outage')} avoided:</strong> that often a component served again elsewhere after its cluster was lost.</p>`}
+      ${amounts.length > 0 && html`<p>Failovers and other forced moves in this time: ${amounts.join(', ')}.</p>`}
+    <//>`;
+}
+
+/** @param {{namespace: string | null}} props */
+function Months({ namespace }) {
+  const query = { since: ALL_MONTHS, namespace };
+  /** @type {SavingsMonth[]} */
+  const months = useResource(withQuery('/savings', { ...query, limit: 1 }), never).data?.months ?? [];
+  if (!months.length) return null;
+  /** @param {SavingsMonth} month */
+  const name = ({ month, countedSeconds }) =>
+    html`<strong>${monthName(month)}</strong><p class="small muted">${span(countedSeconds)} counted</p>`;
+  /** @type {import('../parts/table.js').Columns<SavingsMonth>} */
+  const columns = [
+    ['Month', name],
+    ['Outages avoided', ({ total }) => total.outagesAvoided, 'number'],
+    ...measuresOf(...months.map(({ total }) => total.used)).map(monthColumn),
+  ];
+  return html`
+    <${Card} title="By month" note="Sums of the last 35 days, in UTC. The CSV has each team’s." aside=${html`<${Download} query=${query} by="month" />`}>
+      <${Table} columns=${columns} rows=${months.toReversed()} />
+    <//>`;
+}
+
+/** @param {string} month such as 2026-05 */
+const monthName = (month) =>
+  new Date(`${month}-01T00:00Z`).toLocaleDateString('en-GB', { month: 'long', year: 'numeric', timeZone: 'UTC' });
+
 /** @param {SavingsLine} line */
-function movesCell(line) {
-  const forced = forcedMoves(line);
-  return html`${line.moves}${forced > 0 && html`<p class="small muted">${forced} forced</p>`}`;
+function movesCell({ moves, outagesAvoided }) {
+  return html`${moves}${outagesAvoided > 0 && html`<p class="small muted">${count(outagesAvoided, 'outage')} avoided</p>`}`;
 }
 
 /** @type {(measure: Measure) => import('../parts/table.js').Columns<SavingsLine>[number]} */
-const savedColumn = (measure) => [
-  `${measure.name} saved`,
-  (line) => {
-    const { unit, of } = measure;
-    const { used, baseline, saved } = line;
-    const fixed = againstBestFixed(line, measure);
-    const amount = of(saved);
-    if (amount == null) return NONE;
-    return html`${quantity(amount, unit)}<p class="small"><${Difference} amount=${of(used)} reference=${of(baseline)} /></p>
-      ${fixed && html`<p class="small muted">${fixed} against the best fixed cluster</p>`}`;
-  },
+const rateColumn = (measure) => [
+  `${measure.name} a month`,
+  ({ perMonth }) => (perMonth ? savedCell(perMonth, measure) : NONE),
   'number',
 ];
 
-/** @param {{measure: Measure, total: Sums, period: string, periods: Savings['periods']}} props */
+/** @type {(measure: Measure) => import('../parts/table.js').Columns<SavingsMonth>[number]} */
+const monthColumn = (measure) => [measure.name, ({ total }) => savedCell(total, measure), 'number'];
+
+/** @type {(sums: ChoiceSums, measure: Measure) => Children} */
+function savedCell({ used, baseline, savedByChoice }, { unit, of }) {
+  const [saved, reference] = [of(savedByChoice), of(baseline) ?? 0];
+  if (saved == null) return NONE;
+  return html`
+    ${saved ? html`<span class="difference ${saved < 0 ? 'warning' : 'good'}">${savingText(saved, unit)}</span>` : html`<span class="muted">no change</span>`}
+    <p class="small muted">${saved && reference > 0 ? `${percent(Math.abs(saved) / reference)} · ` : ''}${quantity(of(used) ?? 0, unit)} used</p>`;
+}
+
+/** @param {{measure: Measure, total: SavingsLine, period: string, periods: Savings['periods']}} props */
 function Total({ measure: { name, unit, of }, total, period, periods }) {
-  const [used, baseline, saved] = [of(total.used), of(total.baseline), of(total.saved)];
+  const sums = total.perMonth ?? total;
+  const [used, baseline, saved] = [of(sums.used), of(sums.baseline), of(sums.savedByChoice)];
   if (used == null || baseline == null || saved == null) {
     return html`<${Card} title=${name}><${Empty} icon="info" title="Not known">The clusters in use have no value for it.<//><//>`;
   }
@@ -88,9 +156,10 @@ function Total({ measure: { name, unit, of }, total, period, periods }) {
     { name: 'Without moves', points: points('baseline'), dashed: true, muted: true },
   ];
   return html`
-    <${Card} title=${name} aside=${html`<${Difference} amount=${used} reference=${baseline} />`}>
+    <${Card} title=${name} aside=${html`<${Difference} amount=${baseline - saved} reference=${baseline} />`}>
       <div class="body">
-        <p><span class="figure">${quantity(Math.abs(saved), unit)}</span> ${saved < 0 ? 'more' : 'saved'}</p>
+        <p><span class="figure">${quantity(Math.abs(saved), unit)}</span> ${saved < 0 ? 'more' : 'saved'} ${total.perMonth ? 'a month' : 'so far'}</p>
+        ${total.perMonth && html`<p class="small muted">${savingText(of(total.savedByChoice) ?? 0, unit)} in ${span(total.perMonth.countedSeconds)}${total.perMonth.rough && ', so a rough guess'}</p>`}
         <div class="amounts small">${bar('Used', used, 'series-0')}${bar('Without moves', baseline, 'neutral')}</div>
       </div>
       ${periods.length > 1 && html`<${Chart} label=${name} unit=${unit} series=${series} />`}

@@ -1,5 +1,6 @@
 import { EventsPage } from '../activity/events.js';
 import { MovesPage } from '../activity/moves.js';
+import { AdvicePage } from '../advice/page.js';
 import { ApplicationList } from '../applications/list.js';
 import { ApplicationPage } from '../applications/page.js';
 import { ClusterList } from '../clusters/list.js';
@@ -21,6 +22,7 @@ export const SECTIONS = [
   { path: '/moves', name: 'Moves', icon: 'moves', page: MovesPage },
   { path: '/events', name: 'Events', icon: 'events', page: EventsPage },
   { path: '/savings', name: 'Savings', icon: 'savings', page: SavingsPage },
+  { path: '/advice', name: 'Advice', icon: 'advice', page: AdvicePage },
 ];
 
 /** @param {string} path */

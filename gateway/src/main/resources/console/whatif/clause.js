@@ -6,7 +6,7 @@ import { MAIN_METRICS, metricName } from '../lib/format.js';
 import { html } from '../lib/html.js';
 import { never, useAnswer, useResource } from '../lib/resource.js';
 import { CloseButton } from '../parts/dialog.js';
-import { KINDS } from './question.js';
+import { KINDS, OF_APPLICATION } from './question.js';
 
 /** @typedef {import('./question.js').Clause} Clause */
 
@@ -19,6 +19,8 @@ const FACTORS = {
   2: 'doubles',
   5: 'rises fivefold',
 };
+
+const TIERS = { any: 'any tier', cloud: 'only cloud', fog: 'only fog', edge: 'only edge' };
 
 /** @param {{label: string, value: string, options: [string, string][], onChange: (value: string) => void}} props */
 const Select = ({ label, value, options, onChange }) => html`
@@ -34,14 +36,9 @@ export function ClauseForm({ clause, clusters, onChange, onRemove }) {
   const setKind = (next) =>
     onChange({
       kind: next,
-      subject:
-        next === 'weights'
-          ? (location.pathname.match(/^\/applications\/([\w-]+\/[\w-]+)/)?.[1] ?? '')
-          : kind === 'weights'
-            ? ''
-            : subject,
+      subject: subjectFor(next, clause),
       detail: next === 'times' ? MAIN_METRICS[0] : '',
-      factor: next === 'times' ? '2' : '',
+      factor: { times: '2', tier: 'any' }[next] ?? '',
     });
   const set = (/** @type {keyof Clause} */ field) => (/** @type {string} */ value) =>
     onChange({ ...clause, [field]: value });
@@ -53,8 +50,8 @@ export function ClauseForm({ clause, clusters, onChange, onRemove }) {
         ${onRemove && html`<${CloseButton} label="Remove this change" onClick=${onRemove} />`}
       </div>
       ${
-        kind === 'weights'
-          ? html`<${WeightsClause} clause=${clause} onChange=${onChange} />`
+        OF_APPLICATION.includes(kind)
+          ? html`<${ApplicationClause} clause=${clause} onChange=${onChange} />`
           : html`<${Select} label="Cluster" value=${subject} options=${clusters.map(({ cluster }) => [cluster, cluster])} onChange=${set('subject')} />`
       }
       ${
@@ -64,19 +61,31 @@ export function ClauseForm({ clause, clusters, onChange, onRemove }) {
         <${Select} label="Factor" value=${factor} options=${Object.entries(FACTORS).sort(([a], [b]) => Number(a) - Number(b))} onChange=${set('factor')} />
       </div>`
       }
+      ${kind === 'tier' && html`<${Select} label="Tier" value=${factor} options=${Object.entries(TIERS)} onChange=${set('factor')} />`}
+      ${kind === 'noConstraint' && html`<${Select} label="Metric" value=${detail} options=${metrics} onChange=${set('detail')} />`}
+      ${(kind === 'tier' || kind === 'noAffinity') && detail && html`<p class="muted small">Only for ${detail.replaceAll(',', ', ')}</p>`}
     </div>`;
 }
 
 /**
- * Finds an application as its name is typed, and starts the sliders at its present weights.
+ * Returns the subject with which a clause of another kind starts: the same one if it fits, or the page's application.
+ * @type {(kind: string, before: Clause) => string}
+ */
+function subjectFor(kind, before) {
+  if (OF_APPLICATION.includes(kind) === OF_APPLICATION.includes(before.kind)) return before.subject;
+  return OF_APPLICATION.includes(kind) ? (location.pathname.match(/^\/applications\/([\w-]+\/[\w-]+)/)?.[1] ?? '') : '';
+}
+
+/**
+ * Finds an application as its name is typed, and starts the sliders of weights at the present ones.
  * @param {{clause: Clause, onChange: (clause: Clause) => void}} props
  */
-function WeightsClause({ clause, onChange }) {
+function ApplicationClause({ clause, onChange }) {
   const [typed, setTyped] = useState(clause.subject);
   const [id] = useState(() => `applications-${Math.random()}`);
   /** @type {AppStatus[]} */
   const found = useAnswer({ path: withQuery('/applications', { q: typed || null, limit: 20 }) }).data?.items ?? [];
-  const named = /^[\w-]+\/[\w-]+$/.test(clause.subject);
+  const named = clause.kind === 'weights' && /^[\w-]+\/[\w-]+$/.test(clause.subject);
   /** @type {AppStatus | undefined} */
   const status = useResource(named ? `/applications/${clause.subject}` : null, never).data?.status;
   const match = found.find(({ application }) => application === typed);

@@ -61,9 +61,19 @@ export function WhatIfPanel() {
  * Returns the command and the dialog that make a clause real, if a user can do that.
  * @param {Clause} clause
  */
-function stepOf({ kind, subject, detail }) {
-  const verb = { drained: 'drain', cordoned: 'cordon' }[kind];
+function stepOf({ kind, subject, detail, factor }) {
+  const verb = { drained: 'drain', cordoned: 'cordon', uncordoned: 'uncordon' }[kind];
   if (verb) return [{ command: `qonnect ${verb} ${subject}`, path: withQuery(clusterPath(subject), { do: verb }) }];
+  const some = detail ? `--component ${detail} ` : '';
+  const options = {
+    tier: `${some}--tier ${factor}`,
+    noAffinity: `${some}--no-affinity`,
+    noConstraint: `--no-constraint ${detail}`,
+  }[kind];
+  if (options) {
+    const path = withQuery(applicationPath(subject), { do: 'edit' });
+    return [{ command: `qonnect set placement ${applicationName(subject)} ${options}`, path }];
+  }
   if (kind !== 'weights') return [];
   const command = `qonnect set qos ${applicationName(subject)} ${detail.replaceAll(',', ' ')}`;
   return [{ command, path: withQuery(applicationPath(subject), { do: 'weights', weights: detail }) }];

@@ -1,6 +1,6 @@
 // A what-if question is a list of clauses. Each is a parameter `if` of the address, such as `lost:edge-1`,
-// `times:edge-1:cost.node:2` or `weights:shop/web:cost=1,energy=3`.
-import { readWeights } from '../changes/weights.js';
+// `times:edge-1:cost.node:2`, `weights:shop/web:cost=1,energy=3` or `tier:shop/web:ui,api:any`.
+import { readWeights, writeWeights } from '../changes/weights.js';
 import { useAddress } from '../lib/address.js';
 import { Store } from '../lib/store.js';
 
@@ -11,10 +11,17 @@ export const KINDS = {
   lost: 'A cluster is lost',
   drained: 'A cluster is drained',
   cordoned: 'A cluster is cordoned',
+  uncordoned: 'A cluster is uncordoned',
   times: 'A price or another value changes',
   like: 'A cluster like this one is added',
   weights: 'An application has other weights',
+  tier: 'An application has another tier',
+  noAffinity: 'An application drops its affinity',
+  noConstraint: 'An application drops a constraint',
 };
+
+/** The kinds whose subject is an application. In `tier` and `noAffinity`, the detail lists components. */
+export const OF_APPLICATION = ['weights', 'tier', 'noAffinity', 'noConstraint'];
 
 /** The answer that the panel shows, which the map draws as dashed arrows. */
 export const supposed = new Store(/** @type {Answer | null} */ (null));
@@ -33,7 +40,9 @@ export const writeClause = ({ kind, subject, detail, factor }) =>
 
 /** @param {Clause} clause */
 export const isComplete = ({ kind, subject, detail, factor }) =>
-  !!subject && (kind !== 'weights' || !!detail) && (kind !== 'times' || (!!detail && !!factor));
+  !!subject &&
+  (!['weights', 'times', 'noConstraint'].includes(kind) || !!detail) &&
+  (!['times', 'tier'].includes(kind) || !!factor);
 
 /**
  * Returns the body for the API; null if no clause is complete.
@@ -48,6 +57,7 @@ export function questionOf(clauses) {
     lost: subjects('lost'),
     drained: subjects('drained'),
     cordoned: subjects('cordoned'),
+    uncordoned: subjects('uncordoned'),
     values: of('times').map(({ subject, detail, factor }) => ({
       cluster: subject,
       metric: detail,
@@ -55,5 +65,39 @@ export function questionOf(clauses) {
     })),
     added: subjects('like').map((like, index) => ({ name: `new-cluster-${index + 1}`, like })),
     weights: of('weights').map(({ subject, detail }) => ({ application: subject, weights: readWeights(detail) })),
+    placements: [
+      ...of('tier').map(({ subject, detail, factor }) => ({
+        application: subject,
+        components: list(detail),
+        tiers: list(factor),
+      })),
+      ...of('noAffinity').map(({ subject, detail }) => ({
+        application: subject,
+        components: list(detail),
+        noAffinity: true,
+      })),
+      ...of('noConstraint').map(({ subject, detail }) => ({ application: subject, noConstraint: detail })),
+    ],
   };
+}
+
+/** @param {string} text */
+const list = (text) => (text ? text.split(',') : []);
+
+/**
+ * Returns the clauses of a question that advice has asked.
+ * @param {AdviceQuestion} question
+ */
+export function clausesOf({ lost = [], uncordoned = [], weights = [], placements = [] }) {
+  /** @type {(kind: string, subject: string, detail?: string, factor?: string) => Clause} */
+  const clause = (kind, subject, detail = '', factor = '') => ({ kind, subject, detail, factor });
+  return [
+    ...lost.map((cluster) => clause('lost', cluster)),
+    ...uncordoned.map((cluster) => clause('uncordoned', cluster)),
+    ...weights.map((change) => clause('weights', change.application, writeWeights(change.weights))),
+    ...placements.map(({ application, components = [], tiers, noConstraint }) => {
+      if (noConstraint) return clause('noConstraint', application, noConstraint);
+      return clause(tiers ? 'tier' : 'noAffinity', application, components.join(','), tiers?.join(','));
+    }),
+  ];
 }

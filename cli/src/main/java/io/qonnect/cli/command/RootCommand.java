@@ -21,6 +21,7 @@ import io.qonnect.cli.command.cluster.PublishReadingCommand;
 import io.qonnect.cli.command.cluster.RbacCommand;
 import io.qonnect.cli.command.cluster.RemoveCommand;
 import io.qonnect.cli.command.cluster.UncordonCommand;
+import io.qonnect.cli.command.inspect.AdviseCommand;
 import io.qonnect.cli.command.inspect.BacktestCommand;
 import io.qonnect.cli.command.inspect.DescribeCommand;
 import io.qonnect.cli.command.inspect.DoctorCommand;
@@ -82,6 +83,7 @@ public final class RootCommand extends BaseCommand {
             ResumeCommand.class,
             EventsCommand.class,
             WhatIfCommand.class,
+            AdviseCommand.class,
             SavingsReportCommand.class,
             BacktestCommand.class,
             DoctorCommand.class,

@@ -1,6 +1,7 @@
 package io.qonnect.cli.command;
 
 import io.qonnect.cli.command.admin.SetTenantCommand;
+import io.qonnect.cli.command.application.SetPlacementCommand;
 import io.qonnect.cli.command.application.SetQosCommand;
 import io.qonnect.cli.command.base.BaseCommand;
 import io.qonnect.cli.command.cluster.SetClusterCommand;
@@ -10,7 +11,7 @@ import picocli.CommandLine.Command;
 @Command(
         name = "set",
         description = "Changes the wish of an application, what is declared of a cluster, or the limits of a tenant.",
-        subcommands = {SetQosCommand.class, SetClusterCommand.class, SetTenantCommand.class},
+        subcommands = {SetQosCommand.class, SetPlacementCommand.class, SetClusterCommand.class, SetTenantCommand.class},
         footer = {
             "",
             "Examples:",

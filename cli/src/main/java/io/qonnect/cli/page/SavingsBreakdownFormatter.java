@@ -79,23 +79,11 @@ final class SavingsBreakdownFormatter {
 
     private static Table perMonth(MonthlyRate rate, BestFixed best) {
         return new Table(List.of("PER MONTH", "MONEY", "ENERGY", "CARBON"))
-                .row(monthCells("used", rate.used()))
-                .row(monthCells("saved against the first cluster", rate.saved()))
-                .row(monthCells("- by moves for gain", rate.savedByGain()))
-                .row(withBounds(
-                        monthCells("saved against the best fixed cluster", rate.savedAgainstBestFixed()), best));
-    }
-
-    private static List<String> monthCells(String name, EstimatedConsumption amounts) {
-        return List.of(
-                name,
-                SavingsReportFormatter.money(amounts),
-                thousands(amounts.wattHours(), "kWh"),
-                thousands(amounts.grams(), "kg"));
-    }
-
-    private static String thousands(@Nullable Double amount, String unit) {
-        return amount == null ? SavingsReportFormatter.UNKNOWN : EstimateFormat.rounded(amount / 1000) + " " + unit;
+                .row(cells("used", rate.used()))
+                .row(cells("saved against the first cluster", rate.saved()))
+                .row(cells("- by moves for gain", rate.savedByGain()))
+                .row(cells("- by forced moves", rate.savedByForcedMoves()))
+                .row(withBounds(cells("saved against the best fixed cluster", rate.savedAgainstBestFixed()), best));
     }
 
     /** Returns the sentences that explain the tables, one on each line. */
@@ -109,6 +97,10 @@ final class SavingsBreakdownFormatter {
                             .map(moved -> name(moved.getKey()) + " " + moved.getValue())
                             .collect(Collectors.joining(", "))
                     + ".");
+        }
+        if (total.outagesAvoided() > 0) {
+            lines.add("Outages avoided by failover: " + total.outagesAvoided()
+                    + ". What failovers cost or saved is in the rows of forced moves.");
         }
         if (!notes.leftInelastic().isEmpty()
                 && total.savedBy(SavingPart.attributed).hasAmount()) {

@@ -30,7 +30,7 @@ public final class SavingsReportFormatter {
     public static String text(Savings savings, boolean withMoves, int width) {
         String remarks = SavingsBreakdownFormatter.remarks(savings) + remarks(savings);
         return usage(savings, withMoves, width) + "\n" + SavingsBreakdownFormatter.tables(savings.total(), width)
-                + (remarks.isEmpty() ? "" : "\n" + remarks);
+                + SavingsTeamFormatter.perMonth(savings, width) + (remarks.isEmpty() ? "" : "\n" + remarks);
     }
 
     /** Returns only the tables of what was used and saved against the first cluster, and the moves if requested. */
@@ -93,18 +93,12 @@ public final class SavingsReportFormatter {
         return amounts.money().isEmpty()
                 ? UNKNOWN
                 : amounts.money().entrySet().stream()
-                        .map(amount -> EstimateFormat.rounded(amount.getValue()) + " "
-                                + DisplayFormatter.plain(amount.getKey()))
+                        .map(amount -> EstimateFormat.amount(amount.getValue(), amount.getKey()))
                         .collect(Collectors.joining(", "));
     }
 
     static String amount(@Nullable Double value, String unit) {
-        if (value == null) {
-            return UNKNOWN;
-        }
-        return Math.abs(value) >= 1000
-                ? EstimateFormat.rounded(value / 1000) + " k" + unit
-                : EstimateFormat.rounded(value) + " " + unit;
+        return value == null ? UNKNOWN : EstimateFormat.amount(value, unit);
     }
 
     static String share(@Nullable Double saved, @Nullable Double baseline) {

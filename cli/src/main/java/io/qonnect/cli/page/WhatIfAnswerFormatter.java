@@ -3,6 +3,7 @@ package io.qonnect.cli.page;
 import io.qonnect.cli.render.Table;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.text.EstimateFormat;
+import io.qonnect.client.whatif.ConsumptionEstimator;
 import io.qonnect.client.whatif.WhatIfAnswer;
 import io.qonnect.kb.history.EstimatedConsumption;
 import io.qonnect.kb.name.AppKey;
@@ -25,13 +26,20 @@ public final class WhatIfAnswerFormatter {
     /** Minimum number of moves for which the page adds a table that counts them by source and target cluster. */
     private static final int MANY_MOVES = 6;
 
+    private record Sums(EstimatedConsumption before, EstimatedConsumption after, EstimatedConsumption change) {}
+
     private WhatIfAnswerFormatter() {}
 
     /** Returns the text; long lists are cut short unless all entries are asked for. */
     public static String text(WhatIfAnswer answer, boolean all) {
+        String details = details(answer, all);
+        return wrapped(summary(answer), "") + (details.isEmpty() ? "" : "\n" + details);
+    }
+
+    /** Returns the lists, the sums and the remarks. */
+    static String details(WhatIfAnswer answer, boolean all) {
         int max = all ? Integer.MAX_VALUE : MAX_LISTED;
         return Stream.of(
-                        wrapped(summary(answer), ""),
                         list(
                                 "No place",
                                 answer.unplaced(),
@@ -56,7 +64,7 @@ public final class WhatIfAnswerFormatter {
                                         one.component(),
                                         ": " + from(one) + " -> " + one.to(),
                                         one.why())),
-                        sums(answer),
+                        sums(new Sums(answer.before(), answer.after(), answer.change())),
                         answer.remarks().stream()
                                 .map(remark -> wrapped(remark, ""))
                                 .collect(Collectors.joining()))
@@ -104,7 +112,12 @@ public final class WhatIfAnswerFormatter {
         return wrapped(DisplayFormatter.app(application) + " " + component + where, "  ") + wrapped(why, "    ");
     }
 
-    private static String sums(WhatIfAnswer answer) {
+    /** Returns the table of what an application uses per hour without a change and with it. */
+    public static String sums(ConsumptionEstimator.Comparison perHour) {
+        return sums(new Sums(perHour.before(), perHour.after(), perHour.after().minus(perHour.before())));
+    }
+
+    private static String sums(Sums answer) {
         if (answer.before().equals(EstimatedConsumption.NONE) && answer.after().equals(EstimatedConsumption.NONE)) {
             return "";
         }
@@ -138,7 +151,7 @@ public final class WhatIfAnswerFormatter {
 
     private static List<String> row(
             String name,
-            WhatIfAnswer answer,
+            Sums answer,
             Function<EstimatedConsumption, @Nullable Double> part,
             Function<Double, String> text) {
         Function<@Nullable Double, String> cell =
@@ -155,7 +168,7 @@ public final class WhatIfAnswerFormatter {
                         + SavingsReportFormatter.share(change, before).replace("(", "(" + sign));
     }
 
-    private static String wrapped(String sentence, String indent) {
+    static String wrapped(String sentence, String indent) {
         StringBuilder text = new StringBuilder();
         StringBuilder line = new StringBuilder();
         for (String word : DisplayFormatter.plain(sentence).split(" ", -1)) {

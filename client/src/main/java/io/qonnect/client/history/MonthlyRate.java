@@ -15,6 +15,9 @@ public record MonthlyRate(
         EstimatedConsumption saved,
         EstimatedConsumption savedByGain,
         EstimatedConsumption savedAgainstBestFixed,
+        EstimatedConsumption baseline,
+        EstimatedConsumption savedByChoice,
+        EstimatedConsumption savedByForcedMoves,
         long countedSeconds,
         boolean rough) {
 
@@ -36,7 +39,15 @@ public record MonthlyRate(
                 line.saved().times(factor),
                 line.savedBy(SavingPart.gain).times(factor),
                 line.bestFixed().saved().times(factor),
+                line.baseline().times(factor),
+                line.savedByChoice().times(factor),
+                line.savedBy(SavingPart.forced).times(factor),
                 counted.toSeconds(),
                 counted.compareTo(NEARLY_A_DAY) < 0));
+    }
+
+    /** Returns what an hourly use adds up to in a month. */
+    public static EstimatedConsumption ofHour(EstimatedConsumption perHour) {
+        return perHour.times((double) MONTH.toHours());
     }
 }

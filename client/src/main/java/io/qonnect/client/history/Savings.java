@@ -1,5 +1,6 @@
 package io.qonnect.client.history;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.qonnect.kb.decision.MoveCause;
 import io.qonnect.kb.history.EstimatedConsumption;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param countedUntil end of the last total; null = there is none
  * @param unknown for {@code money}, {@code energy}, {@code carbon} and {@code traffic}, the clusters that had no value at some time
  * @param unreadable number of records that were left out
+ * @param months the sums of each calendar month that the period touches, the oldest first
  */
 public record Savings(
         boolean estimates,
@@ -37,7 +39,8 @@ public record Savings(
         List<TimedMove> moves,
         Map<String, Set<String>> unknown,
         int unreadable,
-        UsageNotes notes) {
+        UsageNotes notes,
+        List<SavingsMonth> months) {
 
     static final String BASELINE = "each component had stayed in the cluster where it was first placed";
 
@@ -68,6 +71,18 @@ public record Savings(
 
         static Line empty(String name) {
             return new UsageSum().line(name, Map.of(), Duration.ZERO);
+        }
+
+        /** Returns the saving without what forced moves, such as failovers, saved or lost. Those were nobody's choice. */
+        @JsonProperty
+        public EstimatedConsumption savedByChoice() {
+            return savedBy(SavingPart.gain).plus(savedBy(SavingPart.unclassified));
+        }
+
+        /** Returns how often a component served again in another cluster after its own was lost. */
+        @JsonProperty
+        public int outagesAvoided() {
+            return movesByCause.getOrDefault(MoveCause.Failover, 0);
         }
 
         public EstimatedConsumption savedBy(SavingPart part) {

@@ -32,6 +32,7 @@ public final class SavingsAggregator {
     private final Predicate<AppKey> wanted;
     private final Map<AppKey, Sums> sums = new TreeMap<>();
     private final Map<MoveKey, Savings.TimedMove> moves = new LinkedHashMap<>();
+    private final SavingsMonthAggregator months = new SavingsMonthAggregator();
     private int unreadable;
 
     private record MoveKey(ComponentKey component, Instant at) {}
@@ -62,9 +63,9 @@ public final class SavingsAggregator {
         if (move != null
                 && wanted.test(move.component().application())
                 && moves.putIfAbsent(new MoveKey(move.component(), at), new Savings.TimedMove(at, move)) == null) {
-            sumsOf(move.component().application())
-                    .moves
-                    .merge(Objects.requireNonNullElse(move.cause(), MoveCause.UNKNOWN), 1, Integer::sum);
+            MoveCause cause = Objects.requireNonNullElse(move.cause(), MoveCause.UNKNOWN);
+            sumsOf(move.component().application()).moves.merge(cause, 1, Integer::sum);
+            months.addMove(move.component().application(), cause, at);
         }
         record.totals().stream()
                 .filter(total -> total.seconds() > 0 && wanted.test(total.application()))
@@ -77,6 +78,7 @@ public final class SavingsAggregator {
         if (until.isAfter(covered)) {
             Instant from = firstUncovered(total, until, covered);
             sum.counted.add(from, until);
+            months.add(total, from, until);
             sum.usage.add(total, Duration.between(from, until).toMillis() / 1000.0);
         }
     }
@@ -122,7 +124,8 @@ public final class SavingsAggregator {
                         .toList(),
                 sums.values().stream().map(sum -> sum.usage.unknown()).reduce(Map.of(), UsageNotes::union),
                 unreadable,
-                sums.values().stream().map(sum -> sum.usage.notes()).reduce(UsageNotes.NONE, UsageNotes::plus));
+                sums.values().stream().map(sum -> sum.usage.notes()).reduce(UsageNotes.NONE, UsageNotes::plus),
+                months.months());
     }
 
     /** Returns the line of several applications. Its rate is not the sum of theirs, because they may have run one after another. */

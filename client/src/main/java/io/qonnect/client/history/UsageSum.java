@@ -31,13 +31,25 @@ final class UsageSum {
     private UsageNotes notes = UsageNotes.NONE;
     private double seconds;
 
-    /** Adds the last {@code counted} seconds of a total, as a proportional share of it. */
-    UsageSum add(Total total, double counted) {
+    /** Like {@link #add}, but only what was used and saved against the first cluster. */
+    void addAmounts(Total total, double counted) {
         double share = counted / total.seconds();
         EstimatedConsumption stayed = Objects.requireNonNullElse(total.baseline(), total.used());
         seconds += counted;
         used = used.plus(total.used().times(share));
         baseline = baseline.plus(stayed.times(share));
+
+        // an earlier release neither divided the saving nor compared with fixed clusters
+        Map<SavingPart, EstimatedConsumption> parts = total.savedBy().isEmpty() && total.baseline() != null
+                ? Map.of(SavingPart.unclassified, stayed.minus(total.used()))
+                : total.savedBy();
+        parts.forEach((part, amounts) -> savedBy.merge(part, amounts.times(share), EstimatedConsumption::plus));
+    }
+
+    /** Adds the last {@code counted} seconds of a total, as a proportional share of it. */
+    UsageSum add(Total total, double counted) {
+        addAmounts(total, counted);
+        double share = counted / total.seconds();
         traffic = traffic.plus(
                 Objects.requireNonNullElse(total.traffic(), TrafficUse.NONE).times(share));
         baselineTraffic = baselineTraffic.plus(Objects.requireNonNullElse(total.baselineTraffic(), TrafficUse.NONE)
@@ -45,11 +57,6 @@ final class UsageSum {
         unknown = UsageNotes.union(unknown, total.unknown());
         notes = notes.plus(Objects.requireNonNullElse(total.notes(), UsageNotes.NONE));
 
-        // an earlier release neither divided the saving nor compared with fixed clusters
-        Map<SavingPart, EstimatedConsumption> parts = total.savedBy().isEmpty() && total.baseline() != null
-                ? Map.of(SavingPart.unclassified, stayed.minus(total.used()))
-                : total.savedBy();
-        parts.forEach((part, amounts) -> savedBy.merge(part, amounts.times(share), EstimatedConsumption::plus));
         if (total.fixed().isEmpty()) {
             Set<String> quantities = total.used().byUnit().keySet().stream()
                     .map(EstimatedConsumption::quantityOf)

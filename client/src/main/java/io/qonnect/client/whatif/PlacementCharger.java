@@ -1,6 +1,5 @@
 package io.qonnect.client.whatif;
 
-import io.qonnect.client.dryrun.simulation.DryRunFinalState;
 import io.qonnect.client.dryrun.simulation.DryRunInput;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.cluster.ClusterProfile;
@@ -23,13 +22,13 @@ final class PlacementCharger {
     private final Map<List<Object>, ChargeCalculator> calculators = new HashMap<>();
 
     /**
-     * Creates a charger for the final state of one dry run.
+     * Creates a charger for one set of cluster profiles.
      *
      * @param running knows the pods that run; see {@link #runningPods}
      */
-    PlacementCharger(ScoreCore running, DryRunFinalState settled) {
+    PlacementCharger(ScoreCore running, Map<String, ClusterProfile> profiles) {
         this.running = running;
-        this.profiles = settled.profiles();
+        this.profiles = profiles;
     }
 
     /** Returns a core that gives the demand of each component as Score does. */
@@ -65,7 +64,7 @@ final class PlacementCharger {
                 : TrafficPriceCalculator.perHour(flow.volume(), caller, called);
     }
 
-    private boolean isAsleep(AppKey application, String component) {
+    boolean isAsleep(AppKey application, String component) {
         return running.demand(application.component(component)).isAsleep();
     }
 

@@ -59,8 +59,8 @@ final class PlacementComparison {
                         .forEach(contested::add));
         this.reasons = new MoveExplainer(input, changed, now);
         ScoreCore running = PlacementCharger.runningPods(input);
-        this.chargesWithout = new PlacementCharger(running, without);
-        this.chargesWith = new PlacementCharger(running, with);
+        this.chargesWithout = new PlacementCharger(running, without.profiles());
+        this.chargesWith = new PlacementCharger(running, with.profiles());
     }
 
     List<ComponentOutcome> outcomes() {
@@ -97,7 +97,7 @@ final class PlacementComparison {
                                 Collectors.toList())));
     }
 
-    private static Map<String, String> places(ApplicationSpec spec, @Nullable Decision decision) {
+    static Map<String, String> places(ApplicationSpec spec, @Nullable Decision decision) {
         Map<String, String> places = new HashMap<>();
         spec.components()
                 .forEach(component -> Optional.ofNullable(place(decision, component.name()))

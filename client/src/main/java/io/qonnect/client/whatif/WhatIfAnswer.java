@@ -109,4 +109,24 @@ public record WhatIfAnswer(
                 .toList();
         return of(new SourceData(selected, all.remarks), commands);
     }
+
+    /** Returns the answer with at most {@code max} entries in each list of components. The sums stay those of all. */
+    public WhatIfAnswer shortened(int max) {
+        return new WhatIfAnswer(
+                moves.stream().limit(max).toList(),
+                unplaced.stream().limit(max).toList(),
+                blocked.stream().limit(max).toList(),
+                contested,
+                before,
+                after,
+                change,
+                remarks,
+                commands,
+                null);
+    }
+
+    /** Returns the answer with other commands, such as only those for the applications that a reader may see. */
+    public WhatIfAnswer withCommands(List<String> others) {
+        return new WhatIfAnswer(moves, unplaced, blocked, contested, before, after, change, remarks, others, basis);
+    }
 }

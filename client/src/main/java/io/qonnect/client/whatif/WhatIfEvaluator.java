@@ -17,10 +17,23 @@ import java.util.List;
  * out.
  */
 public final class WhatIfEvaluator {
+    private static final int MAX_CHANGES = 200;
+
     private WhatIfEvaluator() {}
 
     /** Returns the answer; fails with a {@link RequestFailed} if the question is invalid, or no dry run is possible. */
     public static WhatIfAnswer answer(DryRunSnapshot state, WhatIfQuestion question, Instant now) {
+        state.requireUsable();
+        if (question.size() == 0 || question.size() > MAX_CHANGES) {
+            throw RequestFailed.refused(
+                    "The question names " + question.size() + " changes; it must name 1 to " + MAX_CHANGES
+                            + ": clusters that are lost, drained, cordoned, uncordoned or added, values, weights, placements, or cloud estimates.");
+        }
+        return answerUnbounded(state, question, now);
+    }
+
+    /** Like {@link #answer}, for a question that the program has made up. It may have any number of changes. */
+    public static WhatIfAnswer answerUnbounded(DryRunSnapshot state, WhatIfQuestion question, Instant now) {
         state.requireUsable();
         WhatIfScenarioBuilder scenario = new WhatIfScenarioBuilder(state, question, now);
         return compare(

@@ -1,8 +1,14 @@
 package io.qonnect.client.whatif;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.qonnect.client.text.DisplayFormatter;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.quantity.Amount;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param drained clusters that an operator drains
  * @param cordoned clusters that accept no new components
  * @param cloudEstimates true = the estimates for clouds are turned on; null = they stay as they are
+ * @param uncordoned clusters that accept new components again
+ * @param placements changes of the rules by which applications restrict their clusters
  */
 public record WhatIfQuestion(
         List<String> lost,
@@ -20,7 +28,9 @@ public record WhatIfQuestion(
         List<Value> values,
         List<AddedCluster> added,
         List<Weights> weights,
-        @Nullable Boolean cloudEstimates) {
+        @Nullable Boolean cloudEstimates,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> uncordoned,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<PlacementChange> placements) {
     public static final WhatIfQuestion NONE =
             new WhatIfQuestion(List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
 
@@ -45,7 +55,15 @@ public record WhatIfQuestion(
      *
      * @param application {@code namespace/name}
      */
-    public record Weights(String application, Map<String, Double> weights) {}
+    public record Weights(String application, Map<String, Double> weights) {
+        /** Returns the command that sets these weights. */
+        public String command() {
+            List<String> words =
+                    new ArrayList<>(List.of("set", "qos", DisplayFormatter.app(AppKey.parse(application))));
+            weights.forEach((objective, weight) -> words.add(objective + "=" + new Amount(weight, "").text()));
+            return WhatIfScenarioBuilder.command(words);
+        }
+    }
 
     public WhatIfQuestion {
         lost = copy("lost", lost);
@@ -54,10 +72,12 @@ public record WhatIfQuestion(
         values = copy("values", values);
         added = copy("added", added);
         weights = copy("weights", weights);
+        uncordoned = copy("uncordoned", uncordoned);
+        placements = copy("placements", placements);
         cloudEstimates = Boolean.TRUE.equals(cloudEstimates) ? Boolean.TRUE : null;
     }
 
-    /** Creates a question that leaves the estimates for clouds as they are. */
+    /** Creates a question that leaves the estimates for clouds, cordons and placement rules as they are. */
     public WhatIfQuestion(
             List<String> lost,
             List<String> drained,
@@ -65,18 +85,53 @@ public record WhatIfQuestion(
             List<Value> values,
             List<AddedCluster> added,
             List<Weights> weights) {
-        this(lost, drained, cordoned, values, added, weights, null);
+        this(lost, drained, cordoned, values, added, weights, null, List.of(), List.of());
     }
 
     public WhatIfQuestion withCloudEstimates(boolean on) {
-        return new WhatIfQuestion(lost, drained, cordoned, values, added, weights, on);
+        return new WhatIfQuestion(lost, drained, cordoned, values, added, weights, on, uncordoned, placements);
+    }
+
+    public WhatIfQuestion withUncordoned(List<String> clusters) {
+        return new WhatIfQuestion(
+                lost, drained, cordoned, values, added, weights, cloudEstimates, clusters, placements);
+    }
+
+    public WhatIfQuestion withPlacements(List<PlacementChange> changes) {
+        return new WhatIfQuestion(lost, drained, cordoned, values, added, weights, cloudEstimates, uncordoned, changes);
+    }
+
+    public WhatIfQuestion withAdded(List<AddedCluster> clusters) {
+        return new WhatIfQuestion(
+                lost, drained, cordoned, values, clusters, weights, cloudEstimates, uncordoned, placements);
+    }
+
+    public WhatIfQuestion withWeights(List<Weights> changes) {
+        return new WhatIfQuestion(
+                lost, drained, cordoned, values, added, changes, cloudEstimates, uncordoned, placements);
+    }
+
+    /** Returns the number of changes. */
+    int size() {
+        return Stream.of(lost, drained, cordoned, values, added, weights, uncordoned, placements)
+                        .mapToInt(List::size)
+                        .sum()
+                + (turnsOnCloudEstimates() ? 1 : 0);
+    }
+
+    /** Returns the applications whose documents the question changes, as the question names them. */
+    public Stream<String> changedApplications() {
+        return Stream.concat(
+                        weights.stream().map(Weights::application),
+                        placements.stream().map(PlacementChange::application))
+                .map(String::valueOf);
     }
 
     public boolean turnsOnCloudEstimates() {
         return cloudEstimates != null;
     }
 
-    private static <T> List<T> copy(String field, @Nullable List<T> items) {
+    static <T> List<T> copy(String field, @Nullable List<T> items) {
         if (items != null && items.stream().anyMatch(Objects::isNull)) {
             throw new IllegalArgumentException(field + " has an entry that is null");
         }

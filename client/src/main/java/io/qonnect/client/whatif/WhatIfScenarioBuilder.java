@@ -1,31 +1,21 @@
 package io.qonnect.client.whatif;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.qonnect.admission.application.ApplicationReader;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.SuggestedCommandFormatter;
 import io.qonnect.client.dryrun.DryRunSnapshot;
 import io.qonnect.client.dryrun.simulation.ClusterRecords;
 import io.qonnect.client.dryrun.simulation.DryRunInput;
-import io.qonnect.client.publish.ApplicationExporter;
-import io.qonnect.client.text.DisplayFormatter;
-import io.qonnect.kb.application.Application;
-import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.Fact;
 import io.qonnect.kb.cluster.Metric;
 import io.qonnect.kb.cluster.reading.FactConverter;
-import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.DnsLabel;
 import io.qonnect.kb.quantity.Amount;
 import io.qonnect.kb.quantity.ParsedQuantity;
 import io.qonnect.kb.reader.DidYouMean;
-import io.qonnect.kb.reader.Problem;
-import io.qonnect.kb.reader.ReadResult;
 import io.qonnect.kb.reader.SafeText;
 import io.qonnect.kb.reading.LenientMetricValueParser;
-import io.qonnect.kb.record.Json;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -39,9 +29,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,10 +39,9 @@ import org.jspecify.annotations.Nullable;
  * federation.
  */
 final class WhatIfScenarioBuilder {
-    private static final int MAX_CHANGES = 200;
+
     private static final double MAX_FACTOR = 1e6;
 
-    private final DryRunSnapshot state;
     private final Instant now;
     private final Set<String> members;
     private final List<String> problems = new ArrayList<>();
@@ -67,34 +56,28 @@ final class WhatIfScenarioBuilder {
      * @throws RequestFailed with every problem of the question
      */
     WhatIfScenarioBuilder(DryRunSnapshot state, WhatIfQuestion question, Instant now) {
-        this.state = state;
+
         this.now = now;
         dryRunInput = state.situation();
         members = new TreeSet<>(state.members().keySet());
-        int changes = Stream.of(
-                                question.lost(),
-                                question.drained(),
-                                question.cordoned(),
-                                question.values(),
-                                question.added(),
-                                question.weights())
-                        .mapToInt(List::size)
-                        .sum()
-                + (question.turnsOnCloudEstimates() ? 1 : 0);
-        if (changes == 0 || changes > MAX_CHANGES) {
-            throw RequestFailed.refused("The question names " + changes + " changes; it must name 1 to " + MAX_CHANGES
-                    + ": clusters that are lost, drained, cordoned or added, values, weights, or cloud estimates.");
-        }
         question.added().forEach(this::add);
         if (question.turnsOnCloudEstimates()) {
             estimateClouds();
         }
         question.values().forEach(this::applyValue);
-        question.cordoned().forEach(name -> close(name, ClusterRegistration::asCordoned, "cordon"));
-        question.drained().forEach(name -> close(name, ClusterRegistration::asDraining, "drain"));
+        question.uncordoned().stream()
+                .filter(name ->
+                        question.cordoned().contains(name) || question.drained().contains(name))
+                .forEach(name -> problems.add("The question both opens and closes " + SafeText.quoted(name) + "."));
+        question.uncordoned().forEach(name -> register(name, ClusterRegistration::asOpen, "uncordon"));
+        question.cordoned().forEach(name -> register(name, ClusterRegistration::asCordoned, "cordon"));
+        question.drained().forEach(name -> register(name, ClusterRegistration::asDraining, "drain"));
         question.lost().forEach(this::member);
         dryRunInput = dryRunInput.withLostClusters(Set.copyOf(question.lost()));
-        question.weights().forEach(this::applyWeights);
+        WishEditor editor = new WishEditor(state, dryRunInput);
+        question.weights().forEach(weights -> edit(() -> editor.apply(weights)));
+        question.placements().forEach(placement -> edit(() -> editor.apply(placement)));
+        dryRunInput = editor.dryRunInput();
         if (!problems.isEmpty()) {
             throw RequestFailed.refused(problems.stream().distinct().toList());
         }
@@ -123,13 +106,13 @@ final class WhatIfScenarioBuilder {
         return Optional.empty();
     }
 
-    private static String hint(String written, Collection<String> known) {
+    static String hint(String written, Collection<String> known) {
         return DidYouMean.nearest(written, known)
                 .map(name -> " Did you mean " + name + "?")
                 .orElse("");
     }
 
-    private void close(String name, UnaryOperator<ClusterRegistration> change, String verb) {
+    private void register(String name, UnaryOperator<ClusterRegistration> change, String verb) {
         member(name).ifPresent(cluster -> {
             ClusterRegistration before = Objects.requireNonNull(cluster.registration());
             ClusterRegistration after = change.apply(before);
@@ -258,51 +241,21 @@ final class WhatIfScenarioBuilder {
         }
     }
 
-    private void applyWeights(WhatIfQuestion.Weights weights) {
-        String name = String.valueOf(weights.application());
-        Optional<Wish> inForce = state.situation().wishes().values().stream()
-                .filter(wish -> !wish.deleted())
-                .filter(wish -> name.equals(wish.application().toString())
-                        || name.equals(DisplayFormatter.app(wish.application())))
-                .findFirst();
-        if (inForce.isEmpty()) {
-            problems.add(
-                    weights.application() == null
-                            ? "Weights name no application."
-                            : "There is no application " + SafeText.quoted(name) + ".");
-            return;
+    /** Runs an edit of a wish, which returns its command. */
+    private void edit(Supplier<String> edit) {
+        try {
+            commands.add(edit.get());
+        } catch (RequestFailed refused) {
+            problems.addAll(refused.sentences());
         }
-        AppKey key = inForce.get().application();
-        if (!asked.add(key.toString())) {
-            problems.add("The question changes the weights of " + name + " twice.");
-            return;
-        }
-        ObjectNode document =
-                ApplicationExporter.document(key, inForce.get().wanted().orElseThrow(), Map.of());
-        Map<String, Double> rawWeights = Objects.requireNonNullElse(weights.weights(), Map.of());
-        rawWeights.forEach(document.withObject("/spec/qos/weights")::put);
-        ReadResult<Application> read = ApplicationReader.read(Json.bytes(document));
-        if (!read.isOk()) {
-            read.problems().forEach(problem -> problems.add(name + ": " + withoutPosition(problem)));
-            return;
-        }
-        dryRunInput =
-                dryRunInput.with(dryRunInput.accepted(key, read.orElseThrow().spec()));
-        List<String> words = new ArrayList<>(List.of("set", "qos", DisplayFormatter.app(key)));
-        rawWeights.forEach((objective, weight) -> words.add(objective + "=" + new Amount(weight, "").text()));
-        applyCommand(words.toArray(String[]::new));
-    }
-
-    /** Returns a problem without its line number, because the document was generated and not written by the user. */
-    private static String withoutPosition(Problem problem) {
-        String path = problem.path().replace("spec.qos.", "");
-        return new Problem(problem.code(), path, 0, 0, problem.found(), problem.allowed(), problem.fix()).sentence();
     }
 
     private void applyCommand(String... words) {
-        commands.add(SuggestedCommandFormatter.PROGRAM + " "
-                + Arrays.stream(words)
-                        .map(SuggestedCommandFormatter::shellQuote)
-                        .collect(Collectors.joining(" ")));
+        commands.add(command(List.of(words)));
+    }
+
+    static String command(List<String> words) {
+        return SuggestedCommandFormatter.PROGRAM + " "
+                + words.stream().map(SuggestedCommandFormatter::shellQuote).collect(Collectors.joining(" "));
     }
 }

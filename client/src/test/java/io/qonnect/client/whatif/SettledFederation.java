@@ -32,6 +32,9 @@ import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.kb.report.Heartbeat;
 import io.qonnect.kb.report.NodeReport;
 import io.qonnect.kb.report.Report;
+import io.qonnect.kb.tenant.ClusterLimit;
+import io.qonnect.kb.tenant.Tenant;
+import io.qonnect.kb.tenant.TenantResolver;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -39,37 +42,43 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /** Builds the records of a federation whose applications are placed and serve. Each cluster has one node. */
-final class SettledFederation {
-    static final Instant NOW = Instant.parse("2026-03-01T12:00:00Z");
+public final class SettledFederation {
+    public static final Instant NOW = Instant.parse("2026-03-01T12:00:00Z");
 
     private final Map<String, ClusterRegistration> registrations = new TreeMap<>();
     private final Map<String, Resources> sizes = new TreeMap<>();
     private final Map<AppKey, Wish> wishes = new TreeMap<>();
     private final Map<ComponentKey, BatchJobStatus> work = new TreeMap<>();
     private final Map<String, Map<String, String>> reportedLabels = new TreeMap<>();
+    private final Map<String, Tenant> tenants = new TreeMap<>();
     private Map<AppKey, Decision> decisions = Map.of();
 
     /** Adds a cluster of the tier fog, with declared values such as {@code price=1 EUR/h}. */
-    SettledFederation cluster(String name, int cores, String... values) {
-        registrations.put(name, ClusterRegistration.open(name, Tier.fog, null, null, Map.of(), Map.of()));
+    public SettledFederation cluster(String name, int cores, String... values) {
+        return cluster(name, Tier.fog, cores, values);
+    }
+
+    public SettledFederation cluster(String name, Tier tier, int cores, String... values) {
+        registrations.put(name, ClusterRegistration.open(name, tier, null, null, Map.of(), Map.of()));
         sizes.put(name, new Resources(cores * 1000L, (long) cores << 32, 1L << 40, 1000));
         return set(name, values);
     }
 
     /** Gives a cluster a label that only its nodes report, in a federation that requires declared labels. */
-    SettledFederation reporting(String cluster, String key, String value) {
+    public SettledFederation reporting(String cluster, String key, String value) {
         reportedLabels.put(cluster, Map.of(key, value));
         return this;
     }
 
     /** Declares values, without letting the lead decide. */
-    SettledFederation set(String cluster, String... values) {
+    public SettledFederation set(String cluster, String... values) {
         Map<String, String> changes = Arrays.stream(values)
                 .map(value -> value.split("=", 2))
                 .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1]));
@@ -78,12 +87,12 @@ final class SettledFederation {
     }
 
     /** Adds an application with the one component {@code web}, which wants the lowest price. */
-    SettledFederation application(String name, int cores, String fields) {
+    public SettledFederation application(String name, int cores, String fields) {
         return application(
                 name, "qos: {weights: {cost: 1}}, " + fields, List.of(component(name, "web", cores * 1000, "")));
     }
 
-    SettledFederation application(String name, String fields, List<String> components) {
+    public SettledFederation application(String name, String fields, List<String> components) {
         AppKey key = AppKey.parse(name);
         String yaml = """
                 apiVersion: qonnect.io/v1alpha1
@@ -94,7 +103,36 @@ final class SettledFederation {
         ApplicationSpec spec = ApplicationReader.read(yaml.getBytes(StandardCharsets.UTF_8))
                 .orElseThrow()
                 .spec();
-        wishes.put(key, new Wish(key, 1, ApplicationSpecHasher.of(spec), false, spec));
+        return publish(key, spec);
+    }
+
+    /** Accepts the next version of an application, within the clusters of its tenant, without letting the lead decide. */
+    public SettledFederation publish(AppKey key, ApplicationSpec written) {
+        ApplicationSpec spec = new ClusterLimit(TenantResolver.of(tenants, key.namespace())
+                        .map(Tenant::clusters)
+                        .orElse(List.of()))
+                .applyTo(written);
+        long generation =
+                Optional.ofNullable(wishes.get(key)).map(Wish::generation).orElse(0L) + 1;
+        wishes.put(key, new Wish(key, generation, ApplicationSpecHasher.of(spec), false, spec));
+        return this;
+    }
+
+    /** Confines what a namespace publishes from now on to some clusters. */
+    public SettledFederation tenant(String namespace, String... clusters) {
+        tenants.put(
+                namespace, new Tenant(namespace, 1, false, List.of(clusters), List.of(), List.of(), Tenant.Quota.NONE));
+        return this;
+    }
+
+    /** Changes a registration, without letting the lead decide. */
+    public SettledFederation register(String cluster, UnaryOperator<ClusterRegistration> change) {
+        registrations.computeIfPresent(cluster, (name, old) -> change.apply(old));
+        return this;
+    }
+
+    public SettledFederation ownedBy(String application, String owner) {
+        wishes.computeIfPresent(AppKey.parse(application), (key, wish) -> wish.ownedBy(owner));
         return this;
     }
 
@@ -102,7 +140,7 @@ final class SettledFederation {
      * Returns the YAML of a component with a Deployment and the given further manifests. Each of these manifests must
      * end with a comma.
      */
-    static String component(String application, String name, int millicores, String manifests) {
+    public static String component(String application, String name, int millicores, String manifests) {
         return """
                 {name: %1$s, manifests: [%4$s {apiVersion: apps/v1, kind: Deployment, metadata: {name: %2$s-%1$s},
                   spec: {selector: {matchLabels: {app: %2$s-%1$s}}, template: {metadata: {labels: {app: %2$s-%1$s}},
@@ -112,7 +150,7 @@ final class SettledFederation {
     }
 
     /** Lets the agent of a component report that its Job runs. */
-    SettledFederation runningJob(String application, String component) {
+    public SettledFederation runningJob(String application, String component) {
         AppKey key = AppKey.parse(application);
         JsonNode job = Objects.requireNonNull(wishes.get(key))
                 .wanted()
@@ -131,7 +169,7 @@ final class SettledFederation {
     }
 
     /** Lets the agent of a component report its active CronJob. */
-    SettledFederation scheduled(String application, String component, String cronJob) {
+    public SettledFederation scheduled(String application, String component, String cronJob) {
         BatchJobStatus.Schedule schedule =
                 new BatchJobStatus.Schedule(cronJob, false, NOW.minusSeconds(60), NOW.minusSeconds(3600));
         work.put(AppKey.parse(application).component(component), new BatchJobStatus(List.of(schedule), List.of()));
@@ -139,7 +177,7 @@ final class SettledFederation {
     }
 
     /** Lets the lead decide, an hour before {@link #NOW}. */
-    SettledFederation settle() {
+    public SettledFederation settle() {
         DryRunInput situation = state().situation();
         decisions = new DryRunLead(situation, NOW.minusSeconds(3600))
                 .settle(situation)
@@ -147,12 +185,13 @@ final class SettledFederation {
         return this;
     }
 
-    DryRunSnapshot state() {
+    public DryRunSnapshot state() {
         Map<String, ClusterRecords> clusters = new TreeMap<>();
         registrations.forEach((name, registration) -> clusters.put(name, records(registration)));
         long epoch =
                 decisions.values().stream().mapToLong(Decision::epoch).max().orElse(-1);
-        return new DryRunSnapshot(new DryRunInput("qonnect", epoch, clusters, wishes, decisions, Set.of()), true);
+        return new DryRunSnapshot(
+                new DryRunInput("qonnect", epoch, clusters, wishes, decisions, Set.of()), tenants, true);
     }
 
     private ClusterRecords records(ClusterRegistration registration) {
@@ -210,7 +249,7 @@ final class SettledFederation {
     }
 
     /** Changes the lead's decision on an application, as a measurement would. */
-    SettledFederation decided(String application, UnaryOperator<DecisionBuilder> change) {
+    public SettledFederation decided(String application, UnaryOperator<DecisionBuilder> change) {
         decisions = new TreeMap<>(decisions);
         decisions.computeIfPresent(
                 AppKey.parse(application),

@@ -198,7 +198,8 @@ final class ApplicationChangeHandlers {
         // a preview has no precondition: it names the current generation, for the change that follows
         AdmissionResult admitted = require(changes.checkAsOwner(
                 change.request().withHeaders(change.request().headers().expecting(null))));
-        return ApiReply.json(ApplicationChangePreview.ofVersion(model, admitted, changes.preview(admitted), rights));
+        return ApiReply.json(
+                ApplicationChangePreview.ofVersion(model, admitted, changes.preview(admitted), rights, request.now()));
     }
 
     private static AdmissionResult require(AdmissionResult result) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import io.qonnect.admission.change.AdmissionResult;
 import io.qonnect.admission.change.ObjectDeletion;
 import io.qonnect.client.change.ChangeWarnings;
+import io.qonnect.client.dryrun.DryRunSnapshot;
 import io.qonnect.client.dryrun.ServerDryRun;
 import io.qonnect.client.versions.SpecDiffGenerator;
 import io.qonnect.client.view.AppExplanation;
@@ -11,12 +12,14 @@ import io.qonnect.client.view.ComponentStatus;
 import io.qonnect.client.view.DryRunResult;
 import io.qonnect.client.view.PublishWarnings;
 import io.qonnect.client.view.UnroutedCallDetector;
+import io.qonnect.client.whatif.ConsumptionEstimator;
 import io.qonnect.gateway.access.Rights;
 import io.qonnect.gateway.model.FederationModel;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.name.AppKey;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +38,7 @@ import org.jspecify.annotations.Nullable;
  * @param replacements the objects that would be deleted and created again
  * @param unlinked the calls that cannot be routed between clusters
  * @param diff a unified diff in which the values of Secrets are masked; empty = nothing would change
+ * @param perHour the estimated money, energy and carbon now and after the change; null for a deletion
  */
 record ApplicationChangePreview(
         AppKey application,
@@ -46,11 +50,12 @@ record ApplicationChangePreview(
         List<String> replacements,
         List<String> unlinked,
         List<String> warnings,
-        String diff) {
+        String diff,
+        ConsumptionEstimator.@Nullable Comparison perHour) {
 
     /** Returns the preview of a version that has passed the checks, from the result of its dry run. */
     static ApplicationChangePreview ofVersion(
-            FederationModel model, AdmissionResult admitted, ServerDryRun.Result answer, Rights rights) {
+            FederationModel model, AdmissionResult admitted, ServerDryRun.Result answer, Rights rights, Instant now) {
         AppKey key = admitted.wish().application();
         Application wanted = new Application(key, admitted.wish().wanted().orElseThrow());
         Optional<Wish> inForce = model.read(state -> ApplicationQueryHandlers.wish(state, key));
@@ -71,7 +76,9 @@ record ApplicationChangePreview(
                 model.read(state -> UnroutedCallDetector.unlinkedInPreview(
                         key, wanted.spec(), state.view().wishes(), rights)),
                 warnings,
-                diff(key, inForce, wanted.spec()));
+                diff(key, inForce, wanted.spec()),
+                ConsumptionEstimator.compare(
+                        model.read(state -> DryRunSnapshot.of(state.view())), admitted.wish(), result.places(), now));
     }
 
     /**
@@ -92,7 +99,8 @@ record ApplicationChangePreview(
                 List.of(),
                 List.of(),
                 orphan ? List.of() : PublishWarnings.ofDeletion(key, Map.of(key, inForce)),
-                diff(key, Optional.of(inForce), null));
+                diff(key, Optional.of(inForce), null),
+                null);
     }
 
     private static String diff(AppKey key, Optional<Wish> inForce, @Nullable ApplicationSpec wanted) {

@@ -83,8 +83,8 @@ final class ClusterChangeHandlers {
 
     ApiReply whatIf(ApiRequest request) {
         WhatIfQuestion question = request.body(WhatIfQuestion.class);
-        boolean foreign = question.weights().stream()
-                .map(change -> String.valueOf(change.application()).split("/", 2)[0])
+        boolean foreign = question.changedApplications()
+                .map(application -> application.split("/", 2)[0])
                 .anyMatch(namespace -> !request.rights().mayView(namespace));
         if (foreign) {
             throw new ApiError(403, "The question names a namespace that you may not view.");

@@ -21,6 +21,7 @@ public final class OperationDispatcher {
         SavingsQueryHandlers savings = new SavingsQueryHandlers(models.past());
         byId.put("getSavings", savings::report);
         byId.put("exportSavings", savings::csv);
+        byId.put("listAdvice", new AdviceQueryHandlers(models.advisor())::list);
 
         FederationQueryHandlers federation = new FederationQueryHandlers(models, savings);
         byId.put("getOverview", federation::overview);

@@ -1,26 +1,21 @@
 package io.qonnect.gateway.api;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.dataformat.csv.CsvMapper;
-import com.fasterxml.jackson.dataformat.csv.CsvSchema;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.qonnect.client.history.Savings;
+import io.qonnect.client.history.SavingsMonth;
 import io.qonnect.client.history.UsageHistoryAggregator;
 import io.qonnect.gateway.access.NamespaceSet;
 import io.qonnect.gateway.model.HistoryModel;
-import io.qonnect.kb.history.EstimatedConsumption;
 import io.qonnect.kb.history.UsageNotes;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The API operations that report what applications have used and saved. */
@@ -61,7 +56,8 @@ final class SavingsQueryHandlers {
             String period,
             List<UsageHistoryAggregator.Period> periods,
             Map<String, Set<String>> unknown,
-            UsageNotes notes) {}
+            UsageNotes notes,
+            List<SavingsMonth> months) {}
 
     SavingsQueryHandlers(HistoryModel historyModel) {
         this.historyModel = historyModel;
@@ -98,44 +94,19 @@ final class SavingsQueryHandlers {
                 historyModel.history(history -> history.periods(
                         savings.since(), request::includes, hourly ? ChronoUnit.HOURS : ChronoUnit.DAYS)),
                 savings.unknown(),
-                savings.notes()));
+                savings.notes(),
+                savings.months()));
     }
 
-    /** Returns the savings as CSV, with a row for each application and quantity. */
+    /** Returns the savings as CSV, with a row for each quantity of each application, namespace, or month and namespace. */
     ApiReply csv(ApiRequest request) {
-        List<List<Object>> rows = new ArrayList<>();
-        rows.add(List.of("application", "quantity", "unit", "used", "baseline", "saved"));
-        for (Savings.Line line : since(request.since(DEFAULT_SPAN), request).applications()) {
-            line.used()
-                    .money()
-                    .keySet()
-                    .forEach(currency -> row(
-                                    line, "money", currency, sum -> sum.money().get(currency))
-                            .ifPresent(rows::add));
-            row(line, "energy", "Wh", EstimatedConsumption::wattHours).ifPresent(rows::add);
-            row(line, "carbon", "gCO2eq", EstimatedConsumption::grams).ifPresent(rows::add);
-        }
-        try {
-            String text = new CsvMapper()
-                    .writer(CsvSchema.emptySchema().withLineSeparator("\r\n"))
-                    .writeValueAsString(rows);
-            return ApiReply.text("text/csv", text).with("Content-Disposition", "attachment; filename=\"savings.csv\"");
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("cannot write the savings as CSV", e);
-        }
-    }
-
-    private static Optional<List<Object>> row(
-            Savings.Line line, String quantity, String unit, Function<EstimatedConsumption, @Nullable Double> amount) {
-        List<Object> cells = new ArrayList<>(List.of(line.name(), quantity, asText(unit)));
-        for (EstimatedConsumption sum : List.of(line.used(), line.baseline(), line.saved())) {
-            cells.add(Objects.requireNonNullElse(amount.apply(sum), ""));
-        }
-        return amount.apply(line.used()) == null ? Optional.empty() : Optional.of(cells);
-    }
-
-    /** Escapes a cell so that a spreadsheet does not interpret it as a formula. */
-    private static String asText(String cell) {
-        return cell.isEmpty() || Character.isLetterOrDigit(cell.charAt(0)) ? cell : "'" + cell;
+        SavingsCsvWriter.Grouping by = request.text("by")
+                .map(text -> Arrays.stream(SavingsCsvWriter.Grouping.values())
+                        .filter(one -> one.name().equals(text))
+                        .findFirst()
+                        .orElseThrow(() -> request.invalidParameter("by", "application, namespace or month")))
+                .orElse(SavingsCsvWriter.Grouping.application);
+        return ApiReply.text("text/csv", SavingsCsvWriter.text(since(request.since(DEFAULT_SPAN), request), by))
+                .with("Content-Disposition", "attachment; filename=\"savings.csv\"");
     }
 }

@@ -7,6 +7,7 @@ import io.qonnect.client.source.ReceivedReading;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.TopicRecord;
 import io.qonnect.connections.kafka.KafkaConnectionSettings;
+import io.qonnect.gateway.model.AdviceUpdater;
 import io.qonnect.gateway.model.ClusterMetricHistory;
 import io.qonnect.gateway.model.FederationModel;
 import io.qonnect.gateway.model.GatewayModels;
@@ -22,7 +23,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The background threads that consume Kafka into the {@link GatewayModels}, run health checks, and drop expired
+ * The background threads that consume Kafka into the {@link GatewayModels}, run health checks, compute advice, and drop expired
  * history.
  */
 public final class ModelUpdaters implements AutoCloseable {
@@ -36,12 +37,14 @@ public final class ModelUpdaters implements AutoCloseable {
     private final KafkaConnectionSettings kafka;
     private final GatewayModels models;
     private final List<TopicConsumerThread> feeds;
+    private final AdviceUpdater advice;
     private final ScheduledExecutorService timer =
             Executors.newSingleThreadScheduledExecutor(task -> new Thread(task, "checkup"));
 
     public ModelUpdaters(KafkaConnectionSettings kafka, GatewayModels models) {
         this.kafka = kafka;
         this.models = models;
+        advice = new AdviceUpdater(models);
         feeds = List.of(
                 new TopicConsumerThread(
                         "present", kafka, FederationModel::needsTopic, follower -> {}, present(models.present())),
@@ -76,6 +79,7 @@ public final class ModelUpdaters implements AutoCloseable {
 
     public void start() {
         feeds.forEach(TopicConsumerThread::start);
+        advice.start();
         every(CHECKUP_INTERVAL, this::runDoctorChecks);
         every(TRIM_INTERVAL, () -> models.past().trimExpired(Instant.now()));
     }
@@ -121,6 +125,7 @@ public final class ModelUpdaters implements AutoCloseable {
     @Override
     public void close() {
         timer.shutdownNow();
+        advice.close();
         feeds.forEach(TopicConsumerThread::close);
     }
 }

@@ -1,11 +1,11 @@
 package io.qonnect.gateway.model;
 
-/**
- * The gateway's in-memory data: the current state, the usage and metric history, and the cached results of health
- * checks.
- */
-public record GatewayModels(FederationModel present, HistoryModel past, DoctorFindingsCache checkup) {
+import io.qonnect.client.advice.Advisor;
+
+/** The gateway's in-memory data: the current state, the usage and metric history, and the cached results of health checks and advice. */
+public record GatewayModels(FederationModel present, HistoryModel past, DoctorFindingsCache checkup, Advisor advisor) {
     public static GatewayModels empty(boolean startedByUp) {
-        return new GatewayModels(new FederationModel(), new HistoryModel(), new DoctorFindingsCache(startedByUp));
+        return new GatewayModels(
+                new FederationModel(), new HistoryModel(), new DoctorFindingsCache(startedByUp), new Advisor());
     }
 }

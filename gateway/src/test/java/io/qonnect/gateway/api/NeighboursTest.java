@@ -115,6 +115,8 @@ class NeighboursTest {
     private void assertSameForTheTeam(boolean declaresCall) {
         one.refresh();
         other.refresh();
+        one.advise();
+        other.advise();
         one.skipTo(30_000);
         other.skipTo(30_000);
         assertThat(preview(one, "team", declaresCall)).isEqualTo(preview(other, "team", declaresCall));

@@ -18,6 +18,7 @@ class OpenApiTest {
 
     @Test
     void answersEveryOperationAsDescribed() {
+        gateway.advise();
         for (RequestGenerator.Request request : new RequestGenerator(1, BOOKINFO, "ratings", "fog-energy").valid()) {
             // expect errors from three operations: the recorded topics have no earlier version to compare with, and no
             // failure to resume from

@@ -118,12 +118,11 @@ class ReadingTest {
         assertThat(savings.at("/periods/0/baseline/wattHours").asDouble()).isEqualTo(30);
         assertThat(api.get("/overview").json().at("/savings/saved/wattHours").asDouble())
                 .isEqualTo(20);
-        assertThat(api.get("/savings.csv").is(200).text()).isEqualTo("""
-                        application,quantity,unit,used,baseline,saved\r
-                        bookinfo/bookinfo,money,"'=1+1,""
-                        ",2.0,6.0,4.0\r
-                        bookinfo/bookinfo,energy,Wh,10.0,30.0,20.0\r
-                        """);
+        assertThat(api.get("/savings.csv").is(200).text())
+                .startsWith("application,quantity,unit,used,baseline,saved,")
+                .contains(
+                        "\r\nbookinfo/bookinfo,money,\"'=1+1,\"\"\n\",2,6,4,",
+                        "\r\nbookinfo/bookinfo,energy,Wh,10,30,20,");
     }
 
     @Test

@@ -30,6 +30,7 @@ class RightsTest {
     private final RecordedGateway gateway = new RecordedGateway();
 
     private List<RequestGenerator.Request> about(AppKey application, String component) {
+        gateway.advise();
         String cluster = gateway.as("admin")
                 .get("/components?namespace=bookinfo")
                 .items("cluster")

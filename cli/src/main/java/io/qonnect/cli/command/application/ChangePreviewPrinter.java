@@ -3,12 +3,16 @@ package io.qonnect.cli.command.application;
 import io.qonnect.admission.change.AdmissionResult;
 import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.console.Console;
+import io.qonnect.cli.page.WhatIfAnswerFormatter;
 import io.qonnect.client.change.ApplicationChange;
 import io.qonnect.client.change.ApplicationChangeService;
 import io.qonnect.client.change.ChangeWarnings;
+import io.qonnect.client.dryrun.DryRunSnapshot;
 import io.qonnect.client.dryrun.ServerDryRun;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.PublishWarnings;
+import io.qonnect.client.whatif.ConsumptionEstimator;
+import java.time.Instant;
 import java.util.Optional;
 
 /** Prints what a version of an application would do, before it is published. */
@@ -26,6 +30,11 @@ final class ChangePreviewPrinter {
         AdmissionResult admitted = CommandLineChanges.require(service.checkAsOwner(change.request()));
         ServerDryRun.Result answer = service.preview(admitted);
         DryRunExecutor.show(console, output, answer.outlook());
+        if (output == PublishCommand.Output.text) {
+            String sums = WhatIfAnswerFormatter.sums(ConsumptionEstimator.compare(
+                    DryRunSnapshot.of(view), admitted.wish(), answer.outlook().places(), Instant.now()));
+            console.raw(sums.isEmpty() ? "" : "\n" + sums);
+        }
         ChangeWarnings.ofHandovers(admitted).forEach(console::message);
         PublishWarnings.ofExpiringClaims(change.key(), admitted.wish().wanted().orElseThrow(), view)
                 .forEach(console::message);

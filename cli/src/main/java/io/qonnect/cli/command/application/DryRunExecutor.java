@@ -9,7 +9,6 @@ import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.DryRunResult;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.QualifiedNames;
-import io.qonnect.kb.topic.Topics;
 
 /** Reads the state that dry runs need, and prints their results. */
 public final class DryRunExecutor {
@@ -22,10 +21,7 @@ public final class DryRunExecutor {
 
     static FederationView view(ConnectionOptions connection) {
         FederationView view = new FederationView();
-        try (TopicFollower follower = new TopicFollower(
-                connection.kafka(),
-                topic -> DryRunSnapshot.reads(topic) || topic.equals(Topics.TENANTS),
-                view::accept)) {
+        try (TopicFollower follower = new TopicFollower(connection.kafka(), DryRunSnapshot::reads, view::accept)) {
             connection.readToEnd(follower);
         }
         return view;

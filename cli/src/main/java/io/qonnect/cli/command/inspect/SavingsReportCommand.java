@@ -8,6 +8,7 @@ import io.qonnect.cli.console.Console;
 import io.qonnect.cli.console.ExitCode;
 import io.qonnect.cli.console.Spinner;
 import io.qonnect.cli.page.SavingsReportFormatter;
+import io.qonnect.cli.page.SavingsTeamFormatter;
 import io.qonnect.client.history.Savings;
 import io.qonnect.client.kafka.UsageHistoryReader;
 import io.qonnect.client.text.DisplayFormatter;
@@ -17,6 +18,7 @@ import io.qonnect.kb.reader.SafeText;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -35,6 +37,7 @@ import picocli.CommandLine.Parameters;
             "Examples:",
             "  qonnect report",
             "  qonnect report bookinfo --since 7d",
+            "  qonnect report --by-month",
             "  qonnect report -n shop -o json"
         })
 public final class SavingsReportCommand extends BaseCommand {
@@ -54,9 +57,12 @@ public final class SavingsReportCommand extends BaseCommand {
     @Option(
             names = "--since",
             paramLabel = "DURATION",
-            defaultValue = "24h",
-            description = "How far to look back; default ${DEFAULT-VALUE}.")
-    String since = "24h";
+            description = "How far to look back; default 24h, and 35d with --by-month.")
+    @Nullable
+    String period;
+
+    @Option(names = "--by-month", description = "Show what each namespace saved in each calendar month.")
+    boolean byMonth;
 
     @Option(
             names = {"-o", "--output"},
@@ -69,6 +75,7 @@ public final class SavingsReportCommand extends BaseCommand {
 
     @Override
     public Integer call() {
+        String since = Objects.requireNonNullElse(period, byMonth ? "35d" : "24h");
         Duration duration = ArgumentParser.parseDuration("--since", since);
         Predicate<AppKey> wanted = name == null ? namespace::matches : namespace.app(name)::equals;
         Savings savings = read(Instant.now().truncatedTo(ChronoUnit.SECONDS).minus(duration), wanted);
@@ -87,7 +94,9 @@ public final class SavingsReportCommand extends BaseCommand {
                             case text ->
                                 savings.applications().isEmpty()
                                         ? ""
-                                        : SavingsReportFormatter.text(savings, name != null, Console.width());
+                                        : byMonth
+                                                ? SavingsTeamFormatter.byMonth(savings, Console.width())
+                                                : SavingsReportFormatter.text(savings, name != null, Console.width());
                             case json -> DisplayFormatter.json(savings);
                             case yaml -> DisplayFormatter.yaml(savings);
                         });

@@ -30,6 +30,7 @@ import picocli.CommandLine.Option;
             "  qonnect whatif --lost fog-cost",
             "  qonnect whatif --drain edge-cost --add edge-2 --like edge-cost",
             "  qonnect whatif --set fog-cost:price=x2",
+            "  qonnect whatif --tier bookinfo:reviews=any",
             "  qonnect whatif --weights bookinfo:carbon=2,cost=1 -o json"
         })
 public final class WhatIfCommand extends BaseCommand {

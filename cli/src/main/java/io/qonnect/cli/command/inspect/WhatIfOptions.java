@@ -4,21 +4,28 @@ import io.qonnect.cli.command.application.SetQosCommand;
 import io.qonnect.cli.command.options.ArgumentParser;
 import io.qonnect.cli.command.options.ClusterNameConverter;
 import io.qonnect.client.RequestFailed;
+import io.qonnect.client.whatif.PlacementChange;
 import io.qonnect.client.whatif.WhatIfQuestion;
 import io.qonnect.kb.reader.SafeText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The options of {@code whatif} that describe the hypothetical changes. */
 final class WhatIfOptions {
     private static final Pattern CHANGE = Pattern.compile("(?:cluster/)?([^:=]+):([^:=]+)=(.+)");
+    private static final String COMPONENTS = "([^:=]+)(?::([^:=]+))?";
+    private static final Pattern TIERS = Pattern.compile(COMPONENTS + "=([^:=]+)");
+    private static final Pattern AFFINITY = Pattern.compile(COMPONENTS);
+    private static final Pattern CONSTRAINT = Pattern.compile("([^:=]+):([^:=]+)");
     private static final String NUMBER = "([0-9]*\\.?[0-9]+)";
     private static final Pattern FACTOR = Pattern.compile("[x*]" + NUMBER + "|" + NUMBER + "x");
     private static final Pattern PERCENT = Pattern.compile("([+-])" + NUMBER + " ?%");
@@ -48,6 +55,14 @@ final class WhatIfOptions {
     List<String> cordoned = new ArrayList<>();
 
     @Option(
+            names = {"--uncordon", "--uncordoned"},
+            paramLabel = "CLUSTER",
+            split = ",",
+            converter = ClusterNameConverter.class,
+            description = "The cluster takes new components again.")
+    List<String> uncordoned = new ArrayList<>();
+
+    @Option(
             names = "--set",
             paramLabel = "CLUSTER:METRIC=VALUE",
             description = "A value changes: price, electricity, power, carbon, latency or any other metric. VALUE is a"
@@ -71,6 +86,24 @@ final class WhatIfOptions {
     List<String> weights = new ArrayList<>();
 
     @Option(
+            names = "--tier",
+            paramLabel = "APP[:COMPONENT,...]=TIER,...",
+            description = "The components, or all, get these tiers in order of preference, or any.")
+    List<String> tiers = new ArrayList<>();
+
+    @Option(
+            names = "--no-affinity",
+            paramLabel = "APP[:COMPONENT,...]",
+            description = "The components, or all, lose their clusterAffinity.")
+    List<String> noAffinity = new ArrayList<>();
+
+    @Option(
+            names = "--no-constraint",
+            paramLabel = "APP:METRIC",
+            description = "The application loses its constraints on the metric.")
+    List<String> noConstraint = new ArrayList<>();
+
+    @Option(
             names = "--cloud-estimates",
             description =
                     "Nodes of AWS, Google Cloud and Azure count as rented, and get estimates of power and carbon.")
@@ -84,10 +117,17 @@ final class WhatIfOptions {
                 values.stream().map(WhatIfOptions::value).toList(),
                 added(),
                 weights.stream().map(WhatIfOptions::weights).toList(),
-                cloudEstimates);
+                cloudEstimates,
+                uncordoned,
+                Stream.of(
+                                tiers.stream().map(WhatIfOptions::tiers),
+                                noAffinity.stream().map(WhatIfOptions::noAffinity),
+                                noConstraint.stream().map(WhatIfOptions::noConstraint))
+                        .flatMap(Function.identity())
+                        .toList());
         if (question.equals(WhatIfQuestion.NONE)) {
             throw RequestFailed.usage(
-                    "Say what changes, with --lost, --drain, --cordon, --set, --add, --weights or --cloud-estimates. For example: whatif --lost fog-cost");
+                    "Say what changes, with --lost, --drain, --cordon, --uncordon, --set, --add, --weights, --tier, --no-affinity, --no-constraint or --cloud-estimates. For example: whatif --lost fog-cost");
         }
         return question;
     }
@@ -139,5 +179,36 @@ final class WhatIfOptions {
         SetQosCommand.weights(given).forEach((objective, weight) -> numbers.put(objective.name(), weight));
         return new WhatIfQuestion.Weights(
                 ArgumentParser.app(text.substring(0, colon)).toString(), numbers);
+    }
+
+    private static PlacementChange tiers(String text) {
+        Matcher parts = match(
+                "--tier",
+                text,
+                TIERS,
+                "APP[:COMPONENT,...]=TIER,..., such as bookinfo:reviews=fog,cloud or bookinfo=any");
+        return PlacementChange.ofTiers(ArgumentParser.app(parts.group(1)), list(parts.group(2)), list(parts.group(3)));
+    }
+
+    private static PlacementChange noAffinity(String text) {
+        Matcher parts = match("--no-affinity", text, AFFINITY, "APP[:COMPONENT,...], such as bookinfo:reviews");
+        return PlacementChange.withoutAffinity(ArgumentParser.app(parts.group(1)), list(parts.group(2)));
+    }
+
+    private static PlacementChange noConstraint(String text) {
+        Matcher parts = match("--no-constraint", text, CONSTRAINT, "APP:METRIC, such as bookinfo:latency");
+        return PlacementChange.withoutConstraint(ArgumentParser.app(parts.group(1)), parts.group(2));
+    }
+
+    private static Matcher match(String option, String text, Pattern pattern, String form) {
+        Matcher parts = pattern.matcher(text);
+        if (!parts.matches()) {
+            throw RequestFailed.usage(option + " is " + SafeText.quoted(text) + "; it must be " + form + ".");
+        }
+        return parts;
+    }
+
+    private static List<String> list(@Nullable String text) {
+        return text == null ? List.of() : List.of(text.split(",", -1));
     }
 }

@@ -1,0 +1,116 @@
+package io.qonnect.cli.command.application;
+
+import io.qonnect.cli.command.base.BaseCommand;
+import io.qonnect.cli.command.options.ArgumentParser;
+import io.qonnect.cli.command.options.ConnectionOptions;
+import io.qonnect.cli.command.options.NamespaceOption;
+import io.qonnect.cli.command.options.WaitOptions;
+import io.qonnect.cli.console.ExitCode;
+import io.qonnect.client.RequestFailed;
+import io.qonnect.client.change.ApplicationChange;
+import io.qonnect.client.publish.ApplicationExporter;
+import io.qonnect.client.publish.NewestSpecFinder;
+import io.qonnect.client.view.FederationView;
+import io.qonnect.client.whatif.PlacementChange;
+import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.name.AppKey;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "placement",
+        description = {"Publishes an application again with other tiers, or without an affinity or a constraint."},
+        footer = {
+            "",
+            "Examples:",
+            "  qonnect set placement bookinfo --component reviews --tier fog,cloud",
+            "  qonnect set placement bookinfo --tier any --dry-run=server   # what would it move?",
+            "  qonnect set placement bookinfo --no-constraint latency --wait"
+        })
+public final class SetPlacementCommand extends BaseCommand {
+    @Parameters(index = "0", paramLabel = "APP", description = "The application: name or namespace/name.")
+    String name = "";
+
+    @Mixin
+    NamespaceOption namespace = new NamespaceOption();
+
+    @Option(
+            names = "--component",
+            paramLabel = "NAME",
+            split = ",",
+            description = "The components whose tiers or affinity change; default all.")
+    List<String> components = new ArrayList<>();
+
+    @Option(
+            names = "--tier",
+            paramLabel = "TIER",
+            split = ",",
+            description =
+                    "any, or some of cloud, fog and edge. A later tier is used only if no cluster of an earlier one fits.")
+    List<String> tiers = new ArrayList<>();
+
+    @Option(names = "--no-affinity", description = "Remove the clusterAffinity. A tenant's clusters still hold.")
+    boolean noAffinity;
+
+    @Option(names = "--no-constraint", paramLabel = "METRIC", description = "Remove the constraints on this metric.")
+    @Nullable
+    String noConstraint;
+
+    @Option(
+            names = "--dry-run",
+            paramLabel = "server",
+            description = "Publish nothing, and say where each component would go now, and why.")
+    SetQosCommand.@Nullable DryRun dryRun;
+
+    @Option(
+            names = {"-o", "--output"},
+            defaultValue = "text",
+            description = "One of ${COMPLETION-CANDIDATES}; default ${DEFAULT-VALUE}. json and yaml go with --dry-run.")
+    PublishCommand.Output output = PublishCommand.Output.text;
+
+    @Mixin
+    TakeOverOption takeOver = new TakeOverOption();
+
+    @Mixin
+    WaitOptions waiting = new WaitOptions();
+
+    @Mixin
+    ConnectionOptions connection = new ConnectionOptions();
+
+    @Override
+    public Integer call() {
+        output.check(dryRun != null);
+        if (tiers.isEmpty() && !noAffinity && noConstraint == null) {
+            throw RequestFailed.usage(
+                    "Say what changes, with --tier, --no-affinity or --no-constraint. For example: set placement bookinfo --tier any");
+        }
+        AppKey key = namespace.app(name);
+        PlacementChange placement = new PlacementChange(key.toString(), components, tiers, noAffinity, noConstraint);
+        FederationView view = connection.view(ConnectionOptions.ViewTopic.Applications);
+        NewestSpecFinder.NewestSpec base = connection.newest(view, key);
+        ApplicationSpec newest =
+                base.spec().orElseThrow(() -> RequestFailed.notAccepted(ArgumentParser.noApplication(name)));
+        ApplicationChange change = CommandLineChanges.require(ApplicationChange.republishing(
+                key,
+                placement.applyTo(ApplicationExporter.written(view, key, newest)),
+                takeOver.headers().expecting(base.expected())));
+        if (dryRun != null) {
+            ChangePreviewPrinter.show(connection, console(), output, change);
+            console().message("Nothing was published. To publish it, leave out --dry-run.");
+            return ExitCode.OK;
+        }
+        return new SpecPublisher(
+                        connection,
+                        console(),
+                        waiting,
+                        new CommandLineChanges(connection, Optional.of(view)),
+                        output == PublishCommand.Output.name)
+                .publish(change);
+    }
+}

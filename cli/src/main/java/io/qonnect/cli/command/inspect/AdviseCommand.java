@@ -1,0 +1,124 @@
+package io.qonnect.cli.command.inspect;
+
+import io.qonnect.cli.command.application.DryRunExecutor;
+import io.qonnect.cli.command.base.BaseCommand;
+import io.qonnect.cli.command.options.ArgumentParser;
+import io.qonnect.cli.command.options.ConnectionOptions;
+import io.qonnect.cli.command.options.NamespaceOption;
+import io.qonnect.cli.console.ExitCode;
+import io.qonnect.cli.console.Spinner;
+import io.qonnect.cli.page.AdviceFormatter;
+import io.qonnect.client.RequestFailed;
+import io.qonnect.client.SuggestedCommandFormatter;
+import io.qonnect.client.advice.AdviceReport;
+import io.qonnect.client.advice.Advisor;
+import io.qonnect.client.dryrun.DryRunSnapshot;
+import io.qonnect.client.text.DisplayFormatter;
+import io.qonnect.kb.name.AppKey;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "advise",
+        aliases = "advice",
+        description = {
+            "Says what would save the most, and what one lost cluster would take down.",
+            "Asks what-if questions of the lead's rules, and changes nothing. The largest advice comes first, each with its command."
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  qonnect advise",
+            "  qonnect advise bookinfo --preview",
+            "  qonnect advise -n shop -o json"
+        })
+public final class AdviseCommand extends BaseCommand {
+    @Parameters(index = "0", arity = "0..1", paramLabel = "APP", description = "Only the advice for this application.")
+    @Nullable
+    String name;
+
+    @Mixin
+    NamespaceOption namespace = new NamespaceOption();
+
+    @Option(
+            names = {"-A", "--all-namespaces"},
+            description = "Advise all namespaces (the default); overrides -n.")
+    boolean everywhere;
+
+    @Option(names = "--preview", description = "Show the what-if answer of each piece of advice.")
+    boolean preview;
+
+    @Option(
+            names = "--time-limit",
+            paramLabel = "DURATION",
+            defaultValue = "30s",
+            description =
+                    "Begin no further question after this time, and say which are left; default ${DEFAULT-VALUE}.")
+    String timeLimit = "30s";
+
+    @Option(
+            names = {"-o", "--output"},
+            defaultValue = "text",
+            description = "One of ${COMPLETION-CANDIDATES}; default ${DEFAULT-VALUE}.")
+    SavingsReportCommand.Output output = SavingsReportCommand.Output.text;
+
+    @Mixin
+    ConnectionOptions connection = new ConnectionOptions();
+
+    @Override
+    public Integer call() {
+        Duration limit = ArgumentParser.parseDuration("--time-limit", timeLimit);
+        Predicate<AppKey> wanted =
+                name != null ? namespace.app(name)::equals : key -> everywhere || namespace.matches(key);
+        DryRunSnapshot state = DryRunExecutor.state(connection);
+        state.requireUsable();
+        boolean any = state.situation().wishes().values().stream()
+                .anyMatch(wish -> !wish.deleted() && wanted.test(wish.application()));
+        if (!any && name != null) {
+            throw RequestFailed.notAccepted(ArgumentParser.noApplication(name));
+        }
+        AdviceReport report = examine(state, wanted, limit);
+        console()
+                .raw(
+                        switch (output) {
+                            case text ->
+                                AdviceFormatter.text(
+                                        report.items(),
+                                        preview,
+                                        console().commands().connection());
+                            case json -> DisplayFormatter.json(report);
+                            case yaml -> DisplayFormatter.yaml(report);
+                        });
+        console()
+                .message(
+                        any
+                                ? AdviceFormatter.summary(report)
+                                : "There is no application to advise. To list them all, run `"
+                                        + SuggestedCommandFormatter.PROGRAM + " get apps`.");
+        if (!report.notExamined().isEmpty()) {
+            console().message("To examine more, raise --time-limit, or name a namespace or an application.");
+        }
+        return ExitCode.OK;
+    }
+
+    private AdviceReport examine(DryRunSnapshot state, Predicate<AppKey> wanted, Duration limit) {
+        Spinner spinner = console().spinner("asking what-if questions");
+        try {
+            Instant now = Instant.now();
+            Advisor advisor = new Advisor();
+            advisor.plan(state, wanted, now);
+            while (advisor.hasWork() && Duration.between(now, Instant.now()).compareTo(limit) < 0) {
+                advisor.examineNext();
+            }
+            return advisor.report(wanted);
+        } finally {
+            spinner.close();
+        }
+    }
+}

@@ -1,0 +1,158 @@
+package io.qonnect.client.advice;
+
+import io.qonnect.client.dryrun.DryRunSnapshot;
+import io.qonnect.client.dryrun.simulation.ClusterRecords;
+import io.qonnect.client.whatif.ConsumptionEstimator;
+import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.history.EstimatedConsumption;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.qos.objective.ObjectiveCalculators;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
+
+/** The questions that are worth asking of one state of a federation, the most promising first. Immutable; runs no dry run. */
+final class AdvicePlan {
+    private final DryRunSnapshot state;
+    private final Instant at;
+    private final Map<AppKey, Use> uses = new TreeMap<>();
+    private final Map<AdviceQuestion, Set<AppKey>> questions = new LinkedHashMap<>();
+    private final int clustersHash;
+
+    /** Where the components of an application run, and what they use per hour. */
+    private record Use(Wish wish, ApplicationSpec spec, Map<String, String> places, EstimatedConsumption perHour) {
+        boolean mayGain() {
+            return places.size() < spec.components().size()
+                    || Saving.isPossible(perHour, objective -> spec.qos().weight(objective) > 0);
+        }
+    }
+
+    AdvicePlan(DryRunSnapshot state, Instant now) {
+        this.state = state;
+        at = now;
+        ConsumptionEstimator estimator = new ConsumptionEstimator(state.situation(), now);
+        state.situation()
+                .wishes()
+                .forEach((key, wish) -> wish.wanted()
+                        .ifPresent(spec ->
+                                uses.put(key, new Use(wish, spec, estimator.places(key), estimator.perHour(key)))));
+        Map<String, ClusterRecords> members = state.members();
+        clustersHash = members.values().stream()
+                .map(cluster -> Objects.hash(cluster.registration(), isReady(cluster)))
+                .toList()
+                .hashCode();
+        members.values().removeIf(cluster -> !isReady(cluster));
+        // the kinds take turns, so that a reader with little time gets the largest of each
+        addWeights();
+        List<List<Map.Entry<AdviceQuestion, Set<AppKey>>>> kinds =
+                List.of(losses(members.keySet()), rules(), cordons(members.values()));
+        int longest = kinds.stream().mapToInt(List::size).max().orElse(0);
+        for (int i = 0; i < longest; i++) {
+            for (List<Map.Entry<AdviceQuestion, Set<AppKey>>> kind : kinds) {
+                if (i < kind.size()) {
+                    questions.put(kind.get(i).getKey(), kind.get(i).getValue());
+                }
+            }
+        }
+    }
+
+    private static boolean isReady(ClusterRecords cluster) {
+        return cluster.profile() != null && cluster.profile().ready();
+    }
+
+    private void addWeights() {
+        uses.forEach((key, use) -> ObjectiveCalculators.weighted(use.spec().qos())
+                .forEach(objective -> questions
+                        .computeIfAbsent(new IdleWeightQuestion(objective), none -> new TreeSet<>())
+                        .add(key)));
+    }
+
+    /** Returns a question for each ready cluster that runs something, the busiest first. */
+    private List<Map.Entry<AdviceQuestion, Set<AppKey>>> losses(Set<String> ready) {
+        Map<String, Set<AppKey>> hosted = new TreeMap<>();
+        uses.forEach((key, use) -> use.places().values().stream()
+                .filter(ready::contains)
+                .forEach(cluster ->
+                        hosted.computeIfAbsent(cluster, none -> new TreeSet<>()).add(key)));
+        return hosted.entrySet().stream()
+                .sorted(Comparator.comparingInt(cluster -> -cluster.getValue().size()))
+                .map(cluster -> Map.<AdviceQuestion, Set<AppKey>>entry(
+                        new ClusterLossQuestion(cluster.getKey()), cluster.getValue()))
+                .toList();
+    }
+
+    /** Returns the questions on the rules of applications that could gain more than a trifle, the largest consumer first. */
+    private List<Map.Entry<AdviceQuestion, Set<AppKey>>> rules() {
+        Map<String, Double> total = scope(any -> true).perHour().byUnit();
+        ToDoubleFunction<Use> share = use -> use.perHour().byUnit().entrySet().stream()
+                .mapToDouble(amount -> amount.getValue() / total.getOrDefault(amount.getKey(), 1.0))
+                .max()
+                .orElse(0);
+        return uses.values().stream()
+                .filter(Use::mayGain)
+                .sorted(Comparator.comparingDouble(share).reversed())
+                .flatMap(use -> LiftedRuleQuestion.of(state, use.wish()).stream()
+                        .map(question -> Map.entry(question, Set.of(use.wish().application()))))
+                .toList();
+    }
+
+    /** Returns a question for each cordoned cluster. A cluster that is drained is on its way out, and gets none. */
+    private List<Map.Entry<AdviceQuestion, Set<AppKey>>> cordons(Collection<ClusterRecords> ready) {
+        return ready.stream()
+                .flatMap(cluster -> Stream.ofNullable(cluster.registration()))
+                .filter(cluster -> cluster.cordoned() && !cluster.draining() && !uses.isEmpty())
+                .map(cluster ->
+                        Map.<AdviceQuestion, Set<AppKey>>entry(new UncordonQuestion(cluster.name()), uses.keySet()))
+                .toList();
+    }
+
+    /** Returns the time of the state. Questions are asked for that time, at which its reports and readings are fresh. */
+    Instant at() {
+        return at;
+    }
+
+    DryRunSnapshot state() {
+        return state;
+    }
+
+    /** Returns each question with the applications that it concerns. */
+    Map<AdviceQuestion, Set<AppKey>> questions() {
+        return Collections.unmodifiableMap(questions);
+    }
+
+    /**
+     * Returns a hash that changes with what people change and what the lead decides for a question: registrations,
+     * readiness, tenants' clusters, versions and places. Prices and other readings are left out, since they change all the time.
+     */
+    int basisOf(AdviceQuestion question) {
+        int hash = clustersHash;
+        for (AppKey key : questions.getOrDefault(question, Set.of())) {
+            Use use = Objects.requireNonNull(uses.get(key));
+            hash = Objects.hash(hash, key, use.wish().generation(), use.places(), state.clusterLimit(key.namespace()));
+        }
+        return hash;
+    }
+
+    AdviceScope scope(Predicate<AppKey> includes) {
+        List<Use> own = uses.entrySet().stream()
+                .filter(use -> includes.test(use.getKey()))
+                .map(Map.Entry::getValue)
+                .toList();
+        return new AdviceScope(
+                includes,
+                own.stream().map(Use::perHour).reduce(EstimatedConsumption.NONE, EstimatedConsumption::plus),
+                own.stream().mapToInt(use -> use.spec().components().size()).sum());
+    }
+}

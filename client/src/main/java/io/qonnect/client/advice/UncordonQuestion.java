@@ -1,0 +1,52 @@
+package io.qonnect.client.advice;
+
+import io.qonnect.client.dryrun.DryRunSnapshot;
+import io.qonnect.client.view.PublishWarnings;
+import io.qonnect.client.whatif.WhatIfAnswer;
+import io.qonnect.client.whatif.WhatIfEvaluator;
+import io.qonnect.client.whatif.WhatIfQuestion;
+import io.qonnect.kb.application.QosSpec;
+import io.qonnect.kb.name.AppKey;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
+/** Asks whether applications would be better off if a cordoned cluster took new components again. */
+record UncordonQuestion(String subject) implements AdviceQuestion {
+    @Override
+    public Advice.Kind kind() {
+        return Advice.Kind.Uncordon;
+    }
+
+    @Override
+    public Answer examine(DryRunSnapshot state, Set<AppKey> concerned, Instant now) {
+        WhatIfQuestion question = WhatIfQuestion.NONE.withUncordoned(List.of(subject));
+        WhatIfAnswer whole = WhatIfEvaluator.answer(state, question, now);
+        Map<AppKey, QosSpec> moved = new HashMap<>();
+        whole.moves()
+                .forEach(move -> PublishWarnings.currentSpec(
+                                move.application(), state.situation().wishes())
+                        .ifPresent(spec -> moved.put(move.application(), spec.qos())));
+        WhatIfAnswer answer = whole.only(moved::containsKey);
+        return scope -> {
+            WhatIfAnswer own = answer.only(scope.includes());
+            return Benefit.of(
+                            own,
+                            objective -> own.moves().stream()
+                                    .anyMatch(move -> Objects.requireNonNull(moved.get(move.application()))
+                                                    .weight(objective)
+                                            > 0))
+                    .map(benefit -> benefit.advice(
+                            kind(),
+                            "Uncordoning " + subject,
+                            subject,
+                            "If the work on " + subject + " is done, an operator can open it again.",
+                            question,
+                            scope,
+                            now));
+        };
+    }
+}

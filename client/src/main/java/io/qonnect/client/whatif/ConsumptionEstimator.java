@@ -1,0 +1,109 @@
+package io.qonnect.client.whatif;
+
+import io.qonnect.client.dryrun.DryRunSnapshot;
+import io.qonnect.client.dryrun.simulation.DryRunInput;
+import io.qonnect.client.view.DryRunResult;
+import io.qonnect.client.view.PublishWarnings;
+import io.qonnect.kb.application.EntrySplitter;
+import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.cluster.ClusterProfile;
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.history.EstimatedConsumption;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.qos.traffic.TrafficFlow;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Estimates what applications use per hour in given clusters at the present values, without a dry run. */
+public final class ConsumptionEstimator {
+    private final DryRunInput input;
+
+    private final PlacementCharger charger;
+
+    /**
+     * What an application uses per hour now, and what it would use after a change. An amount that is unknown for one of its
+     * components before or after is left out of both, so that a gap in the values does not look like a saving.
+     */
+    public record Comparison(EstimatedConsumption before, EstimatedConsumption after) {}
+
+    public ConsumptionEstimator(DryRunInput input, Instant now) {
+        this.input = input;
+        Map<String, ClusterProfile> profiles = new HashMap<>();
+        input.clusters()
+                .forEach((name, cluster) -> Optional.ofNullable(cluster.profile())
+                        .ifPresent(profile -> profiles.put(name, profile.at(now))));
+        charger = new PlacementCharger(PlacementCharger.runningPods(input), profiles);
+    }
+
+    /** Returns the cluster of each component of an application that has one. */
+    public Map<String, String> places(AppKey application) {
+        return PublishWarnings.currentSpec(application, input.wishes())
+                .map(spec -> PlacementComparison.places(spec, input.decisions().get(application)))
+                .orElse(Map.of());
+    }
+
+    /** Returns what an application uses per hour where it runs. */
+    public EstimatedConsumption perHour(AppKey application) {
+        return sum(pods(application, places(application))).plus(traffic(application, places(application)));
+    }
+
+    /** Compares what an application uses now with what a new version would use in the places that its dry run has found. */
+    public static Comparison compare(DryRunSnapshot state, Wish next, List<DryRunResult.Place> places, Instant now) {
+        AppKey key = next.application();
+        DryRunInput input = state.narrowedTo(Set.of(key)).situation();
+        Map<String, String> present = new HashMap<>();
+        Map<String, String> future = new HashMap<>();
+        for (DryRunResult.Place place : places) {
+            Optional.ofNullable(place.now()).ifPresent(cluster -> present.put(place.component(), cluster));
+            Optional.ofNullable(place.then()).ifPresent(cluster -> future.put(place.component(), cluster));
+        }
+        ConsumptionEstimator before = new ConsumptionEstimator(input, now);
+        ConsumptionEstimator after = new ConsumptionEstimator(
+                input.with(input.accepted(key, next.wanted().orElseThrow())), now);
+        List<EstimatedConsumption> podsBefore = before.pods(key, present);
+        List<EstimatedConsumption> podsAfter = after.pods(key, future);
+        Predicate<String> known = unit -> Stream.concat(podsBefore.stream(), podsAfter.stream())
+                .allMatch(use -> use.byUnit().containsKey(unit));
+        return new Comparison(
+                only(known, sum(podsBefore).plus(before.traffic(key, present))),
+                only(known, sum(podsAfter).plus(after.traffic(key, future))));
+    }
+
+    /** Returns the use of each component that has a cluster and runs pods. */
+    private List<EstimatedConsumption> pods(AppKey application, Map<String, String> places) {
+        return PublishWarnings.currentSpec(application, input.wishes()).stream()
+                .flatMap(spec -> spec.components().stream())
+                .filter(component -> places.containsKey(component.name())
+                        && !EntrySplitter.isSplitOff(component)
+                        && !charger.isAsleep(application, component.name()))
+                .map(component -> charger.pods(application, component, places.get(component.name()))
+                        .total())
+                .toList();
+    }
+
+    private EstimatedConsumption traffic(AppKey application, Map<String, String> places) {
+        Decision decision = input.decisions().get(application);
+        return sum(PublishWarnings.currentSpec(application, input.wishes()).stream()
+                .flatMap(spec -> TrafficFlow.of(spec, decision == null ? List.of() : decision.traffic()).stream())
+                .map(flow -> new EstimatedConsumption(
+                        charger.traffic(application, flow, places).money(), null, null))
+                .toList());
+    }
+
+    private static EstimatedConsumption only(Predicate<String> units, EstimatedConsumption all) {
+        return sum(all.byUnit().entrySet().stream()
+                .filter(amount -> units.test(amount.getKey()))
+                .map(amount -> EstimatedConsumption.of(amount.getKey(), amount.getValue()))
+                .toList());
+    }
+
+    private static EstimatedConsumption sum(List<EstimatedConsumption> parts) {
+        return parts.stream().reduce(EstimatedConsumption.NONE, EstimatedConsumption::plus);
+    }
+}

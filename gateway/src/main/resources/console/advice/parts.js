@@ -1,0 +1,36 @@
+// What the card and the page of advice share.
+import { quantity } from '../lib/format.js';
+import { html } from '../lib/html.js';
+import { amountIn } from '../parts/consumption.js';
+import { Icon } from '../parts/icon.js';
+
+/**
+ * Returns a name for an address that stays while the amounts of the advice change.
+ * @param {Advice} advice
+ */
+export function adviceId({ kind, cluster, applications, question, title }) {
+  if (kind === 'IdleWeight') return title;
+  return [kind, cluster ?? applications[0], question?.placements?.[0].noConstraint].filter(Boolean).join(':');
+}
+
+/** @param {{advice: Advice}} props */
+export function Emblem({ advice: { kind, saving } }) {
+  const [tone, icon] = saving
+    ? ['good', 'savings']
+    : kind === 'IdleWeight'
+      ? ['neutral', 'weights']
+      : ['warning', 'cluster'];
+  return html`<span class="advice-emblem ${tone}"><${Icon} name=${icon} /></span>`;
+}
+
+/**
+ * Says what is at stake: the amount per month, or else the sort of the advice.
+ * @param {{advice: Advice}} props
+ */
+export function Stake({ advice: { kind, saving } }) {
+  if (saving) {
+    return html`<span class="difference good">${quantity(amountIn(saving.perMonth, saving.unit) ?? 0, saving.unit)} a month</span>`;
+  }
+  const sort = { ClusterLoss: 'Single point of failure', IdleWeight: 'Missing value' }[kind] ?? 'No place now';
+  return html`<span class="muted">${sort}</span>`;
+}
