@@ -1197,8 +1197,8 @@ components:
         component: {type: string}
         cluster: {type: string}
         state: {$ref: "#/components/schemas/CopyState"}
-        knowledge: {enum: [Current, Outdated, NoReport, OldAgent], description: "`Outdated` = the cluster is lost or not ready; `OldAgent` = its agent reports neither objects nor pods"}
-        lastHeard: {type: string, format: date-time, description: "when the agent last reported anything; only if `Outdated`"}
+        knowledge: {enum: [Current, Outdated, NoReport, OldAgent], description: "`Outdated` = the cluster is silent or lost; `OldAgent` = its agent reports neither objects nor pods"}
+        lastHeard: {type: string, format: date-time, description: "when the cluster last showed that it works; absent = it is not silent"}
         addresses: {type: array, items: {$ref: "#/components/schemas/PublicAddress"}}
         objects: {type: array, items: {$ref: "#/components/schemas/ObjectReport"}, description: "at most 20, troubled ones first"}
         pods: {type: array, items: {$ref: "#/components/schemas/PodStatus"}, description: "at most 10, troubled ones first"}

@@ -347,6 +347,42 @@ interface ComponentStatus {
   copies: CopyStatus[];
   pending?: string;
 }
+interface ComponentDetail {
+  status: ComponentStatus;
+  copies: CopyContents[];
+}
+interface CopyContents {
+  cluster: string;
+  state: string;
+  knowledge: 'Current' | 'Outdated' | 'NoReport' | 'OldAgent';
+  lastHeard?: string;
+  addresses: PublicAddress[];
+  objects: ObjectReport[];
+  pods: PodStatus[];
+  notes: string[];
+}
+interface PublicAddress {
+  object: string;
+  hosts: string[];
+}
+interface ObjectReport {
+  kind: string;
+  name: string;
+  state: string;
+  message?: string;
+}
+interface PodStatus {
+  name: string;
+  state: string;
+  condition: string;
+  ready: string;
+  restarts: number;
+  node?: string;
+  created?: string;
+  message?: string;
+  exit?: { code: number; reason: string; at?: string; lastWords?: string };
+  logs?: string;
+}
 interface Call {
   from: string;
   to: string;

@@ -1,10 +1,10 @@
 // Where the components of an application run, where they ran, and how they reach each other.
-import { whyPath, withQuery } from '../lib/address.js';
+import { componentPath, whyPath, withQuery } from '../lib/address.js';
 import { words } from '../lib/format.js';
 import { html } from '../lib/html.js';
 import { Card } from '../parts/layout.js';
 import { ClusterLink, NONE, Route } from '../parts/links.js';
-import { Status } from '../parts/status.js';
+import { ApplicationState, Status } from '../parts/status.js';
 import { Table } from '../parts/table.js';
 import { Timeline } from './timeline.js';
 
@@ -22,8 +22,12 @@ const copiesOf = ({ copies, pending }) => html`
 
 /** @type {import('../parts/table.js').Columns<ComponentStatus>} */
 const COMPONENTS = [
-  ['Component', ({ component }) => html`<strong>${component}</strong>`],
-  ['State', ({ state }) => html`<${Status} state=${state} />`],
+  [
+    'Component',
+    ({ application, component }) =>
+      html`<a class="strong" href=${componentPath(application, component)}>${component}</a>`,
+  ],
+  ['Health', (status) => html`<${ApplicationState} status=${status} />`],
   ['Runs on', copiesOf],
   [
     'Reason',

@@ -52,6 +52,9 @@ export const applicationPath = (key) => `/applications/${key.split('/').map(enco
 /** @type {(key: string, component: string) => string} */
 export const whyPath = (key, component) => `${applicationPath(key)}/why/${encodeURIComponent(component)}`;
 
+/** @type {(key: string, component: string) => string} */
+export const componentPath = (key, component) => `${applicationPath(key)}/components/${encodeURIComponent(component)}`;
+
 /** @param {string} name */
 export const clusterPath = (name) => `/clusters/${encodeURIComponent(name)}`;
 

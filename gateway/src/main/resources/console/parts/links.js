@@ -1,5 +1,5 @@
 // The names, times and routes that many pages show.
-import { applicationPath, clusterPath, whyPath, withQuery } from '../lib/address.js';
+import { applicationPath, clusterPath, componentPath, withQuery } from '../lib/address.js';
 import { applicationName, moment, span } from '../lib/format.js';
 import { html } from '../lib/html.js';
 import { useNow } from '../lib/resource.js';
@@ -18,7 +18,7 @@ export const ApplicationLink = ({ application }) =>
 
 /** @param {{application: string, component: string}} props */
 export const ComponentLink = ({ application, component }) => html`
-  <a class="name" href=${whyPath(application, component)}>
+  <a class="name" href=${componentPath(application, component)}>
     <span class="muted">${applicationName(application)} / </span><strong>${component}</strong>
   </a>`;
 

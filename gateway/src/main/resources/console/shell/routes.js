@@ -5,6 +5,7 @@ import { ApplicationList } from '../applications/list.js';
 import { ApplicationPage } from '../applications/page.js';
 import { ClusterList } from '../clusters/list.js';
 import { ClusterPage } from '../clusters/page.js';
+import { ComponentPage } from '../components/page.js';
 import { html } from '../lib/html.js';
 import { OverviewPage } from '../overview/page.js';
 import { Empty, PageHead } from '../parts/layout.js';
@@ -34,6 +35,8 @@ export function pageAt(path) {
   if (application) {
     return html`<${ApplicationPage} key=${application} application=${application} tab=${tab} component=${component} />`;
   }
+  const [, owner, name] = path.match(/^\/applications\/([\w-]+\/[\w-]+)\/components\/([\w-]+)\/?$/) ?? [];
+  if (name) return html`<${ComponentPage} key=${path} application=${owner} component=${name} />`;
   const [, cluster] = path.match(/^\/clusters\/(\w[\w.-]*)\/?$/) ?? [];
   if (cluster) return html`<${ClusterPage} key=${cluster} name=${cluster} />`;
   return html`

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'preact/hooks';
-import { applicationPath, clusterPath, go, whyPath, withQuery } from '../lib/address.js';
+import { applicationPath, clusterPath, componentPath, go, withQuery } from '../lib/address.js';
 import { applicationName } from '../lib/format.js';
 import { html } from '../lib/html.js';
 import { useAnswer } from '../lib/resource.js';
@@ -36,7 +36,7 @@ function resultOf({ kind, name, application = name }) {
   if (kind === 'cluster') return { icon: kind, name, note: 'Cluster', path: clusterPath(name) };
   const owner = applicationName(application);
   if (kind === 'component')
-    return { icon: kind, name, note: `Component of ${owner}`, path: whyPath(application, name) };
+    return { icon: kind, name, note: `Component of ${owner}`, path: componentPath(application, name) };
   return { icon: kind, name: owner, note: 'Application', path: applicationPath(application) };
 }
 

@@ -150,15 +150,16 @@ public final class CopyDetailsFinder {
                 : new ObjectReport(ref.kind(), ref.name(), state(object), message(object.issue()));
     }
 
-    private static State state(WorkloadView workload) {
-        HealthIssue failure = workload.failure();
+    private State state(WorkloadView workload) {
         if (workload.deleting()) {
             return State.Terminating;
         }
         if (workload.complete()) {
             return State.Complete;
         }
-        if (failure != null && failure.lasting()) {
+        HealthIssue failure = workload.failure();
+        HealthIssue worst = workload.finished() ? failure : new WorkloadPodEvaluator(workload, observed).healthIssue();
+        if (worst != null && worst.lasting()) {
             return State.Failed;
         }
         if (workload.stage() == WorkloadView.Stage.Suspended || (failure != null && failure.pausing())) {

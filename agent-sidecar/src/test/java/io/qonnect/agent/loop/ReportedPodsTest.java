@@ -17,6 +17,7 @@ import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.ContainerExit;
 import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.kb.report.CopyDetails;
+import io.qonnect.kb.report.ObjectReport;
 import io.qonnect.kb.report.PodReport;
 import java.time.Duration;
 import java.util.Objects;
@@ -164,6 +165,23 @@ class ReportedPodsTest {
                 .filteredOn(pod -> Objects.requireNonNull(pod.exit()).lastWords() != null)
                 .hasSize(3);
         assertThat(Json.bytes(cluster.report()).length).isLessThan(8_000);
+    }
+
+    @Test
+    void callsAWorkloadFailedWhosePodCannotStart() {
+        cluster.edit(
+                WEB_SET,
+                "metadata: {annotations: {deployment.kubernetes.io/revision: '1'}}, status: {availableReplicas: 0}");
+        cluster.loop.watched().replicaSet(new ReplicaSetView("shop", "web-1", "web", "1"));
+        assertThat(details().objects().get(0).state()).isEqualTo(ObjectReport.State.Progressing);
+
+        reported(webPod(
+                "web-1-a",
+                ONE,
+                "phase: Pending, containerStatuses: [{name: main, state: {waiting: {reason: InvalidImageName}}}]"));
+
+        assertThat(details().objects().get(0))
+                .isEqualTo(new ObjectReport("Deployment", "web", ObjectReport.State.Failed, null));
     }
 
     @Test

@@ -16,6 +16,7 @@ import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;
+import io.qonnect.kb.report.Heartbeat;
 import io.qonnect.kb.report.Report;
 import io.qonnect.kb.topic.Topics;
 import java.nio.charset.StandardCharsets;
@@ -139,10 +140,7 @@ class PodListingTest {
         decide(2, CopyState.Stranded);
 
         assertThat(table()).contains("Running (outdated)");
-        assertThat(CopyContents.of(view, WEB))
-                .singleElement()
-                .extracting(CopyContents::knowledge, CopyContents::lastHeard)
-                .containsExactly(CopyContents.Knowledge.Outdated, NOW);
+        assertThat(logs()).contains("# Outdated: fog-1 is lost, so its last report may no longer be true.");
     }
 
     @Test
@@ -184,5 +182,23 @@ class PodListingTest {
                 .allMatch(pod -> String.join("\n", pod.lastWords()).length() <= 1000);
         assertThat(Json.text(PodStatus.all(view)) + table()).doesNotContain("\u001b", "\\u001B", "\u202e", "\u0007");
         assertThat(logs()).contains("# Not listed: 11 more pods, 11 of them troubled.");
+    }
+
+    @Test
+    void marksThePodsOfASilentClusterBeforeItCountsAsLost() {
+        reportPods(RUNNING);
+        Heartbeat heartbeat =
+                Json.mapper().convertValue(Map.of("intervalMillis", 1000, "apiServerReachable", true), Heartbeat.class);
+        byte[] beat = Json.bytes(Report.of("i", 9, heartbeat));
+        put(Topics.reports("fog-1"), beat);
+        assertThat(table()).doesNotContain("outdated");
+
+        view.accept(new TopicRecord(
+                Topics.reports("fog-2"), 0, 0, NOW.plusSeconds(20).toEpochMilli(), Report.HEARTBEAT_KEY, beat));
+
+        assertThat(CopyContents.of(view, WEB))
+                .singleElement()
+                .extracting(CopyContents::knowledge, CopyContents::lastHeard)
+                .containsExactly(CopyContents.Knowledge.Outdated, NOW);
     }
 }

@@ -1,9 +1,9 @@
 package io.qonnect.client.pods;
 
 import io.qonnect.client.SuggestedCommandFormatter;
+import io.qonnect.client.health.Silence;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.FederationView;
-import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.name.AppKey;
@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * @param cluster the copy's cluster
  * @param state the state that the lead decided
  * @param knowledge whether the lists can be trusted
- * @param lastHeard when the agent last reported anything; null = the report is not outdated
+ * @param lastHeard when the cluster last showed that it works; null = it is not silent
  * @param addresses where users reach the copy
  * @param objects its objects, troubled ones first
  * @param pods its pods, troubled ones first
@@ -58,7 +58,7 @@ public record CopyContents(
     /** How much is known of a copy's objects and pods. */
     public enum Knowledge {
         Current,
-        /** The cluster is lost, and the lists are those of its last report. */
+        /** The cluster is silent or lost, and the lists are those of its last report. */
         Outdated,
         /** The agent has not reported on the copy yet. */
         NoReport,
@@ -103,12 +103,14 @@ public record CopyContents(
         String cluster = copy.cluster();
         Optional<ComponentReport> report = view.report(cluster, key);
         CopyDetails details = report.map(ComponentReport::details).orElse(CopyDetails.NONE);
-        boolean outdated =
-                copy.state() == CopyState.Stranded || isSilent(view.profiles().get(cluster));
+        Optional<Silence> silence = view.silences().of(cluster);
+        boolean outdated = copy.state() == CopyState.Stranded || silence.isPresent();
         Knowledge reported = report.map(last -> knowledge(last, copy)).orElse(Knowledge.NoReport);
         List<String> notes = new ArrayList<>();
         if (outdated) {
-            notes.add("Outdated: " + cluster + " is not ready, so what it last reported may no longer be true.");
+            notes.add(
+                    "Outdated: " + silence.map(known -> known.describe(cluster)).orElse(cluster + " is lost")
+                            + ", so its last report may no longer be true.");
         }
         if (reported == Knowledge.NoReport) {
             notes.add("The agent of " + cluster + " has not reported on this component yet.");
@@ -125,7 +127,7 @@ public record CopyContents(
                 cluster,
                 copy.state(),
                 outdated ? Knowledge.Outdated : reported,
-                outdated ? view.lastReport(cluster).map(Instant::ofEpochMilli).orElse(null) : null,
+                silence.map(Silence::since).orElse(null),
                 report.map(ComponentReport::entries).orElse(Map.of()).entrySet().stream()
                         .map(entry -> new Address(entry.getKey(), entry.getValue()))
                         .toList(),
@@ -134,10 +136,6 @@ public record CopyContents(
                         .map(pod -> PodStatus.of(key, cluster, pod, outdated))
                         .toList(),
                 notes);
-    }
-
-    private static boolean isSilent(@Nullable ClusterProfile profile) {
-        return profile != null && !profile.ready();
     }
 
     /** Judges a report. One that says Gone lists nothing, and may be about an earlier copy in the same cluster. */

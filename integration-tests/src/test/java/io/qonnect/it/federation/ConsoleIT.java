@@ -13,6 +13,8 @@ import io.qonnect.kb.history.HistoryRecord;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.topic.Topics;
+import io.qonnect.testbed.kubernetes.ApiResource;
+import io.qonnect.testbed.kubernetes.ClusterApiClient;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -198,6 +200,32 @@ class ConsoleIT {
 
     @Test
     @Order(7)
+    void showsPodsAndKeepsTheirLastWordsAsText() {
+        browser.open(gateway.address() + "/applications/console-shop/console-shop");
+        browser.element("a[href$='/components/web']").click();
+        browser.awaitText(".copy", "Deployment web", "Running", "-n console-shop logs web-");
+
+        for (ClusterApiClient cluster : fleet.views()) {
+            for (JsonNode pod : cluster.list(ApiResource.PODS, shop.name(), "app=web")) {
+                ObjectNode patch = Json.mapper().createObjectNode();
+                patch.putObject("status")
+                        .set(
+                                "containerStatuses",
+                                pod.at("/status/containerStatuses").deepCopy());
+                patch.withObject("/status/containerStatuses/0/lastState/terminated")
+                        .put("exitCode", 1)
+                        .put("message", MARKUP);
+                cluster.patchStatus(
+                        ApiResource.PODS, shop.name(), pod.at("/metadata/name").asText(), patch);
+            }
+        }
+
+        browser.awaitText(".pod", "<img src=x class=injected>", "--previous");
+        browser.assertAccessible();
+    }
+
+    @Test
+    @Order(7)
     void keepsTheLabelsOfAClusterAsText() {
         Operator operator = new Operator(fleet.federation().bootstrapServers());
         JsonNode registration = Json.mapper()
@@ -248,6 +276,7 @@ class ConsoleIT {
                 "/applications?do=publish",
                 application,
                 application + "?do=delete",
+                application + "/components/web",
                 application + "/why/web",
                 application + "/versions",
                 application + "/events",

@@ -12,12 +12,16 @@ import io.qonnect.kb.event.EventReasons;
 import io.qonnect.testbed.kubernetes.ApiResource;
 import java.io.IOException;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -70,6 +74,7 @@ class NothingIsLostIT {
     @TestFactory
     List<DynamicTest> cases() {
         return List.of(
+                begin("crashed", NothingIsLostIT::showsTheLastWordsOfACrashedContainer),
                 begin("mounted", NothingIsLostIT::staysWithAClaimThatItOnlyMounts),
                 begin("owned", NothingIsLostIT::staysWithAClaimThatItsObjectOwns),
                 begin("stuck", NothingIsLostIT::keepsTheSettingsOfThePodThatStillServes),
@@ -152,6 +157,49 @@ class NothingIsLostIT {
                 TO_CLOUD,
                 "{apiVersion: v1, kind: ConfigMap, metadata: {name: settings-" + suffix + "}, data: {" + key + ": x}}",
                 deployment("configMap: {name: settings-" + suffix + "}", IDLE, "test -f /volume/ready"));
+    }
+
+    private static void showsTheLastWordsOfACrashedContainer(BusyboxApplication app) throws IOException {
+        app.publish(
+                TO_EDGE,
+                "{apiVersion: v1, kind: Secret, metadata: {name: login}, stringData: {PASSWORD: open-sesame}}",
+                """
+            {apiVersion: apps/v1, kind: Deployment, metadata: {name: main}, spec: {selector: {matchLabels: {app: main}},
+              template: {metadata: {labels: {app: main}}, spec: {containers: [{name: main, image: "busybox:1.36",
+                terminationMessagePolicy: FallbackToLogsOnError, envFrom: [{secretRef: {name: login}}],
+                command: [sh, -c, "echo starting; echo the login $PASSWORD was refused; exit 3"]}]}}}}""");
+
+        real.await("the last words arrive, and kubectl prints the same run", () -> {
+            List<String> page = real.run("describe", "app", app.key())
+                    .lines()
+                    .map(String::strip)
+                    .toList();
+            assertThat(page).noneMatch(line -> line.contains("open-sesame"));
+            Optional<String> command = page.stream()
+                    .filter(line -> line.startsWith("kubectl") && line.endsWith("--previous"))
+                    .findFirst();
+            return page.containsAll(List.of("| starting", "| the login *** was refused"))
+                    && page.stream().anyMatch(line -> line.contains("exit code 3"))
+                    && command.isPresent()
+                    && outputOf(command.get()).equals("starting\nthe login open-sesame was refused\n");
+        });
+    }
+
+    /** Runs a suggested {@code kubectl} line as a user would who has the kubeconfigs of all clusters. */
+    private static String outputOf(String line) throws IOException {
+        ProcessBuilder command = new ProcessBuilder(line.split(" ")).redirectErrorStream(true);
+        command.environment()
+                .put(
+                        "KUBECONFIG",
+                        Stream.of(CLOUD, FOG, EDGE)
+                                .map(cluster -> real.federation()
+                                        .member(cluster)
+                                        .kubeconfig()
+                                        .toString())
+                                .collect(Collectors.joining(":")));
+        String output = new String(command.start().getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        System.out.println("[real] $ " + line + "\n" + output);
+        return output;
     }
 
     private static void doesNotRunAnIndexedJobAgain(BusyboxApplication app) throws IOException {
