@@ -227,7 +227,7 @@ public final class ChangeAdmission {
             return stored.deleted() && next.deleted();
         }
         return stored.hash().equals(next.hash())
-                && before.labels().equals(after.labels())
+                && before.hasSameMetadata(after)
                 && Objects.equals(stored.owner(), next.owner())
                 && OwnerRelease.isReleased(stored) == OwnerRelease.isReleased(next)
                 && (before.followsUse()

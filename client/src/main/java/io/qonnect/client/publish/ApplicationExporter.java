@@ -63,7 +63,8 @@ public final class ApplicationExporter {
         spec.labels()
                 .forEach(
                         (name, value) -> document.withObject("/metadata/labels").put(name, value));
-        ObjectNode body = document.putObject("spec");
+        spec.movesByHand().forEach((component, cluster) -> document.withObject("/metadata/annotations").put(MoveAnnotations.PREFIX + component, cluster));
+ObjectNode body = document.putObject("spec");
         ArrayNode components = body.putArray("components");
         spec.components().stream().filter(c -> !EntrySplitter.isSplitOff(c)).forEach(c -> {
             ObjectNode at = components.addObject();

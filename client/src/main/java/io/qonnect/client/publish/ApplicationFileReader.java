@@ -143,8 +143,7 @@ public final class ApplicationFileReader {
             Collection<String> remarks) {
         ReadResult<Application> application = ApplicationReader.read(inlined);
         return application.isOk()
-                ? application.then(a -> ReadResult.ok(new PreparedApplication(
-                        a, inlined.document().orElseThrow().value(), List.copyOf(remarks))))
+                ? application.then(a -> ReadResult.ok(prepared(a, inlined.document().orElseThrow().value(), remarks)))
                 : refused(application.problems(), shown, sizes);
     }
 
@@ -187,4 +186,9 @@ public final class ApplicationFileReader {
             return Optional.empty(); // the caller reports the error, because it knows where the name occurs
         }
     }
+
+private static PreparedApplication prepared(Application application, JsonNode document, Collection<String> remarks) {
+ Optional<String> ignored = document.has("spec") ? ApplicationLabels.of(document.at("/metadata/labels")).warning() : Optional.empty();
+ return new PreparedApplication(application, document, Stream.concat(remarks.stream(), ignored.stream()).toList());
+}
 }

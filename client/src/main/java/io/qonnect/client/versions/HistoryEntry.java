@@ -52,13 +52,13 @@ public record HistoryEntry(
         if (earlier.isEmpty()) {
             return null;
         }
-        for (ApplicationVersionMetadata other : earlier) {
-            if (other.hash().equals(version.hash())) {
+        ApplicationSpec content = versions.content(version);
+for (ApplicationVersionMetadata other : earlier) { if (other.hash().equals(version.hash()) && versions.content(other).hasSameMetadata(content)) {
                 return "back to " + other.generation();
             }
         }
         return versions.spec(earlier.get(0))
-                .map(before -> change(before, versions.content(version)))
+                .map(before -> change(before, content))
                 .orElse("published anew");
     }
 
@@ -74,14 +74,18 @@ public record HistoryEntry(
                 "changed",
                 after.components().stream()
                         .filter(c -> before.component(c.name())
-                                .filter(old -> !old.equals(c))
+                                .filter(old -> !old.withMovedTo(c.movedTo()).equals(c))
                                 .isPresent()));
         addNames(
                 parts,
                 "removed",
                 before.components().stream()
                         .filter(c -> after.component(c.name()).isEmpty()));
-        if (!before.qos().equals(after.qos())) {
+        Map<String, String> moved = before.movesByHand();
+addNames(parts, "moved", after.components().stream().filter(c -> c.movedTo() != null && !c.movedTo().equals(moved.get(c.name()))));
+addNames(parts, "handed back", after.components().stream().filter(c -> c.movedTo() == null && moved.containsKey(c.name())));
+if (!before.labels().equals(after.labels())) { parts.add("changed labels"); }
+if (!before.qos().equals(after.qos())) {
             parts.add("changed qos");
         }
         return parts.isEmpty() ? "changed settings" : String.join("; ", parts);

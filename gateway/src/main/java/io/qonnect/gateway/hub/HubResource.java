@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  * An Application custom resource as read from the Kubernetes API server, not yet validated.
  *
  * @param deletedAt when the resource's deletion was requested; null = not requested
- * @param annotations the annotations in the domain {@code qonnect.io}
+ * @param annotations the annotations in the domain {@code qonnect.io}, and those that move components
+ * @param labels the labels that its application gets
  * @param annotated whether the resource has {@code metadata.annotations}, of any domain
  * @param restored whether a backup tool says that it has created the resource
  * @param specManager the field manager that has last written the spec; null = not known
@@ -34,8 +35,7 @@ public record HubResource(
         long generation,
         @Nullable Instant deletedAt,
         List<String> finalizers,
-        Map<String, String> annotations,
-        boolean annotated,
+        Map<String, String> annotations, Map<String, String> labels, boolean annotated,
         boolean restored,
         @Nullable String specManager,
         @Nullable String deletionPolicy,
@@ -58,6 +58,7 @@ public record HubResource(
     public HubResource {
         finalizers = List.copyOf(finalizers);
         annotations = Map.copyOf(annotations);
+labels = Map.copyOf(labels);
     }
 
     /** Returns {@code namespace/name}. */
@@ -121,13 +122,24 @@ public record HubResource(
                 || isNotedAsOrphaned();
     }
 
-    /** Returns the document that is published for the resource. */
+    /** Returns the clusters to which annotations move components, by component. */
+Map<String, String> moves() {
+    Map<String, String> moves = new TreeMap<>();
+    annotations.forEach((key, cluster) -> {
+        if (key.startsWith(MoveAnnotations.PREFIX)) { moves.put(key.substring(MoveAnnotations.PREFIX.length()), cluster); }
+    });
+    return moves;
+}
+
+/** Returns the document that is published for the resource. */
     byte[] document() {
         ObjectNode document = Json.mapper()
                 .createObjectNode()
                 .put("apiVersion", ApplicationReader.API_VERSION)
                 .put("kind", ApplicationReader.KIND);
         document.putObject("metadata").put("name", name).put("namespace", namespace);
+new TreeMap<>(labels).forEach((key, value) -> document.withObject("/metadata/labels").put(key, value));
+moves().forEach((component, cluster) -> document.withObject("/metadata/annotations").put(MoveAnnotations.PREFIX + component, cluster));
         return Json.bytes(document.putRawValue("spec", new RawValue(spec)));
     }
 

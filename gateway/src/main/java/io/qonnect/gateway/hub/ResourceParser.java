@@ -141,10 +141,10 @@ public final class ResourceParser {
                 metadata.path("finalizers").valueStream().map(JsonNode::asText).toList(),
                 metadata.path("annotations")
                         .propertyStream()
-                        .filter(field -> field.getKey().startsWith("qonnect.io/"))
+                        .filter(field -> field.getKey().startsWith("qonnect.io/") || field.getKey().startsWith(MoveAnnotations.PREFIX))
                         .collect(Collectors.toMap(
                                 Map.Entry::getKey, field -> field.getValue().asText())),
-                metadata.path("annotations").isObject(),
+                ApplicationLabels.of(metadata.path("labels")).kept(), metadata.path("annotations").isObject(),
                 metadata.path("labels").has("velero.io/restore-name"),
                 specManager,
                 deletionPolicy,

@@ -20,8 +20,10 @@ public final class ApplicationSpecHasher {
         // Leave out the fields that are derived from the manifests. They add no information, and the hash must match
         // the hashes that QONNECT versions without these fields have stored.
         tree.path("components").forEach(component -> ((ObjectNode) component).remove(DERIVED));
-        // Earlier releases accepted labels without storing them, so labels must not change the hash either.
-        ((ObjectNode) tree).remove(List.of("followsUse", "callsNeedingConsent", "labels"));
+        ((ObjectNode) tree).remove(List.of("followsUse", "callsNeedingConsent"));
+// Earlier releases accept a document's labels and annotations without storing them, and must compute the same hash.
+((ObjectNode) tree).remove("labels");
+tree.path("components").forEach(component -> ((ObjectNode) component).remove("movedTo"));
         tree.path("components").forEach(component -> ((ObjectNode) component.path("affinity")).remove("writtenNames"));
         return JsonHash.of(tree);
     }

@@ -35,6 +35,8 @@ import org.jspecify.annotations.Nullable;
  *     application; null = an ordinary component
  * @param serviceLevel limits on the latency and error rate that the component's users see; null = none
  * @param ignoreDifferences the fields that QONNECT sets once and then leaves to others
+ * @param movedTo the cluster to which somebody moved the component by hand; null = none. It ranks before all other
+ *     clusters as long as it can take the component, and allows nothing that the other fields forbid
  */
 @Value.Builder
 @RecordStyle
@@ -55,7 +57,8 @@ public record ComponentSpec(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ExternalEndpoint> addresses,
         @Nullable EntrySpec entry,
         @Nullable ServiceLevel serviceLevel,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<IgnoredFields> ignoreDifferences)
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<IgnoredFields> ignoreDifferences,
+@Nullable String movedTo)
         implements WithComponentSpec {
     public ComponentSpec {
         tiers = List.copyOf(tiers);
@@ -96,9 +99,7 @@ public record ComponentSpec(
                 List.of(),
                 List.of(),
                 List.of(),
-                null,
-                null,
-                List.of());
+                null, null, List.of(), null);
     }
 
     /** Creates a component that has no start deadline and takes over no existing objects. */

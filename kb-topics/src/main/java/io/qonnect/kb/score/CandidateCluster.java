@@ -9,7 +9,8 @@ import java.util.List;
  *
  * @param cluster name of the cluster
  * @param total 0 (worst) to 1 (best)
- * @param tierRank position of the cluster's tier in the component's ordered tiers, from 0; 0 if any tier is allowed
+ * @param tierRank position of the cluster's tier in the component's ordered tiers, from 0; 0 if any tier is allowed.
+ *     After a move by hand, the chosen cluster has 0 and all others have one more
  * @param terms the score's breakdown by objective, such as cost. To limit the record's size, it is given only for the
  *     best cluster, the runners-up and the component's current clusters
  * @param broken number of Preferred limits that the cluster violates

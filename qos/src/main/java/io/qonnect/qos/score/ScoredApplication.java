@@ -68,8 +68,7 @@ final class ScoredApplication {
                         c.largestPod(),
                         c.requestOnce(),
                         c.affinity(),
-                        c.connectivity(),
-                        List.of()))
+                        c.connectivity(), List.of()).withMovedTo(c.movedTo()))
                 .toList();
         ApplicationSpec bare = new ApplicationSpec(
                 components,

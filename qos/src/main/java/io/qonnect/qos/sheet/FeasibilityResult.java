@@ -60,7 +60,7 @@ record FeasibilityResult(List<FeasibleCluster> feasible, List<Rejected> rejected
             } else {
                 feasible.add(new FeasibleCluster(
                         profile,
-                        TierFilter.rank(component, profile.tier()),
+                        TierFilter.rank(component, profile),
                         ConstraintFilter.countViolatedPreferred(filterInput)));
             }
         }

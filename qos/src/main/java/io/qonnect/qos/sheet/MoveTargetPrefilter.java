@@ -88,7 +88,7 @@ public final class MoveTargetPrefilter {
             Arrays.setAll(gains, i -> gains[i] + 100 * weight * leads[i]);
         }
         boolean ranks =
-                component.tiers().size() > 1 || qos.constraints().stream().anyMatch(Constraint::preferred);
+                component.tiers().size() > 1 || component.movedTo() != null || qos.constraints().stream().anyMatch(Constraint::preferred);
         List<String> offers = new ArrayList<>();
         for (int i = 0; i < gains.length; i++) {
             boolean tooLittle = MinimumGain.of(spec).rulesOut(gains[i]);
@@ -108,7 +108,7 @@ public final class MoveTargetPrefilter {
         ClusterProfile profile = profiles.get(position);
         int broken = ConstraintFilter.countViolatedPreferred(new FilterInput(component, qos, profile, present));
         return new CandidateCluster(
-                profile.cluster(), 0, TierFilter.rank(component, profile.tier()), List.of(), broken);
+                profile.cluster(), 0, TierFilter.rank(component, profile), List.of(), broken);
     }
 
     private Values values(Column column, QosSpec qos) {

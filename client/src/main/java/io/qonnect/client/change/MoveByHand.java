@@ -1,0 +1,84 @@
+package io.qonnect.client.change;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An operator's choice of a component's cluster, or the end of that choice. The choice is a preference and not a limit:
+ * the component fails over and is drained as any other, and returns afterwards.
+ *
+ * @param cluster null = the component is handed back
+ */
+public record MoveByHand(AppKey application, String component, @Nullable String cluster) {
+    /** Returns the version that makes this change and no other. */
+    public ApplicationSpec applyTo(ApplicationSpec spec) {
+        ComponentSpec moved = spec.component(component).orElseThrow(() -> RequestFailed.notAccepted(
+            "There is no component " + SafeText.quoted(component) + " in " + DisplayFormatter.app(application) + ". It has "
+            + String.join(", ", spec.components().stream().map(ComponentSpec::name).toList()) + "."));
+        if (EntrySplitter.isSplitOff(moved)) {
+            throw RequestFailed.notAccepted(component + " is the entry of another component, and its place follows from the field entry of that component. Nothing was changed.");
+        }
+        Map<String, String> moves = new TreeMap<>(spec.movesByHand());
+        moves.compute(component, (name, before) -> cluster);
+        return spec.withMovesByHand(moves);
+    }
+
+    /**
+     * Fails with the reason unless the lead would choose the cluster now.
+     *
+     * @param admitted the version as Intake would accept it, within the clusters of its tenant
+     * @param outlook the dry run of that version
+     */
+    public void requirePossible(FederationView view, ApplicationSpec admitted, DryRunResult outlook) {
+        DryRunResult.Place place = outlook.places().stream().filter(one -> one.component().equals(component)).findFirst().orElseThrow();
+        if (cluster == null) { return; }
+        ClusterProfile profile = view.profiles().get(cluster);
+        if (profile == null) {
+            throw RequestFailed.notAccepted(view.clusters().containsKey(cluster)
+                ? cluster + " has joined, but its agent has reported nothing yet. Nothing was changed."
+                : "There is no cluster " + SafeText.quoted(cluster) + ". To list them: " + SuggestedCommandFormatter.PROGRAM + " get clusters");
+        }
+        Optional<String> rejection = rejection(view, admitted, profile, cluster.equals(place.now()));
+        if (rejection.isPresent() || !cluster.equals(place.then())) {
+            List<String> sentences = new ArrayList<>(List.of(component + " cannot move to " + cluster + ", so nothing was changed:"));
+            rejection.map(List::of).orElseGet(() -> reasonsOfLead(outlook)).forEach(reason -> sentences.add("  " + reason));
+            throw RequestFailed.notAccepted(sentences);
+        }
+    }
+
+    /** Returns why the filters reject the cluster. A score sheet cannot tell, because it lists only some of the rejected clusters. */
+    private Optional<String> rejection(FederationView view, ApplicationSpec admitted, ClusterProfile profile, boolean runsThere) {
+        List<String> allowed = TenantLimitPredictor.tenant(view, application.namespace()).map(Tenant::clusters).orElse(List.of());
+        if (!allowed.isEmpty() && !allowed.contains(profile.cluster())) {
+            return Optional.of("The tenant of the namespace " + application.namespace() + " may use only " + String.join(", ", allowed) + ".");
+        }
+        FilterInput input = new FilterInput(admitted.component(component).orElseThrow(), admitted.qos(), profile, runsThere);
+        return ClusterFilterChain.check(input).feasibility() instanceof Feasibility.Infeasible no ? Optional.of(no.text()) : Optional.empty();
+    }
+
+    private List<String> reasonsOfLead(DryRunResult outlook) {
+        return outlook.explanation().components().stream().filter(one -> one.component().equals(component)).flatMap(one -> one.why().stream()).toList();
+    }
+
+    /** Returns the progress of this change, given that of its version. A version is done wherever its components serve, but a move only in its cluster. */
+    public OperationProgress progress(FederationView view, OperationProgress ofVersion) {
+        Optional<ApplicationSpec> inForce = PublishWarnings.currentSpec(application, view.wishes());
+        boolean accepted = inForce.filter(spec -> Objects.equals(spec.movesByHand().get(component), cluster)).isPresent();
+        if (ofVersion.outcome() == OperationProgress.Outcome.Waiting && !accepted) {
+            return new OperationProgress(ofVersion.outcome(), ofVersion.sentences(), "Check that Streams runs. An earlier release of Streams ignores moves by hand: upgrade it, and run the command again.");
+        }
+        if (ofVersion.outcome() != OperationProgress.Outcome.Done) { return ofVersion; }
+        if (!accepted) {
+            return new OperationProgress(OperationProgress.Outcome.Refused, List.of("A later change of " + DisplayFormatter.app(application) + " has replaced this one."));
+        }
+        Optional<String> chosen = view.decisionState().decision(application).map(decision -> decision.choice(component)).map(ClusterChoice::cluster);
+        return cluster == null || chosen.filter(cluster::equals).isPresent()
+            ? ofVersion
+            : new OperationProgress(OperationProgress.Outcome.Pending, List.of(component + " serves on " + chosen.orElse("no cluster") + ", because " + cluster + " did not take it."));
+    }
+}

@@ -1,0 +1,40 @@
+package io.qonnect.client.view;
+
+import java.util.Optional;
+
+/** Says of a component that it was moved by hand, and how to hand it back. */
+public final class MoveByHandExplainer {
+    private MoveByHandExplainer() {}
+
+    /**
+     * Returns the sentences for a component; empty = it was not moved by hand.
+     *
+     * @param chosen the cluster that the lead has chosen; empty = none
+     */
+    public static Optional<String> of(Wish wish, String component, String chosen) {
+        return wish.wanted().flatMap(spec -> spec.component(component)).map(ComponentSpec::movedTo).map(cluster ->
+            component + " was moved to " + cluster + " by hand"
+                + (cluster.equals(chosen) ? ", and stays while that cluster can run it." : ", and goes there as soon as it can.")
+                + " To hand it back: " + handBack(wish, component));
+    }
+
+    private static String handBack(Wish wish, String component) {
+        return wish.owner() == null
+            ? SuggestedCommandFormatter.PROGRAM + " " + handBackArguments(wish.application(), component)
+            : annotateCommand(wish.application(), component, "-");
+    }
+
+    /** Returns the arguments of {@code qonnect} that hand a component back. */
+    public static String handBackArguments(AppKey application, String component) {
+        return "move " + DisplayFormatter.app(application) + "/" + component + " --hand-back";
+    }
+
+    /**
+     * Returns the command that changes the move of a component in a hub.
+     *
+     * @param change as kubectl takes it after the key: {@code =CLUSTER}, or {@code -} to remove the annotation
+     */
+    public static String annotateCommand(AppKey application, String component, String change) {
+        return "kubectl -n " + application.namespace() + " annotate --overwrite applications.qonnect.io " + application.name() + " " + MoveAnnotations.PREFIX + component + change;
+    }
+}
