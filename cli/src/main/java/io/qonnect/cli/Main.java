@@ -4,10 +4,13 @@ import io.qonnect.cli.command.RootCommand;
 import io.qonnect.cli.command.TestbedCommand;
 import io.qonnect.cli.console.Console;
 import io.qonnect.cli.console.ExitCode;
+import io.qonnect.cli.console.KubectlArguments;
 import io.qonnect.cli.console.KubectlHints;
 import io.qonnect.cli.console.LocalErrorHints;
 import io.qonnect.cli.console.OutputClosedException;
 import io.qonnect.cli.console.StandardOutput;
+import io.qonnect.cli.console.TemplateOutput;
+import io.qonnect.cli.console.TypoSuggester;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.SuggestedCommandFormatter;
 import java.io.OutputStreamWriter;
@@ -43,7 +46,8 @@ public final class Main {
     }
 
     /** Runs one command and returns its exit code. Tests call this with their own writers. */
-    public static int run(PrintWriter out, PrintWriter err, String... args) {
+    public static int run(PrintWriter out, PrintWriter err, String... typed) {
+        String[] args = KubectlArguments.normalize(typed);
         CommandLine commandLine = commandLine(SuggestedCommandFormatter.PROGRAM, args.length == 0 ? "" : args[0])
                 .setOut(out)
                 .setErr(err);
@@ -93,6 +97,7 @@ public final class Main {
                 .setExecutionStrategy(Main::runParsed)
                 .setParameterExceptionHandler(Main::usageError)
                 .setExecutionExceptionHandler(Main::handleException);
+        TemplateOutput.addFormats(line);
         if (program.startsWith("kubectl ")) {
             rename(line, program);
         }
@@ -139,6 +144,8 @@ public final class Main {
      */
     private static int runParsed(CommandLine.ParseResult parsed) {
         try {
+            List<CommandLine> commands = parsed.asCommandLineList();
+            TemplateOutput.install(commands.get(commands.size() - 1));
             return new CommandLine.RunLast().execute(parsed);
         } catch (OutputClosedException closed) {
             return ExitCode.UNREAD;
@@ -155,8 +162,8 @@ public final class Main {
         if (suggestion.isPresent()) {
             err.println(
                     "The command here is: " + String.join(" ", SuggestedCommandFormatter.PROGRAM, suggestion.get()));
-        } else {
-            CommandLine.UnmatchedArgumentException.printSuggestions(problem, err);
+        } else if (problem instanceof CommandLine.UnmatchedArgumentException unknown) {
+            TypoSuggester.suggestionFor(unknown).ifPresent(err::println);
         }
         var spec = command.getCommandSpec();
         String path = spec.qualifiedName().substring(spec.root().name().length());

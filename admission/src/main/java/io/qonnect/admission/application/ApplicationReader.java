@@ -159,7 +159,8 @@ public final class ApplicationReader {
         ApplicationSpec whole = spec.get()
                 .convertedBy(hooks.withNotes(paper == null ? null : paper.conversion()))
                 .withLabels(ApplicationLabels.of(root.value().at("/metadata/labels"))
-                        .kept()).withMovesByHand(MoveAnnotations.read(root, spec.get(), checks));
+                        .kept())
+                .withMovesByHand(MoveAnnotations.read(root, spec.get(), checks));
         Application application = new Application(key.get(), whole);
         ApplicationSizeLimits.check(application, checks);
         return Optional.of(application);

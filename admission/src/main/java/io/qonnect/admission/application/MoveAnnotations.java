@@ -1,5 +1,11 @@
 package io.qonnect.admission.application;
 
+import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.EntrySplitter;
+import io.qonnect.kb.reader.ErrorCodes;
+import io.qonnect.kb.reader.LocatedValue;
+import io.qonnect.kb.reader.ValueChecks;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,14 +24,25 @@ public final class MoveAnnotations {
     /** Returns the clusters by component, and records a problem for each annotation that names no component or no cluster. */
     static Map<String, String> read(LocatedValue document, ApplicationSpec spec, ValueChecks checks) {
         Map<String, String> moves = new TreeMap<>();
-        List<LocatedValue> annotations = document.field("metadata").flatMap(metadata -> metadata.field("annotations")).map(LocatedValue::fields).orElse(List.of());
+        List<LocatedValue> annotations = document.field("metadata")
+                .flatMap(metadata -> metadata.field("annotations"))
+                .map(LocatedValue::fields)
+                .orElse(List.of());
         for (LocatedValue at : annotations) {
-            if (!at.key().startsWith(PREFIX)) { continue; }
-            Optional<ComponentSpec> component = spec.component(at.key().substring(PREFIX.length())).filter(named -> !EntrySplitter.isSplitOff(named));
+            if (!at.key().startsWith(PREFIX)) {
+                continue;
+            }
+            Optional<ComponentSpec> component = spec.component(at.key().substring(PREFIX.length()))
+                    .filter(named -> !EntrySplitter.isSplitOff(named));
             if (component.isEmpty()) {
-                checks.add(at.problem(ErrorCodes.VALUE, "names no component of spec.components", "the key is " + PREFIX + " and the name of a component", "Correct the name, or remove the annotation"));
+                checks.add(at.problem(
+                        ErrorCodes.VALUE,
+                        "names no component of spec.components",
+                        "the key is " + PREFIX + " and the name of a component",
+                        "Correct the name, or remove the annotation"));
             } else {
-                checks.dnsLabel(at).ifPresent(cluster -> moves.put(component.get().name(), cluster));
+                checks.dnsLabel(at)
+                        .ifPresent(cluster -> moves.put(component.get().name(), cluster));
             }
         }
         return moves;

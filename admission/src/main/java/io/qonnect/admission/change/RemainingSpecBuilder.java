@@ -134,7 +134,8 @@ final class RemainingSpecBuilder {
                 .withForeignServices(foreign)
                 .withAddresses(component.addresses())
                 .withEntry(entry(component))
-                .withServiceLevel(component.serviceLevel()).withMovedTo(component.movedTo())
+                .withServiceLevel(component.serviceLevel())
+                .withMovedTo(component.movedTo())
                 .withIgnoreDifferences(component.ignoreDifferences().stream()
                         .filter(fields -> mayMatch(fields, component))
                         .toList());

@@ -9,9 +9,11 @@ import io.qonnect.cli.command.admin.ResumeCommand;
 import io.qonnect.cli.command.application.DeleteCommand;
 import io.qonnect.cli.command.application.DiffCommand;
 import io.qonnect.cli.command.application.HistoryCommand;
+import io.qonnect.cli.command.application.MoveCommand;
 import io.qonnect.cli.command.application.PauseCommand;
 import io.qonnect.cli.command.application.PublishCommand;
 import io.qonnect.cli.command.application.RollbackCommand;
+import io.qonnect.cli.command.application.RolloutCommand;
 import io.qonnect.cli.command.application.UnpauseCommand;
 import io.qonnect.cli.command.base.BaseCommand;
 import io.qonnect.cli.command.cluster.CordonCommand;
@@ -30,6 +32,7 @@ import io.qonnect.cli.command.inspect.ExplainCommand;
 import io.qonnect.cli.command.inspect.GetCommand;
 import io.qonnect.cli.command.inspect.LogsCommand;
 import io.qonnect.cli.command.inspect.SavingsReportCommand;
+import io.qonnect.cli.command.inspect.TopCommand;
 import io.qonnect.cli.command.inspect.WhatIfCommand;
 import io.qonnect.cli.console.ExitCode;
 import java.util.List;
@@ -64,9 +67,12 @@ public final class RootCommand extends BaseCommand {
             PublishCommand.class,
             PublishReadingCommand.class,
             GetCommand.class,
+            TopCommand.class,
             DescribeCommand.class,
             ExplainCommand.class,
             SetCommand.class,
+            MoveCommand.class,
+            RolloutCommand.class,
             HistoryCommand.class,
             DiffCommand.class,
             RollbackCommand.class,

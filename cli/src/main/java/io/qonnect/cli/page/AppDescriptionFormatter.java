@@ -10,6 +10,7 @@ import io.qonnect.client.view.ClaimStatus;
 import io.qonnect.client.view.ComponentStatus;
 import io.qonnect.client.view.ComponentStatus.CopyStatus;
 import io.qonnect.client.view.FederationView;
+import io.qonnect.client.view.MoveByHandExplainer;
 import io.qonnect.client.view.MoveCollector.Move;
 import io.qonnect.client.view.PauseProgress;
 import io.qonnect.client.view.PlacementRisk;
@@ -59,6 +60,7 @@ public final class AppDescriptionFormatter {
         PodSectionFormatter contents = new PodSectionFormatter(CopyContents.of(view, key));
         return new DescribePageBuilder(description.head())
                 .section("Wish", description.wish())
+                .section("Moved by hand", MoveByHandExplainer.ofAll(view, key))
                 .section("Places", description.placementTable())
                 .section("Addresses", contents.addresses())
                 .section("Objects", contents.objects())

@@ -40,6 +40,10 @@ final class ApplicationSpecFormatter {
                 .filter(ComponentSpec::adopt)
                 .forEach(c -> lines.add("Takes over what runs already under the names of " + c.name() + "."));
         spec.components().forEach(c -> serviceLevel(c).ifPresent(lines::add));
+        if (!spec.labels().isEmpty()) {
+            lines.add("Has the labels "
+                    + spec.labels().entrySet().stream().map(Object::toString).collect(Collectors.joining(", ")) + ".");
+        }
         return lines;
     }
 

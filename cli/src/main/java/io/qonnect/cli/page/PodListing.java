@@ -34,7 +34,10 @@ public final class PodListing {
                         column("READY", PodStatus::ready),
                         column("STATE", PodListing::state),
                         column("RESTARTS", pod -> Integer.toString(pod.restarts())),
-                        column("AGE", pod -> age(pod.created(), clock.instant())),
+                        ResourceListing.<PodStatus>column("AGE", pod -> age(pod.created(), clock.instant()))
+                                .sortedBy(pod -> pod.created() == null
+                                        ? null
+                                        : -pod.created().toEpochMilli()),
                         wide("NODE", pod -> Objects.requireNonNullElse(pod.node(), "-")),
                         wide("REASON", PodListing::reason)),
                 pod -> List.of(pod.condition() == PodStatus.Condition.Ready ? "-" : reason(pod)),

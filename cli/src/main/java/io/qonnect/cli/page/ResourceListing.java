@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Describes how one type of item is listed.
@@ -40,8 +42,22 @@ public record ResourceListing<T>(
      * @param title title in capitals
      * @param wide whether only the wide table has the column
      * @param cells returns the cells of an item: either one cell for each of the item's lines, or a single cell
+     * @param amount returns the number by which items are sorted, or null if an item has none; null = they are sorted by the text of their cells
      */
-    public record Column<T>(String title, boolean wide, Function<T, List<String>> cells) {}
+    public record Column<T>(
+            String title,
+            boolean wide,
+            Function<T, List<String>> cells,
+            @Nullable Function<T, @Nullable Number> amount) {
+        public Column(String title, boolean wide, Function<T, List<String>> cells) {
+            this(title, wide, cells, null);
+        }
+
+        /** Returns this column for cells whose text does not show their order, such as 900 W and 1.2 kW. */
+        Column<T> sortedBy(Function<T, @Nullable Number> number) {
+            return new Column<>(title, wide, cells, number);
+        }
+    }
 
     /** Creates a column with one line per item. */
     static <T> Column<T> column(String title, Function<T, String> cell) {
@@ -102,5 +118,24 @@ public record ResourceListing<T>(
                         .map(c -> c.size() == 1 ? c.get(0) : c.get(i))
                         .toList())
                 .toList();
+    }
+
+    /** Returns this listing with further columns at the end. */
+    public ResourceListing<T> withColumns(List<Column<T>> more) {
+        return new ResourceListing<>(
+                items, name, Stream.concat(columns.stream(), more.stream()).toList(), reasons, stable);
+    }
+
+    /** Returns this listing with other cells in the column of a title. */
+    ResourceListing<T> withCells(String title, Function<T, List<String>> cells) {
+        return new ResourceListing<>(
+                items,
+                name,
+                columns.stream()
+                        .map(column ->
+                                column.title().equals(title) ? new Column<>(title, column.wide(), cells) : column)
+                        .toList(),
+                reasons,
+                stable);
     }
 }

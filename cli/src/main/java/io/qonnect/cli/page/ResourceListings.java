@@ -18,11 +18,17 @@ import io.qonnect.client.view.LeadStatus;
 import io.qonnect.client.view.QualifiedNames;
 import io.qonnect.client.view.TenantStatus;
 import io.qonnect.kb.cluster.ElasticCapacity;
+import io.qonnect.kb.cluster.Fact;
+import io.qonnect.kb.cluster.FactState;
+import io.qonnect.kb.cluster.Metric;
+import io.qonnect.kb.decision.ClusterChoice;
+import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.report.ObjectNote;
 import io.qonnect.kb.tenant.Tenant;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -81,19 +87,21 @@ public final class ResourceListings {
                     column("TIER", c -> c.tier().name()),
                     column("STATE", c -> c.state().name()),
                     column("COPIES", c -> Integer.toString(c.copies())),
-                    column(
-                            "FREE CPU",
-                            c -> number(c.capacity().free().cpuMillis() / 1000.0) + " of "
-                                    + number(c.capacity().allocatable().cpuMillis() / 1000.0)),
-                    column("POWER", ClusterStatus::power),
-                    column("PRICE", c -> c.fact("cost.node")),
-                    wide(
-                            "FREE MEMORY",
-                            c -> gib(c.capacity().free().memoryBytes()) + " of "
-                                    + gib(c.capacity().allocatable().memoryBytes())),
-                    wide("BANDWIDTH", c -> c.fact("network.bandwidth")),
-                    wide("CARBON", c -> c.fact("carbon.intensity")),
-                    wide("LATENCY", c -> c.fact("network.latency")),
+                    ResourceListing.<ClusterStatus>column(
+                                    "FREE CPU",
+                                    c -> number(c.capacity().free().cpuMillis() / 1000.0) + " of "
+                                            + number(c.capacity().allocatable().cpuMillis() / 1000.0))
+                            .sortedBy(c -> c.capacity().free().cpuMillis()),
+                    power(),
+                    fact("PRICE", false, "cost.node"),
+                    ResourceListing.<ClusterStatus>wide(
+                                    "FREE MEMORY",
+                                    c -> gib(c.capacity().free().memoryBytes()) + " of "
+                                            + gib(c.capacity().allocatable().memoryBytes()))
+                            .sortedBy(c -> c.capacity().free().memoryBytes()),
+                    fact("BANDWIDTH", true, "network.bandwidth"),
+                    fact("CARBON", true, "carbon.intensity"),
+                    fact("LATENCY", true, "network.latency"),
                     wide(
                             "NODES",
                             c -> c.capacity().nodes() + growth(c.capacity().growth())),
@@ -109,9 +117,9 @@ public final class ResourceListings {
             t -> "tenant/" + t.tenant().namespace(),
             List.of(
                     column("TENANT", t -> t.tenant().namespace()),
-                    column("COMPONENTS", t -> share(t, QuotaResource.Components)),
-                    column("CPU", t -> share(t, QuotaResource.Cpu)),
-                    column("MEMORY", t -> share(t, QuotaResource.Memory)),
+                    quota("COMPONENTS", QuotaResource.Components),
+                    quota("CPU", QuotaResource.Cpu),
+                    quota("MEMORY", QuotaResource.Memory),
                     column(
                             "CLUSTERS",
                             t -> t.tenant().clusters().isEmpty()
@@ -119,7 +127,7 @@ public final class ResourceListings {
                                     : String.join(",", t.tenant().clusters())),
                     column("HOSTS", t -> orDash(String.join(",", t.tenant().hosts()))),
                     wide("KINDS", t -> orDash(String.join(",", t.tenant().kinds()))),
-                    column("STORAGE", t -> share(t, QuotaResource.Storage)),
+                    quota("STORAGE", QuotaResource.Storage),
                     column("ENFORCED", t -> t.tenant().quota().enforced() ? "yes" : "no"),
                     column("LIMITS", t -> t.tenant().inherited() ? "default" : "own"),
                     wide(
@@ -145,11 +153,58 @@ public final class ResourceListings {
 
     private ResourceListings() {}
 
+    /** Returns {@link #COMPONENTS}, in which a copy without a problem has the lead's reason for its cluster in the column {@code WHY}. */
+    public static ResourceListing<ComponentStatus> componentsWithChoices(FederationView view) {
+        return COMPONENTS.withCells("WHY", component -> {
+            Optional<ClusterChoice> choice = view.decisionState()
+                    .decision(component.application())
+                    .map(decision -> decision.choice(component.component()));
+            List<String> lines = new ArrayList<>(reasonLines(component));
+            for (int i = 0; i < component.copies().size(); i++) {
+                CopyStatus copy = component.copies().get(i);
+                if (copy.state() == CopyState.Serving
+                        && component.pending() == null
+                        && problems(copy).isEmpty()) {
+                    lines.set(
+                            i,
+                            choice.filter(chosen -> chosen.cluster().equals(copy.cluster()))
+                                    .flatMap(chosen -> chosen.why().stream().findFirst())
+                                    .map(DisplayFormatter::plain)
+                                    .orElse(lines.get(i)));
+                }
+            }
+            return lines;
+        });
+    }
+
     /** Returns the table of claims for a page of {@code describe}; empty = there are no claims. */
     static List<String> claimLines(List<ClaimStatus> claims) {
         return claims.isEmpty()
                 ? List.of()
                 : CLAIMS.table(claims, false).text().lines().toList();
+    }
+
+    static ResourceListing.Column<ClusterStatus> power() {
+        return ResourceListing.column("POWER", ClusterStatus::power)
+                .sortedBy(c -> value(c, Metric.POWER.id())
+                        .or(() -> value(c, Metric.IDLE_POWER.id()))
+                        .orElse(null));
+    }
+
+    static ResourceListing.Column<ClusterStatus> fact(String title, boolean wide, String metric) {
+        return new ResourceListing.Column<>(
+                title, wide, c -> List.of(c.fact(metric)), c -> value(c, metric).orElse(null));
+    }
+
+    private static Optional<Double> value(ClusterStatus cluster, String metric) {
+        return Optional.ofNullable(cluster.facts().get(metric))
+                .filter(fact -> fact.state() != FactState.Unknown)
+                .map(Fact::value);
+    }
+
+    private static ResourceListing.Column<TenantStatus> quota(String title, QuotaResource resource) {
+        return ResourceListing.<TenantStatus>column(title, t -> share(t, resource))
+                .sortedBy(t -> resource.amount(t.used()));
     }
 
     /** Returns use and limit. The default tenant has no use of its own, and its limit holds for each namespace. */
@@ -260,11 +315,13 @@ public final class ResourceListings {
                                                 ? String.join(",", s.reached().subList(0, MAX_REACHED)) + ",+"
                                                         + (s.reached().size() - MAX_REACHED)
                                                 : String.join(",", s.reached())),
-                        column(
-                                "AGE",
-                                s -> s.lastAt() == null
-                                        ? "-"
-                                        : DisplayFormatter.span(Duration.between(s.lastAt(), clock.instant()))),
+                        ResourceListing.<SourceStatus>column(
+                                        "AGE",
+                                        s -> s.lastAt() == null
+                                                ? "-"
+                                                : DisplayFormatter.span(Duration.between(s.lastAt(), clock.instant())))
+                                .sortedBy(s ->
+                                        s.lastAt() == null ? null : -s.lastAt().toEpochMilli()),
                         column(
                                 "LAST VALUE",
                                 s -> DisplayFormatter.plain(Objects.requireNonNullElse(s.lastValue(), "-"))),

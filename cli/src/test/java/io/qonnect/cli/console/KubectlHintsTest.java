@@ -22,8 +22,11 @@ class KubectlHintsTest {
     @CsvSource({
         "create -f app.yaml, apply -f FILE",
         "status, get apps",
-        "get events, events",
-        "get pods, get components",
+        "get deployments, get components",
+        "top nodes, top clusters",
+        "rollout restart app/shop, apply -f FILE",
+        "wait app/shop --for=condition=Ready, rollout status APP",
+        "delete apps -l team=a, get apps -l SELECTOR -o name",
         "get nodes, get clusters",
         "delete cluster fog-1, remove NAME",
         "delete -f app.yaml, delete app NAME",

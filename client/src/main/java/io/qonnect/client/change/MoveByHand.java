@@ -1,5 +1,24 @@
 package io.qonnect.client.change;
 
+import io.qonnect.client.RequestFailed;
+import io.qonnect.client.SuggestedCommandFormatter;
+import io.qonnect.client.text.DisplayFormatter;
+import io.qonnect.client.view.DryRunResult;
+import io.qonnect.client.view.FederationView;
+import io.qonnect.client.view.OperationProgress;
+import io.qonnect.client.view.PublishWarnings;
+import io.qonnect.client.view.TenantLimitPredictor;
+import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.EntrySplitter;
+import io.qonnect.kb.cluster.ClusterProfile;
+import io.qonnect.kb.decision.ClusterChoice;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.reader.SafeText;
+import io.qonnect.kb.tenant.Tenant;
+import io.qonnect.qos.filter.ClusterFilterChain;
+import io.qonnect.qos.filter.Feasibility;
+import io.qonnect.qos.filter.FilterInput;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -14,14 +33,22 @@ import org.jspecify.annotations.Nullable;
  *
  * @param cluster null = the component is handed back
  */
-public record MoveByHand(AppKey application, String component, @Nullable String cluster) {
+public record MoveByHand(
+        AppKey application, String component, @Nullable String cluster) {
     /** Returns the version that makes this change and no other. */
     public ApplicationSpec applyTo(ApplicationSpec spec) {
-        ComponentSpec moved = spec.component(component).orElseThrow(() -> RequestFailed.notAccepted(
-            "There is no component " + SafeText.quoted(component) + " in " + DisplayFormatter.app(application) + ". It has "
-            + String.join(", ", spec.components().stream().map(ComponentSpec::name).toList()) + "."));
+        ComponentSpec moved = spec.component(component)
+                .orElseThrow(() -> RequestFailed.notAccepted("There is no component " + SafeText.quoted(component)
+                        + " in " + DisplayFormatter.app(application) + ". It has "
+                        + String.join(
+                                ", ",
+                                spec.components().stream()
+                                        .map(ComponentSpec::name)
+                                        .toList()) + "."));
         if (EntrySplitter.isSplitOff(moved)) {
-            throw RequestFailed.notAccepted(component + " is the entry of another component, and its place follows from the field entry of that component. Nothing was changed.");
+            throw RequestFailed.notAccepted(
+                    component
+                            + " is the entry of another component, and its place follows from the field entry of that component. Nothing was changed.");
         }
         Map<String, String> moves = new TreeMap<>(spec.movesByHand());
         moves.compute(component, (name, before) -> cluster);
@@ -35,50 +62,86 @@ public record MoveByHand(AppKey application, String component, @Nullable String 
      * @param outlook the dry run of that version
      */
     public void requirePossible(FederationView view, ApplicationSpec admitted, DryRunResult outlook) {
-        DryRunResult.Place place = outlook.places().stream().filter(one -> one.component().equals(component)).findFirst().orElseThrow();
-        if (cluster == null) { return; }
+        DryRunResult.Place place = outlook.places().stream()
+                .filter(one -> one.component().equals(component))
+                .findFirst()
+                .orElseThrow();
+        if (cluster == null) {
+            return;
+        }
         ClusterProfile profile = view.profiles().get(cluster);
         if (profile == null) {
-            throw RequestFailed.notAccepted(view.clusters().containsKey(cluster)
-                ? cluster + " has joined, but its agent has reported nothing yet. Nothing was changed."
-                : "There is no cluster " + SafeText.quoted(cluster) + ". To list them: " + SuggestedCommandFormatter.PROGRAM + " get clusters");
+            throw RequestFailed.notAccepted(
+                    view.clusters().containsKey(cluster)
+                            ? cluster + " has joined, but its agent has reported nothing yet. Nothing was changed."
+                            : "There is no cluster " + SafeText.quoted(cluster) + ". To list them: "
+                                    + SuggestedCommandFormatter.PROGRAM + " get clusters");
         }
         Optional<String> rejection = rejection(view, admitted, profile, cluster.equals(place.now()));
         if (rejection.isPresent() || !cluster.equals(place.then())) {
-            List<String> sentences = new ArrayList<>(List.of(component + " cannot move to " + cluster + ", so nothing was changed:"));
-            rejection.map(List::of).orElseGet(() -> reasonsOfLead(outlook)).forEach(reason -> sentences.add("  " + reason));
+            List<String> sentences =
+                    new ArrayList<>(List.of(component + " cannot move to " + cluster + ", so nothing was changed:"));
+            rejection
+                    .map(List::of)
+                    .orElseGet(() -> reasonsOfLead(outlook))
+                    .forEach(reason -> sentences.add("  " + reason));
             throw RequestFailed.notAccepted(sentences);
         }
     }
 
     /** Returns why the filters reject the cluster. A score sheet cannot tell, because it lists only some of the rejected clusters. */
-    private Optional<String> rejection(FederationView view, ApplicationSpec admitted, ClusterProfile profile, boolean runsThere) {
-        List<String> allowed = TenantLimitPredictor.tenant(view, application.namespace()).map(Tenant::clusters).orElse(List.of());
+    private Optional<String> rejection(
+            FederationView view, ApplicationSpec admitted, ClusterProfile profile, boolean runsThere) {
+        List<String> allowed = TenantLimitPredictor.tenant(view, application.namespace())
+                .map(Tenant::clusters)
+                .orElse(List.of());
         if (!allowed.isEmpty() && !allowed.contains(profile.cluster())) {
-            return Optional.of("The tenant of the namespace " + application.namespace() + " may use only " + String.join(", ", allowed) + ".");
+            return Optional.of("The tenant of the namespace " + application.namespace() + " may use only "
+                    + String.join(", ", allowed) + ".");
         }
-        FilterInput input = new FilterInput(admitted.component(component).orElseThrow(), admitted.qos(), profile, runsThere);
-        return ClusterFilterChain.check(input).feasibility() instanceof Feasibility.Infeasible no ? Optional.of(no.text()) : Optional.empty();
+        FilterInput input =
+                new FilterInput(admitted.component(component).orElseThrow(), admitted.qos(), profile, runsThere);
+        return ClusterFilterChain.check(input).feasibility() instanceof Feasibility.Infeasible no
+                ? Optional.of(no.text())
+                : Optional.empty();
     }
 
     private List<String> reasonsOfLead(DryRunResult outlook) {
-        return outlook.explanation().components().stream().filter(one -> one.component().equals(component)).flatMap(one -> one.why().stream()).toList();
+        return outlook.explanation().components().stream()
+                .filter(one -> one.component().equals(component))
+                .flatMap(one -> one.why().stream())
+                .toList();
     }
 
     /** Returns the progress of this change, given that of its version. A version is done wherever its components serve, but a move only in its cluster. */
     public OperationProgress progress(FederationView view, OperationProgress ofVersion) {
         Optional<ApplicationSpec> inForce = PublishWarnings.currentSpec(application, view.wishes());
-        boolean accepted = inForce.filter(spec -> Objects.equals(spec.movesByHand().get(component), cluster)).isPresent();
+        boolean accepted = inForce.filter(
+                        spec -> Objects.equals(spec.movesByHand().get(component), cluster))
+                .isPresent();
         if (ofVersion.outcome() == OperationProgress.Outcome.Waiting && !accepted) {
-            return new OperationProgress(ofVersion.outcome(), ofVersion.sentences(), "Check that Streams runs. An earlier release of Streams ignores moves by hand: upgrade it, and run the command again.");
+            return new OperationProgress(
+                    ofVersion.outcome(),
+                    ofVersion.sentences(),
+                    "Check that Streams runs. An earlier release of Streams ignores moves by hand: upgrade it, and run the command again.");
         }
-        if (ofVersion.outcome() != OperationProgress.Outcome.Done) { return ofVersion; }
+        if (ofVersion.outcome() != OperationProgress.Outcome.Done) {
+            return ofVersion;
+        }
         if (!accepted) {
-            return new OperationProgress(OperationProgress.Outcome.Refused, List.of("A later change of " + DisplayFormatter.app(application) + " has replaced this one."));
+            return new OperationProgress(
+                    OperationProgress.Outcome.Refused,
+                    List.of("A later change of " + DisplayFormatter.app(application) + " has replaced this one."));
         }
-        Optional<String> chosen = view.decisionState().decision(application).map(decision -> decision.choice(component)).map(ClusterChoice::cluster);
+        Optional<String> chosen = view.decisionState()
+                .decision(application)
+                .map(decision -> decision.choice(component))
+                .map(ClusterChoice::cluster);
         return cluster == null || chosen.filter(cluster::equals).isPresent()
-            ? ofVersion
-            : new OperationProgress(OperationProgress.Outcome.Pending, List.of(component + " serves on " + chosen.orElse("no cluster") + ", because " + cluster + " did not take it."));
+                ? ofVersion
+                : new OperationProgress(
+                        OperationProgress.Outcome.Pending,
+                        List.of(component + " serves on " + chosen.orElse("no cluster") + ", because " + cluster
+                                + " did not take it."));
     }
 }

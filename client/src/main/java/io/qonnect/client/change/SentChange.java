@@ -41,7 +41,11 @@ public record SentChange(ChangeRequest request, long offset, Instant at) {
                 .published(request.headers().author(), at)
                 .ownedBy(request.headers().owner());
         return ChangeAdmission.isSameVersion(stored, asked)
-                || (stored.hash().equals(asked.hash()) && stored.wanted().filter(kept -> kept.movesByHand().equals(spec.movesByHand())).isPresent() && wasCalledUnchanged(view));
+                || (stored.hash().equals(asked.hash())
+                        && stored.wanted()
+                                .filter(kept -> kept.movesByHand().equals(spec.movesByHand()))
+                                .isPresent()
+                        && wasCalledUnchanged(view));
     }
 
     /** Whether Intake has said that nothing changes. An earlier release of Streams says so for every equal hash. */

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.admission.application.ApplicationReader;
 import io.qonnect.admission.application.EntryFieldWriter;
+import io.qonnect.admission.application.MoveAnnotations;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.TenantLimitPredictor;
 import io.qonnect.kb.application.ApplicationSpec;
@@ -63,8 +64,10 @@ public final class ApplicationExporter {
         spec.labels()
                 .forEach(
                         (name, value) -> document.withObject("/metadata/labels").put(name, value));
-        spec.movesByHand().forEach((component, cluster) -> document.withObject("/metadata/annotations").put(MoveAnnotations.PREFIX + component, cluster));
-ObjectNode body = document.putObject("spec");
+        spec.movesByHand()
+                .forEach((component, cluster) ->
+                        document.withObject("/metadata/annotations").put(MoveAnnotations.PREFIX + component, cluster));
+        ObjectNode body = document.putObject("spec");
         ArrayNode components = body.putArray("components");
         spec.components().stream().filter(c -> !EntrySplitter.isSplitOff(c)).forEach(c -> {
             ObjectNode at = components.addObject();

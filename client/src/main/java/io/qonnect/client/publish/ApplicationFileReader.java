@@ -2,6 +2,7 @@ package io.qonnect.client.publish;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.admission.application.ApplicationLabels;
 import io.qonnect.admission.application.ApplicationReader;
 import io.qonnect.admission.application.ManifestFileInliner;
 import io.qonnect.admission.application.PaperFormatFileInliner;
@@ -143,7 +144,8 @@ public final class ApplicationFileReader {
             Collection<String> remarks) {
         ReadResult<Application> application = ApplicationReader.read(inlined);
         return application.isOk()
-                ? application.then(a -> ReadResult.ok(prepared(a, inlined.document().orElseThrow().value(), remarks)))
+                ? application.then(a -> ReadResult.ok(
+                        prepared(a, inlined.document().orElseThrow().value(), remarks)))
                 : refused(application.problems(), shown, sizes);
     }
 
@@ -187,8 +189,14 @@ public final class ApplicationFileReader {
         }
     }
 
-private static PreparedApplication prepared(Application application, JsonNode document, Collection<String> remarks) {
- Optional<String> ignored = document.has("spec") ? ApplicationLabels.of(document.at("/metadata/labels")).warning() : Optional.empty();
- return new PreparedApplication(application, document, Stream.concat(remarks.stream(), ignored.stream()).toList());
-}
+    private static PreparedApplication prepared(
+            Application application, JsonNode document, Collection<String> remarks) {
+        Optional<String> ignored = document.has("spec")
+                ? ApplicationLabels.of(document.at("/metadata/labels")).warning()
+                : Optional.empty();
+        return new PreparedApplication(
+                application,
+                document,
+                Stream.concat(remarks.stream(), ignored.stream()).toList());
+    }
 }

@@ -5,6 +5,7 @@ import io.qonnect.kb.application.ComponentSpec;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -53,7 +54,8 @@ public record HistoryEntry(
             return null;
         }
         ApplicationSpec content = versions.content(version);
-for (ApplicationVersionMetadata other : earlier) { if (other.hash().equals(version.hash()) && versions.content(other).hasSameMetadata(content)) {
+        for (ApplicationVersionMetadata other : earlier) {
+            if (other.hash().equals(version.hash()) && versions.content(other).hasSameMetadata(content)) {
                 return "back to " + other.generation();
             }
         }
@@ -82,10 +84,19 @@ for (ApplicationVersionMetadata other : earlier) { if (other.hash().equals(versi
                 before.components().stream()
                         .filter(c -> after.component(c.name()).isEmpty()));
         Map<String, String> moved = before.movesByHand();
-addNames(parts, "moved", after.components().stream().filter(c -> c.movedTo() != null && !c.movedTo().equals(moved.get(c.name()))));
-addNames(parts, "handed back", after.components().stream().filter(c -> c.movedTo() == null && moved.containsKey(c.name())));
-if (!before.labels().equals(after.labels())) { parts.add("changed labels"); }
-if (!before.qos().equals(after.qos())) {
+        addNames(
+                parts,
+                "moved",
+                after.components().stream()
+                        .filter(c -> c.movedTo() != null && !c.movedTo().equals(moved.get(c.name()))));
+        addNames(
+                parts,
+                "handed back",
+                after.components().stream().filter(c -> c.movedTo() == null && moved.containsKey(c.name())));
+        if (!before.labels().equals(after.labels())) {
+            parts.add("changed labels");
+        }
+        if (!before.qos().equals(after.qos())) {
             parts.add("changed qos");
         }
         return parts.isEmpty() ? "changed settings" : String.join("; ", parts);

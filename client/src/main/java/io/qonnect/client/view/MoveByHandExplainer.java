@@ -1,5 +1,13 @@
 package io.qonnect.client.view;
 
+import io.qonnect.admission.application.MoveAnnotations;
+import io.qonnect.client.SuggestedCommandFormatter;
+import io.qonnect.client.text.DisplayFormatter;
+import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.decision.ClusterChoice;
+import io.qonnect.kb.name.AppKey;
+import java.util.List;
 import java.util.Optional;
 
 /** Says of a component that it was moved by hand, and how to hand it back. */
@@ -8,20 +16,39 @@ public final class MoveByHandExplainer {
 
     /**
      * Returns the sentences for a component; empty = it was not moved by hand.
-     *
-     * @param chosen the cluster that the lead has chosen; empty = none
      */
-    public static Optional<String> of(Wish wish, String component, String chosen) {
-        return wish.wanted().flatMap(spec -> spec.component(component)).map(ComponentSpec::movedTo).map(cluster ->
-            component + " was moved to " + cluster + " by hand"
-                + (cluster.equals(chosen) ? ", and stays while that cluster can run it." : ", and goes there as soon as it can.")
-                + " To hand it back: " + handBack(wish, component));
+    public static Optional<String> of(FederationView view, AppKey application, String component) {
+        Wish wish = view.wishes().get(application);
+        if (wish == null) {
+            return Optional.empty();
+        }
+        String chosen = view.decisionState()
+                .decision(application)
+                .map(decision -> decision.choice(component))
+                .map(ClusterChoice::cluster)
+                .orElse("");
+        return wish.wanted()
+                .flatMap(spec -> spec.component(component))
+                .map(ComponentSpec::movedTo)
+                .map(cluster -> component + " was moved to " + cluster + " by hand"
+                        + (cluster.equals(chosen)
+                                ? ", and stays while that cluster can run it."
+                                : ", and goes there as soon as it can.")
+                        + " To hand it back: " + handBack(wish, component));
+    }
+
+    /** Returns the sentences for each component of an application that was moved by hand. */
+    public static List<String> ofAll(FederationView view, AppKey application) {
+        return PublishWarnings.currentSpec(application, view.wishes()).stream()
+                .flatMap(spec -> spec.movesByHand().keySet().stream())
+                .flatMap(component -> of(view, application, component).stream())
+                .toList();
     }
 
     private static String handBack(Wish wish, String component) {
         return wish.owner() == null
-            ? SuggestedCommandFormatter.PROGRAM + " " + handBackArguments(wish.application(), component)
-            : annotateCommand(wish.application(), component, "-");
+                ? SuggestedCommandFormatter.PROGRAM + " " + handBackArguments(wish.application(), component)
+                : annotateCommand(wish.application(), component, "-");
     }
 
     /** Returns the arguments of {@code qonnect} that hand a component back. */
@@ -35,6 +62,7 @@ public final class MoveByHandExplainer {
      * @param change as kubectl takes it after the key: {@code =CLUSTER}, or {@code -} to remove the annotation
      */
     public static String annotateCommand(AppKey application, String component, String change) {
-        return "kubectl -n " + application.namespace() + " annotate --overwrite applications.qonnect.io " + application.name() + " " + MoveAnnotations.PREFIX + component + change;
+        return "kubectl -n " + application.namespace() + " annotate --overwrite applications.qonnect.io "
+                + application.name() + " " + MoveAnnotations.PREFIX + component + change;
     }
 }

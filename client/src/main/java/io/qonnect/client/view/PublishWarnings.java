@@ -97,11 +97,14 @@ public final class PublishWarnings {
         currentSpec(application, wishes).ifPresent(before -> {
             ObjectDeletion.dataWarning(ObjectDeletion.of(before, spec)).ifPresent(remarks::add);
             remarks.addAll(UnroutedCallDetector.ended(before, spec));
-before.movesByHand().forEach((component, cluster) -> {
-  if (spec.component(component).filter(next -> next.movedTo() == null).isPresent()) {
-    remarks.add("This hands back " + component + ", which was moved to " + cluster + " by hand: QONNECT chooses its cluster again.");
-  }
-});
+            before.movesByHand().forEach((component, cluster) -> {
+                if (spec.component(component)
+                        .filter(next -> next.movedTo() == null)
+                        .isPresent()) {
+                    remarks.add("This hands back " + component + ", which was moved to " + cluster
+                            + " by hand: QONNECT chooses its cluster again.");
+                }
+            });
         });
         return remarks;
     }

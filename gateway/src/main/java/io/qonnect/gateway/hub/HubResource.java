@@ -3,6 +3,7 @@ package io.qonnect.gateway.hub;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.util.RawValue;
 import io.qonnect.admission.application.ApplicationReader;
+import io.qonnect.admission.application.MoveAnnotations;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.DnsLabel;
@@ -13,6 +14,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,7 +37,9 @@ public record HubResource(
         long generation,
         @Nullable Instant deletedAt,
         List<String> finalizers,
-        Map<String, String> annotations, Map<String, String> labels, boolean annotated,
+        Map<String, String> annotations,
+        Map<String, String> labels,
+        boolean annotated,
         boolean restored,
         @Nullable String specManager,
         @Nullable String deletionPolicy,
@@ -58,7 +62,7 @@ public record HubResource(
     public HubResource {
         finalizers = List.copyOf(finalizers);
         annotations = Map.copyOf(annotations);
-labels = Map.copyOf(labels);
+        labels = Map.copyOf(labels);
     }
 
     /** Returns {@code namespace/name}. */
@@ -123,23 +127,27 @@ labels = Map.copyOf(labels);
     }
 
     /** Returns the clusters to which annotations move components, by component. */
-Map<String, String> moves() {
-    Map<String, String> moves = new TreeMap<>();
-    annotations.forEach((key, cluster) -> {
-        if (key.startsWith(MoveAnnotations.PREFIX)) { moves.put(key.substring(MoveAnnotations.PREFIX.length()), cluster); }
-    });
-    return moves;
-}
+    Map<String, String> moves() {
+        Map<String, String> moves = new TreeMap<>();
+        annotations.forEach((key, cluster) -> {
+            if (key.startsWith(MoveAnnotations.PREFIX)) {
+                moves.put(key.substring(MoveAnnotations.PREFIX.length()), cluster);
+            }
+        });
+        return moves;
+    }
 
-/** Returns the document that is published for the resource. */
+    /** Returns the document that is published for the resource. */
     byte[] document() {
         ObjectNode document = Json.mapper()
                 .createObjectNode()
                 .put("apiVersion", ApplicationReader.API_VERSION)
                 .put("kind", ApplicationReader.KIND);
         document.putObject("metadata").put("name", name).put("namespace", namespace);
-new TreeMap<>(labels).forEach((key, value) -> document.withObject("/metadata/labels").put(key, value));
-moves().forEach((component, cluster) -> document.withObject("/metadata/annotations").put(MoveAnnotations.PREFIX + component, cluster));
+        new TreeMap<>(labels)
+                .forEach((key, value) -> document.withObject("/metadata/labels").put(key, value));
+        moves().forEach((component, cluster) ->
+                document.withObject("/metadata/annotations").put(MoveAnnotations.PREFIX + component, cluster));
         return Json.bytes(document.putRawValue("spec", new RawValue(spec)));
     }
 

@@ -1,5 +1,6 @@
 package io.qonnect.gateway.hub;
 
+import io.qonnect.kb.application.ApplicationSpec;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -9,7 +10,9 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 final class MetadataTracker {
     private record Metadata(Map<String, String> labels, Map<String, String> moves) {
-        static Metadata of(HubResource resource) { return new Metadata(resource.labels(), resource.moves()); }
+        static Metadata of(HubResource resource) {
+            return new Metadata(resource.labels(), resource.moves());
+        }
     }
 
     private final Map<String, Metadata> sent = new ConcurrentHashMap<>();
@@ -21,11 +24,18 @@ final class MetadataTracker {
      */
     boolean hasChanged(HubResource resource, ApplicationSpec inForce) {
         // a version without labels may be that of an earlier release, and an upgrade alone must publish nothing
-        Metadata known = sent.computeIfAbsent(resource.id(), id -> new Metadata(inForce.labels().isEmpty() ? resource.labels() : inForce.labels(), inForce.movesByHand()));
+        Metadata known = sent.computeIfAbsent(
+                resource.id(),
+                id -> new Metadata(
+                        inForce.labels().isEmpty() ? resource.labels() : inForce.labels(), inForce.movesByHand()));
         return !known.equals(Metadata.of(resource));
     }
 
-    void noteSent(HubResource resource) { sent.put(resource.id(), Metadata.of(resource)); }
+    void noteSent(HubResource resource) {
+        sent.put(resource.id(), Metadata.of(resource));
+    }
 
-    void forget(String id) { sent.remove(id); }
+    void forget(String id) {
+        sent.remove(id);
+    }
 }

@@ -45,7 +45,9 @@ final class ResourceContentCache {
 
     Content of(HubResource resource) {
         List<?> version = List.of(
-                resource.uid(), resource.spec(), resource.moves(),
+                resource.uid(),
+                resource.spec(),
+                resource.moves(),
                 model.read(state -> TenantLimitPredictor.tenant(state.view(), resource.namespace())));
         Entry known = entries.get(resource.id());
         if (known == null || !known.version().equals(version)) {

@@ -9,6 +9,8 @@ import com.fasterxml.jackson.core.StreamWriteConstraints;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.admission.application.ApplicationLabels;
+import io.qonnect.admission.application.MoveAnnotations;
 import io.qonnect.kb.record.Json;
 import java.io.IOException;
 import java.io.InputStream;
@@ -141,10 +143,12 @@ public final class ResourceParser {
                 metadata.path("finalizers").valueStream().map(JsonNode::asText).toList(),
                 metadata.path("annotations")
                         .propertyStream()
-                        .filter(field -> field.getKey().startsWith("qonnect.io/") || field.getKey().startsWith(MoveAnnotations.PREFIX))
+                        .filter(field -> field.getKey().startsWith("qonnect.io/")
+                                || field.getKey().startsWith(MoveAnnotations.PREFIX))
                         .collect(Collectors.toMap(
                                 Map.Entry::getKey, field -> field.getValue().asText())),
-                ApplicationLabels.of(metadata.path("labels")).kept(), metadata.path("annotations").isObject(),
+                ApplicationLabels.of(metadata.path("labels")).kept(),
+                metadata.path("annotations").isObject(),
                 metadata.path("labels").has("velero.io/restore-name"),
                 specManager,
                 deletionPolicy,

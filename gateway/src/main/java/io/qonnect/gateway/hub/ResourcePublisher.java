@@ -32,7 +32,7 @@ final class ResourcePublisher {
     private final HandoverMatcher handovers;
     private final TenantGate tenantGate;
     private final StallDelay stalls = new StallDelay();
-private final MetadataTracker metadata = new MetadataTracker();
+    private final MetadataTracker metadata = new MetadataTracker();
 
     /** The offers with which each resource was last sent, if there were any. */
     private final Map<String, ChangeHeaders.Offers> offered = new ConcurrentHashMap<>();
@@ -62,7 +62,10 @@ private final MetadataTracker metadata = new MetadataTracker();
             return Optional.empty();
         }
         AppKey key = resource.key().orElseThrow();
-        if (sent == null || !sent.isOf(resource) || hasNewMetadata(resource, content) || isWorthRepeating(resource, state(resource, hash, sent))) {
+        if (sent == null
+                || !sent.isOf(resource)
+                || hasNewMetadata(resource, content)
+                || isWorthRepeating(resource, state(resource, hash, sent))) {
             Application application = resource.read().orElseThrow();
             Optional<Wish> current = context.current(key)
                     .filter(wish -> context.owner().equals(wish.owner())
@@ -118,11 +121,16 @@ private final MetadataTracker metadata = new MetadataTracker();
     }
 
     /** Whether the resource differs from its application only in labels or moves by hand that have not been sent. */
-private boolean hasNewMetadata(HubResource resource, ResourceContentCache.Content content) {
-    return resource.key().flatMap(context::owned).filter(wish -> wish.hash().equals(content.hash())).flatMap(Wish::wanted).filter(inForce -> metadata.hasChanged(resource, inForce)).isPresent();
-}
+    private boolean hasNewMetadata(HubResource resource, ResourceContentCache.Content content) {
+        return resource.key()
+                .flatMap(context::owned)
+                .filter(wish -> wish.hash().equals(content.hash()))
+                .flatMap(Wish::wanted)
+                .filter(inForce -> metadata.hasChanged(resource, inForce))
+                .isPresent();
+    }
 
-private HubResource noteUsedTakeOver(HubResource resource) throws IOException {
+    private HubResource noteUsedTakeOver(HubResource resource) throws IOException {
         String value = resource.takeOver();
         Publication sent = resource.status().published();
         return value != null
@@ -182,7 +190,7 @@ private HubResource noteUsedTakeOver(HubResource resource) throws IOException {
                 .send(ApplicationChange.publishing(application, resource.document(), headers))
                 .offset();
         metadata.noteSent(resource);
-offered.compute(resource.id(), (id, old) -> offers.givers().isEmpty() ? null : offers);
+        offered.compute(resource.id(), (id, old) -> offers.givers().isEmpty() ? null : offers);
         return offset;
     }
 
@@ -225,7 +233,7 @@ offered.compute(resource.id(), (id, old) -> offers.givers().isEmpty() ? null : o
 
     void forget(String id) {
         offered.remove(id);
-metadata.forget(id);
+        metadata.forget(id);
         tenantGate.forget(id);
         stalls.forget(id);
         destructive.remove(id);

@@ -243,4 +243,50 @@ class ApplicationResourceReconcilerTest {
         hub.pass(2);
         assertThat(hub.wish("web").generation()).isGreaterThan(accepted.generation());
     }
+
+    @Test
+    void followsLabelsAndMovesWithoutANewGenerationOfTheResource() throws IOException {
+        hub.apply("web", SETTINGS);
+        hub.pass(1);
+        Wish first = hub.wish("web");
+        String component = first.wanted().orElseThrow().components().get(0).name();
+
+        hub.edit("web", resource -> resource.withObject("/metadata/labels").put("team", "retail"));
+        hub.pass(2);
+        assertThat(hub.wish("web").wanted().orElseThrow().labels()).isEqualTo(Map.of("team", "retail"));
+
+        hub.restartGateway();
+        hub.edit(
+                "web",
+                resource -> resource.withObject("/metadata/annotations").put("move.qonnect.io/" + component, "fog-2"));
+        hub.pass(2);
+        assertThat(hub.wish("web").wanted().orElseThrow().movesByHand()).isEqualTo(Map.of(component, "fog-2"));
+
+        hub.edit("web", resource -> resource.withObject("/metadata").remove(List.of("labels", "annotations")));
+        hub.pass(2);
+        assertThat(hub.wish("web").spec()).isEqualTo(first.spec());
+    }
+
+    @Test
+    void sendsNewLabelsOnceIfStreamsDoesNotStoreThem() throws IOException {
+        hub.apply("web", SETTINGS);
+        hub.pass(1);
+        hub.streamsRuns = false;
+        hub.edit("web", resource -> resource.withObject("/metadata/labels").put("team", "retail"));
+        hub.pass(60);
+        assertThat(hub.inbox).hasSize(1);
+    }
+
+    @Test
+    void anUpgradeAlonePublishesNoLabels() throws IOException {
+        hub.apply("web", SETTINGS);
+        hub.pass(1);
+        hub.streamsRuns = false;
+        hub.edit(
+                "web",
+                resource -> resource.withObject("/metadata/labels").put("kustomize.toolkit.fluxcd.io/name", "apps"));
+        hub.restartGateway();
+        hub.pass(5);
+        assertThat(hub.inbox).isEmpty();
+    }
 }

@@ -198,22 +198,25 @@ public record ApplicationSpec(
         return callsBeyond(own).stream().filter(call -> !needsConsent(call)).toList();
     }
 
-/** Returns the clusters to which components were moved by hand, by component. */
-public Map<String, String> movesByHand() {
-    Map<String, String> moves = new TreeMap<>();
-    for (ComponentSpec component : components) {
-        if (component.movedTo() != null) { moves.put(component.name(), component.movedTo()); }
+    /** Returns the clusters to which components were moved by hand, by component. */
+    public Map<String, String> movesByHand() {
+        Map<String, String> moves = new TreeMap<>();
+        for (ComponentSpec component : components) {
+            if (component.movedTo() != null) {
+                moves.put(component.name(), component.movedTo());
+            }
+        }
+        return moves;
     }
-    return moves;
-}
 
-/** Returns a copy in which exactly these components are moved by hand, each to its cluster. */
-public ApplicationSpec withMovesByHand(Map<String, String> moves) {
-    return withComponents(components.stream().map(c -> c.withMovedTo(moves.get(c.name()))).toList());
-}
+    /** Returns a copy in which exactly these components are moved by hand, each to its cluster. */
+    public ApplicationSpec withMovesByHand(Map<String, String> moves) {
+        return withComponents(
+                components.stream().map(c -> c.withMovedTo(moves.get(c.name()))).toList());
+    }
 
-/** Whether both have the same labels and moves by hand. A document states these in its metadata, and the hash leaves them out. */
-public boolean hasSameMetadata(ApplicationSpec other) {
-    return labels.equals(other.labels) && movesByHand().equals(other.movesByHand());
-}
+    /** Whether both have the same labels and moves by hand. A document states these in its metadata, and the hash leaves them out. */
+    public boolean hasSameMetadata(ApplicationSpec other) {
+        return labels.equals(other.labels) && movesByHand().equals(other.movesByHand());
+    }
 }

@@ -21,9 +21,10 @@ public final class ApplicationSpecHasher {
         // the hashes that QONNECT versions without these fields have stored.
         tree.path("components").forEach(component -> ((ObjectNode) component).remove(DERIVED));
         ((ObjectNode) tree).remove(List.of("followsUse", "callsNeedingConsent"));
-// Earlier releases accept a document's labels and annotations without storing them, and must compute the same hash.
-((ObjectNode) tree).remove("labels");
-tree.path("components").forEach(component -> ((ObjectNode) component).remove("movedTo"));
+        // Earlier releases accept a document's labels and annotations without storing them, and must compute the same
+        // hash.
+        ((ObjectNode) tree).remove("labels");
+        tree.path("components").forEach(component -> ((ObjectNode) component).remove("movedTo"));
         tree.path("components").forEach(component -> ((ObjectNode) component.path("affinity")).remove("writtenNames"));
         return JsonHash.of(tree);
     }

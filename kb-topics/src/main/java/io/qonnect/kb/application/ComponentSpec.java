@@ -58,7 +58,7 @@ public record ComponentSpec(
         @Nullable EntrySpec entry,
         @Nullable ServiceLevel serviceLevel,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<IgnoredFields> ignoreDifferences,
-@Nullable String movedTo)
+        @Nullable String movedTo)
         implements WithComponentSpec {
     public ComponentSpec {
         tiers = List.copyOf(tiers);
@@ -99,7 +99,10 @@ public record ComponentSpec(
                 List.of(),
                 List.of(),
                 List.of(),
-                null, null, List.of(), null);
+                null,
+                null,
+                List.of(),
+                null);
     }
 
     /** Creates a component that has no start deadline and takes over no existing objects. */

@@ -1,6 +1,7 @@
 package io.qonnect.qos.filter;
 
 import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.Tier;
 
 /**
@@ -25,10 +26,12 @@ public final class TierFilter implements StaticAttributeFilter {
         return tier == Tier.UNKNOWN ? -1 : component.tiers().indexOf(tier);
     }
 
-/** Returns the rank of a cluster that passes this filter. The cluster to which the component was moved by hand counts as a tier of its own before all others, so leads of every release follow it. */
-public static int rank(ComponentSpec component, ClusterProfile cluster) {
-    int rank = rank(component, cluster.tier());
-    if (component.movedTo() == null || rank < 0) { return rank; }
-    return cluster.cluster().equals(component.movedTo()) ? 0 : rank + 1;
-}
+    /** Returns the rank of a cluster that passes this filter. The cluster to which the component was moved by hand counts as a tier of its own before all others, so leads of every release follow it. */
+    public static int rank(ComponentSpec component, ClusterProfile cluster) {
+        int rank = rank(component, cluster.tier());
+        if (component.movedTo() == null || rank < 0) {
+            return rank;
+        }
+        return cluster.cluster().equals(component.movedTo()) ? 0 : rank + 1;
+    }
 }

@@ -61,14 +61,16 @@ final class ScoredApplication {
         }
         List<ComponentSpec> components = spec.components().stream()
                 .map(c -> new ComponentSpec(
-                        c.name(),
-                        c.tiers(),
-                        c.replicas(),
-                        c.request(),
-                        c.largestPod(),
-                        c.requestOnce(),
-                        c.affinity(),
-                        c.connectivity(), List.of()).withMovedTo(c.movedTo()))
+                                c.name(),
+                                c.tiers(),
+                                c.replicas(),
+                                c.request(),
+                                c.largestPod(),
+                                c.requestOnce(),
+                                c.affinity(),
+                                c.connectivity(),
+                                List.of())
+                        .withMovedTo(c.movedTo()))
                 .toList();
         ApplicationSpec bare = new ApplicationSpec(
                 components,

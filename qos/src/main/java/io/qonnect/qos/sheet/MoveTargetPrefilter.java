@@ -87,8 +87,9 @@ public final class MoveTargetPrefilter {
             double weight = qos.weight(objective);
             Arrays.setAll(gains, i -> gains[i] + 100 * weight * leads[i]);
         }
-        boolean ranks =
-                component.tiers().size() > 1 || component.movedTo() != null || qos.constraints().stream().anyMatch(Constraint::preferred);
+        boolean ranks = component.tiers().size() > 1
+                || component.movedTo() != null
+                || qos.constraints().stream().anyMatch(Constraint::preferred);
         List<String> offers = new ArrayList<>();
         for (int i = 0; i < gains.length; i++) {
             boolean tooLittle = MinimumGain.of(spec).rulesOut(gains[i]);
@@ -107,8 +108,7 @@ public final class MoveTargetPrefilter {
     private CandidateCluster rank(QosSpec qos, ComponentSpec component, int position, boolean present) {
         ClusterProfile profile = profiles.get(position);
         int broken = ConstraintFilter.countViolatedPreferred(new FilterInput(component, qos, profile, present));
-        return new CandidateCluster(
-                profile.cluster(), 0, TierFilter.rank(component, profile), List.of(), broken);
+        return new CandidateCluster(profile.cluster(), 0, TierFilter.rank(component, profile), List.of(), broken);
     }
 
     private Values values(Column column, QosSpec qos) {

@@ -2,12 +2,13 @@ package io.qonnect.cli.command.admin;
 
 import io.qonnect.cli.command.base.BaseCommand;
 import io.qonnect.cli.command.cluster.ClusterRegistrationStore;
-import io.qonnect.cli.command.options.ArgumentParser;
+import io.qonnect.cli.command.options.ApplicationName;
 import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.console.ExitCode;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.change.HeldDeletions;
 import io.qonnect.client.kafka.RecordSender;
+import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.PlacementBlockers;
 import io.qonnect.client.view.PublishWarnings;
@@ -62,7 +63,7 @@ public final class ResumeCommand extends BaseCommand {
     @Option(
             names = {"-n", "--namespace"},
             paramLabel = "NS",
-            description = "With --deletions: only those of this namespace. Default: all.")
+            description = "The namespace of APP. With --deletions: only those of this namespace. Default: all.")
     @Nullable
     String namespace;
 
@@ -77,10 +78,15 @@ public final class ResumeCommand extends BaseCommand {
         if (deletions) {
             return resumeDeletions();
         }
-        if (namespace != null || dryRun) {
-            throw RequestFailed.usage("--namespace and --dry-run go with --deletions.");
+        if (dryRun || (namespace != null && name == null)) {
+            throw RequestFailed.usage(
+                    dryRun
+                            ? "--dry-run goes with --deletions."
+                            : "--namespace goes with an application, or with --deletions.");
         }
-        return name == null ? federation() : application(ArgumentParser.app(name), name);
+        return name == null
+                ? federation()
+                : application(new ApplicationName(name, namespace, ApplicationName.Form.Application));
     }
 
     private int resumeDeletions() {
@@ -144,11 +150,11 @@ public final class ResumeCommand extends BaseCommand {
         return ExitCode.OK;
     }
 
-    private int application(AppKey key, String shown) {
+    private int application(ApplicationName typed) {
         FederationView view = connection.view(ConnectionOptions.ViewTopic.Decisions);
-        Decision decision = view.decisionState()
-                .decision(key)
-                .orElseThrow(() -> RequestFailed.notAccepted(ArgumentParser.noApplication(shown)));
+        AppKey key = typed.toChange(view).application();
+        String shown = DisplayFormatter.app(key);
+        Decision decision = view.decisionState().decision(key).orElseThrow(() -> ApplicationName.notFound(view, key));
         List<String> failed = PlacementBlockers.failureMessages(decision);
         if (failed.isEmpty()) {
             throw RequestFailed.notAccepted("Nothing of " + shown + " has failed: there is nothing to resume.");

@@ -2,7 +2,7 @@ package io.qonnect.cli.command.application;
 
 import io.qonnect.cli.command.admin.TenantPublisher;
 import io.qonnect.cli.command.base.BaseCommand;
-import io.qonnect.cli.command.options.ArgumentParser;
+import io.qonnect.cli.command.options.ApplicationName;
 import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.command.options.KindConverter;
 import io.qonnect.cli.command.options.NamespaceOption;
@@ -122,7 +122,7 @@ public final class DeleteCommand extends BaseCommand {
         List<String> missing = keys.stream()
                 .filter(key -> view.decisionState().decision(key).isEmpty()
                         && connection.newest(view, key).spec().isEmpty())
-                .map(key -> ArgumentParser.noApplication(DisplayFormatter.app(key)))
+                .flatMap(key -> ApplicationName.notFound(view, key).sentences().stream())
                 .toList();
         if (!missing.isEmpty()) {
             throw RequestFailed.notAccepted(missing);

@@ -3,8 +3,8 @@ package io.qonnect.cli.command.application;
 import io.qonnect.admission.change.AdmissionResult;
 import io.qonnect.admission.change.ChangeRequest;
 import io.qonnect.cli.command.base.BaseCommand;
+import io.qonnect.cli.command.options.ApplicationName;
 import io.qonnect.cli.command.options.ConnectionOptions;
-import io.qonnect.cli.command.options.NamespaceOption;
 import io.qonnect.cli.console.ExitCode;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.change.ChangeWarnings;
@@ -76,9 +76,6 @@ public final class DiffCommand extends BaseCommand {
     Long to;
 
     @Mixin
-    NamespaceOption namespace = new NamespaceOption();
-
-    @Mixin
     PublishInputOptions input = new PublishInputOptions();
 
     @Mixin
@@ -104,8 +101,9 @@ public final class DiffCommand extends BaseCommand {
         if (input.hasOptions() || input.adopt) {
             throw RequestFailed.usage("The options for manifests and charts go with -f.");
         }
-        AppKey key = namespace.app(name);
-        VersionHistory versions = VersionHistory.of(connection.versions(key, new FederationView()), key);
+        NamedVersions named = NamedVersions.read(connection, input.namespace.parse(name), ApplicationName::toRead);
+        AppKey key = named.key();
+        VersionHistory versions = named.history();
         return SpecDiffGenerator.of(
                 key,
                 versions.side(from == null ? versions.previous() : versions.at(from)),
@@ -118,7 +116,7 @@ public final class DiffCommand extends BaseCommand {
         }
         Application file = input.read(console(), connection).application();
         AppKey key = file.key();
-        if ((name != null && !namespace.app(name).equals(key)) || !namespace.matches(key)) {
+        if (name != null && !input.namespace.app(name).equals(key)) {
             throw RequestFailed.usage(
                     "The file is of the application " + key + ", but another name or namespace is given.");
         }

@@ -1,6 +1,7 @@
 package io.qonnect.cli.command.application;
 
 import io.qonnect.cli.command.base.BaseCommand;
+import io.qonnect.cli.command.options.ApplicationName;
 import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.command.options.NamespaceOption;
 import io.qonnect.cli.console.ExitCode;
@@ -9,7 +10,6 @@ import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.versions.HistoryEntry;
 import io.qonnect.client.versions.SecretValueMasker;
 import io.qonnect.client.versions.VersionHistory;
-import io.qonnect.client.view.FederationView;
 import io.qonnect.kb.name.AppKey;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
             "  qonnect history bookinfo",
             "  qonnect history bookinfo 12     # its document, without the values of Secrets"
         })
-public final class HistoryCommand extends BaseCommand {
+public class HistoryCommand extends BaseCommand {
     enum Output {
         text,
         json,
@@ -59,8 +59,9 @@ public final class HistoryCommand extends BaseCommand {
 
     @Override
     public Integer call() {
-        AppKey key = namespace.app(name);
-        VersionHistory versions = VersionHistory.of(connection.versions(key, new FederationView()), key);
+        NamedVersions named = NamedVersions.read(connection, namespace.parse(name), ApplicationName::toRead);
+        AppKey key = named.key();
+        VersionHistory versions = named.history();
         if (generation != null) {
             Object document = SecretValueMasker.of(key, versions.content(versions.at(generation)));
             console().raw(output == Output.json ? DisplayFormatter.json(document) : DisplayFormatter.yaml(document));

@@ -1,13 +1,14 @@
 package io.qonnect.cli.command.application;
 
 import io.qonnect.cli.command.base.BaseCommand;
+import io.qonnect.cli.command.options.ApplicationName;
 import io.qonnect.cli.command.options.ArgumentParser;
 import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.command.options.NamespaceOption;
 import io.qonnect.cli.command.options.ProgressWaiter;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.kafka.RecordSender;
-import io.qonnect.client.text.DisplayFormatter;
+import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.OperationProgress;
 import io.qonnect.client.view.PauseProgress;
 import io.qonnect.kb.decision.Decision;
@@ -45,14 +46,14 @@ abstract class PauseOrderCommand extends BaseCommand {
      */
     final AppKey order(OperatorOrder.Kind kind) {
         Duration limit = ArgumentParser.parseDuration("--timeout", timeout);
-        AppKey key = namespace.app(name);
+        ApplicationName typed = namespace.parse(name);
+        FederationView decided = connection.view(ConnectionOptions.ViewTopic.Decisions);
+        AppKey key = typed.toChange(decided).application();
         boolean paused = kind == OperatorOrder.Kind.Pause;
-        Decision decision = connection
-                .view(ConnectionOptions.ViewTopic.Decisions)
-                .decisionState()
+        Decision decision = decided.decisionState()
                 .decision(key)
                 .filter(found -> !found.deleted())
-                .orElseThrow(() -> RequestFailed.notAccepted(ArgumentParser.noApplication(DisplayFormatter.app(key))));
+                .orElseThrow(() -> ApplicationName.notFound(decided, key));
         if ((decision.pause() != null) != paused) {
             try (RecordSender sender = connection.sender()) {
                 OperatorOrder order = new OperatorOrder(kind, key, decision.stamp(), Instant.now());

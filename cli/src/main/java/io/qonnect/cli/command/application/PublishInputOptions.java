@@ -1,7 +1,9 @@
 package io.qonnect.cli.command.application;
 
-import io.qonnect.cli.command.options.ArgumentParser;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.admission.application.ApplicationReader;
 import io.qonnect.cli.command.options.ConnectionOptions;
+import io.qonnect.cli.command.options.NamespaceOption;
 import io.qonnect.cli.console.Console;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.SuggestedCommandFormatter;
@@ -19,6 +21,7 @@ import io.qonnect.client.publish.helm.HelmTargetCluster;
 import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.reader.ReadResult;
+import io.qonnect.kb.record.Json;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -54,6 +57,9 @@ final class PublishInputOptions {
                     + " chart or a Kustomization: its folder's name.")
     @Nullable
     String name;
+
+    @Mixin
+    NamespaceOption namespace = new NamespaceOption();
 
     @Option(
             names = "--tier",
@@ -112,6 +118,9 @@ final class PublishInputOptions {
     String toArguments() {
         List<String> words = new ArrayList<>();
         files.forEach(file -> words.addAll(List.of("-f", SuggestedCommandFormatter.shellQuote(file.toString()))));
+        if (namespace.name != null) {
+            words.addAll(List.of("-n", SuggestedCommandFormatter.shellQuote(namespace.name)));
+        }
         if (name != null) {
             words.addAll(List.of("--name", SuggestedCommandFormatter.shellQuote(name)));
         }
@@ -152,6 +161,7 @@ final class PublishInputOptions {
                 sources.size() > 1 || hasOptions() || sources.get(0).isRendered();
         ReadResult<PreparedApplication> read =
                 buildsApplication ? buildApplication(sources, console, connection) : readDocument(sources.get(0));
+        read = read.then(this::inNamespace);
         if (read.isOk()) {
             return adopt ? read.orElseThrow().adopting() : read.orElseThrow();
         }
@@ -217,9 +227,9 @@ final class PublishInputOptions {
             throw chart.withoutChart();
         }
         AppKey key = name != null
-                ? ArgumentParser.app(name)
+                ? namespace.app(name)
                 : ownName(sources)
-                        .map(AppKey::parse)
+                        .map(namespace::app)
                         .orElseThrow(() -> RequestFailed.usage(missingNameHint(sources, console)));
         Map<Objective, Double> weighed = weights.isEmpty() ? Map.of() : SetQosCommand.weights(weights);
         HelmTargetCluster target = chart.target(hasChart ? connection : null, tiers, clusters);
@@ -250,5 +260,21 @@ final class PublishInputOptions {
         String suggested = sources.get(0).name().orElse("my-app");
         return "To make an application of it, name it: "
                 + console.commands().of("publish -f " + toArguments() + " --name " + suggested);
+    }
+
+    /** Applies {@code -n} as kubectl does: it gives a namespace to a document without one, and must not contradict a stated one. */
+    private ReadResult<PreparedApplication> inNamespace(PreparedApplication prepared) {
+        AppKey key = prepared.application().key();
+        if (namespace.matches(key)) {
+            return ReadResult.ok(prepared);
+        }
+        if (name != null || prepared.document().path("metadata").has("namespace")) {
+            throw RequestFailed.usage(
+                    "The file is of the application " + key + ", but another name or namespace is given.");
+        }
+        ObjectNode document = prepared.document().deepCopy();
+        document.withObject("/metadata").put("namespace", namespace.name);
+        return ApplicationReader.read(Json.bytes(document))
+                .then(application -> ReadResult.ok(new PreparedApplication(application, document, prepared.remarks())));
     }
 }

@@ -2,6 +2,7 @@ package io.qonnect.cli.command.application;
 
 import io.qonnect.admission.change.AdmissionResult;
 import io.qonnect.cli.command.base.BaseCommand;
+import io.qonnect.cli.command.options.ApplicationName;
 import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.command.options.NamespaceOption;
 import io.qonnect.cli.command.options.WaitOptions;
@@ -10,7 +11,6 @@ import io.qonnect.client.change.ApplicationChange;
 import io.qonnect.client.versions.ApplicationVersionCollector;
 import io.qonnect.client.versions.Rollback;
 import io.qonnect.client.versions.SpecDiffGenerator;
-import io.qonnect.client.versions.VersionHistory;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.TenantLimitPredictor;
 import io.qonnect.kb.application.Application;
@@ -35,7 +35,7 @@ import picocli.CommandLine.Parameters;
             "  qonnect rollback bookinfo --wait",
             "  qonnect rollback bookinfo 12 --dry-run=server"
         })
-public final class RollbackCommand extends BaseCommand {
+public class RollbackCommand extends BaseCommand {
     @Parameters(index = "0", paramLabel = "APP", description = "The application: name or namespace/name.")
     String name = "";
 
@@ -74,9 +74,10 @@ public final class RollbackCommand extends BaseCommand {
     @Override
     public Integer call() {
         output.check(dryRun != null);
-        AppKey key = namespace.app(name);
-        FederationView view = new FederationView();
-        ApplicationVersionCollector collector = connection.versions(key, view);
+        NamedVersions named = NamedVersions.read(connection, namespace.parse(name), ApplicationName::toChange);
+        AppKey key = named.key();
+        FederationView view = named.view();
+        ApplicationVersionCollector collector = named.collector();
         Rollback rollback = Rollback.of(collector, view, key, generation);
         CommandLineChanges changes = new CommandLineChanges(connection, Optional.of(view));
         changes.requireGeneration(key, rollback.expected());
@@ -84,7 +85,7 @@ public final class RollbackCommand extends BaseCommand {
                 key, rollback.content(), takeOver.headers().expecting(rollback.expected())));
         if (dryRun != null) {
             if (output == PublishCommand.Output.text) {
-                SpecDiffGenerator.Side from = VersionHistory.of(collector, key).side(rollback.from());
+                SpecDiffGenerator.Side from = named.history().side(rollback.from());
                 String diff = diff(
                         view,
                         from,

@@ -1,8 +1,9 @@
 package io.qonnect.cli.command.application;
 
 import io.qonnect.cli.command.base.BaseCommand;
-import io.qonnect.cli.command.options.ArgumentParser;
+import io.qonnect.cli.command.options.ApplicationName;
 import io.qonnect.cli.command.options.ConnectionOptions;
+import io.qonnect.cli.command.options.NamespaceOption;
 import io.qonnect.cli.command.options.WaitOptions;
 import io.qonnect.cli.console.ExitCode;
 import io.qonnect.client.RequestFailed;
@@ -79,17 +80,20 @@ public final class SetQosCommand extends BaseCommand {
     WaitOptions waiting = new WaitOptions();
 
     @Mixin
+    NamespaceOption namespace = new NamespaceOption();
+
+    @Mixin
     ConnectionOptions connection = new ConnectionOptions();
 
     @Override
     public Integer call() {
         output.check(dryRun != null);
-        AppKey key = ArgumentParser.app(name);
+        ApplicationName typed = namespace.parse(name);
         Map<Objective, Double> wanted = weights(weights);
         FederationView view = connection.view(ConnectionOptions.ViewTopic.Applications);
+        AppKey key = typed.toChange(view).application();
         NewestSpecFinder.NewestSpec base = connection.newest(view, key);
-        ApplicationSpec newest =
-                base.spec().orElseThrow(() -> RequestFailed.notAccepted(ArgumentParser.noApplication(name)));
+        ApplicationSpec newest = base.spec().orElseThrow(() -> ApplicationName.notFound(view, key));
         ApplicationChange change = CommandLineChanges.require(ApplicationChange.republishing(
                 key,
                 ApplicationExporter.written(view, key, newest),

@@ -22,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 
 /** Sends specs and deletes to the {@code specs} topic and optionally waits for their effect. */
 final class SpecPublisher {
@@ -59,6 +60,18 @@ final class SpecPublisher {
 
     /** Like {@link #publish(ApplicationChange)}, for a version that has passed the checks. */
     int publish(ApplicationChange change, AdmissionResult admitted) {
+        return publish(change, admitted, (view, progress) -> progress);
+    }
+
+    /**
+     * Like {@link #publish(ApplicationChange, AdmissionResult)}, for a change that wants more than a version that serves.
+     *
+     * @param judge turns the progress of the version into that of the change
+     */
+    int publish(
+            ApplicationChange change,
+            AdmissionResult admitted,
+            BiFunction<FederationView, OperationProgress, OperationProgress> judge) {
         AppKey key = change.key();
         Duration timeout = waiting.timeout();
         changes.service().warnings(admitted).forEach(console::message);
@@ -80,7 +93,7 @@ final class SpecPublisher {
                 console,
                 timeout,
                 needsEvents ? List.of(ConnectionOptions.ViewTopic.Events) : List.of(),
-                view -> progress(view, sent));
+                view -> judge.apply(view, progress(view, sent)));
         if (end.outcome() == OperationProgress.Outcome.Refused) {
             throw RequestFailed.refused(end.sentences());
         }

@@ -1,17 +1,19 @@
 package io.qonnect.cli.command.inspect;
 
 import io.qonnect.cli.command.base.BaseCommand;
-import io.qonnect.cli.command.options.ArgumentParser;
+import io.qonnect.cli.command.options.ApplicationName;
 import io.qonnect.cli.command.options.ClusterNameConverter;
 import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.command.options.KindConverter;
-import io.qonnect.cli.command.options.NamespaceOption;
+import io.qonnect.cli.command.options.SelectionOptions;
 import io.qonnect.cli.console.ExitCode;
 import io.qonnect.cli.page.AppDescriptionFormatter;
 import io.qonnect.cli.page.ClusterDescriptionFormatter;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.text.DisplayFormatter;
+import io.qonnect.client.view.ClusterStatus;
 import io.qonnect.client.view.FederationView;
+import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.name.AppKey;
 import java.time.Instant;
 import java.util.List;
@@ -43,32 +45,67 @@ public final class DescribeCommand extends BaseCommand {
             description = "One of ${COMPLETION-CANDIDATES}; or KIND/NAME.")
     public KindConverter.KindAndName<ResourceType> what = new KindConverter.KindAndName<>(ResourceType.app, null);
 
-    @Parameters(index = "1..*", arity = "0..*", paramLabel = "NAME", description = "One or more names.")
+    @Parameters(
+            index = "1..*",
+            arity = "0..*",
+            paramLabel = "NAME",
+            description = "One or more names; none with -n, -A or -l.")
     public List<String> more = List.of();
 
     @Mixin
-    NamespaceOption namespace = new NamespaceOption();
+    SelectionOptions selection = new SelectionOptions();
 
     @Mixin
     ConnectionOptions connection = new ConnectionOptions();
 
     @Override
     public Integer call() {
-        List<String> names = new ResourceType.Converter().requireNames(what, more);
-        List<AppKey> apps = what.kind() == ResourceType.app
-                ? names.stream().map(namespace::app).toList()
-                : List.of();
+        ResourceType.Converter kinds = new ResourceType.Converter();
+        List<String> names = selection.isGiven() ? kinds.names(what, more) : kinds.requireNames(what, more);
+        if (selection.hasSelector() && !names.isEmpty()) {
+            throw RequestFailed.usage("Give names or -l, not both.");
+        }
+        if (what.kind() == ResourceType.app) {
+            describeApplications(
+                    names.stream().map(selection.namespace()::parse).toList());
+        } else {
+            describeClusters(names);
+        }
+        return ExitCode.OK;
+    }
+
+    private void describeApplications(List<ApplicationName> names) {
         FederationView view = connection.view(ConnectionOptions.ViewTopic.values());
+        List<AppKey> apps = names.isEmpty()
+                ? view.wishes().values().stream()
+                        .filter(wish -> !wish.deleted())
+                        .map(Wish::application)
+                        .filter(key -> selection.matches(view, key))
+                        .sorted()
+                        .toList()
+                : names.stream().map(name -> name.toRead(view).application()).toList();
         apps.forEach(key -> show(application(view, key)));
-        if (what.kind() == ResourceType.cluster) {
-            names.forEach(name -> show(cluster(view, new ClusterNameConverter().convert(name))));
+        if (apps.isEmpty()) {
+            console().message("There are no apps" + selection.describe() + ".");
         }
         console()
                 .suggestNext(
-                        what.kind() == ResourceType.app
-                                ? "explain " + DisplayFormatter.app(apps.get(0))
-                                : "get components");
-        return ExitCode.OK;
+                        apps.isEmpty() ? "get apps --show-labels" : "explain " + DisplayFormatter.app(apps.get(0)));
+    }
+
+    private void describeClusters(List<String> names) {
+        FederationView view = connection.view(ConnectionOptions.ViewTopic.values());
+        List<String> clusters = names.isEmpty()
+                ? ClusterStatus.all(view).stream()
+                        .filter(cluster -> selection.matches(cluster.labels()))
+                        .map(ClusterStatus::cluster)
+                        .toList()
+                : names.stream().map(new ClusterNameConverter()::convert).toList();
+        clusters.forEach(name -> show(cluster(view, name)));
+        if (clusters.isEmpty()) {
+            console().message("There are no clusters" + selection.describe() + ".");
+        }
+        console().suggestNext(clusters.isEmpty() ? "get clusters --show-labels" : "get components");
     }
 
     private void show(String page) {
@@ -76,9 +113,8 @@ public final class DescribeCommand extends BaseCommand {
     }
 
     private String application(FederationView view, AppKey key) {
-        if (!view.wishes().containsKey(key)
-                && view.decisionState().decision(key).isEmpty()) {
-            throw RequestFailed.notAccepted(ArgumentParser.noApplication(DisplayFormatter.app(key)));
+        if (!ApplicationName.isKnown(view, key)) {
+            throw ApplicationName.notFound(view, key);
         }
         return AppDescriptionFormatter.text(view, key, console().commands());
     }

@@ -1,9 +1,11 @@
 package io.qonnect.cli.command.inspect;
 
 import io.qonnect.cli.command.base.BaseCommand;
-import io.qonnect.cli.command.options.ArgumentParser;
+import io.qonnect.cli.command.options.ApplicationName;
 import io.qonnect.cli.command.options.ClusterNameConverter;
 import io.qonnect.cli.command.options.ConnectionOptions;
+import io.qonnect.cli.command.options.SelectionOptions;
+import io.qonnect.cli.command.options.SortOption;
 import io.qonnect.cli.console.ExitCode;
 import io.qonnect.cli.page.EventLineFormatter;
 import io.qonnect.client.RequestFailed;
@@ -11,10 +13,12 @@ import io.qonnect.client.kafka.TopicFollower;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.kb.event.Event;
+import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.record.Json;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -24,7 +28,14 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "events",
         description = "Shows what happened, oldest first.",
-        footer = {"", "Examples:", "  qonnect events", "  qonnect events bookinfo -w", "  qonnect events fog-cost"})
+        footer = {
+            "",
+            "Examples:",
+            "  qonnect events",
+            "  qonnect events bookinfo -w",
+            "  qonnect events fog-cost",
+            "  qonnect events -n shop --types Warning"
+        })
 public final class EventsCommand extends BaseCommand {
     enum Output {
         text,
@@ -39,6 +50,22 @@ public final class EventsCommand extends BaseCommand {
             description = "Only events of this application or cluster.")
     @Nullable
     String name;
+
+    @Option(
+            names = "--for",
+            paramLabel = "KIND/NAME",
+            description = "The same as APP|CLUSTER, as kubectl takes it: app/NAME or cluster/NAME.")
+    @Nullable
+    String subject;
+
+    @Option(names = "--types", split = ",", paramLabel = "Normal|Warning", description = "Only events of these types.")
+    List<Event.Severity> types = List.of();
+
+    @Mixin
+    SelectionOptions selection = new SelectionOptions();
+
+    @Mixin
+    SortOption order = new SortOption();
 
     @Mixin
     ConnectionOptions connection = new ConnectionOptions();
@@ -66,24 +93,49 @@ public final class EventsCommand extends BaseCommand {
         if (last < 0) {
             throw RequestFailed.usage("--last is " + last + "; it must be 0 or more.");
         }
+        if (name != null && subject != null) {
+            throw RequestFailed.usage("Give a name or --for, not both.");
+        }
+        name = name == null ? subject : name;
         FederationView view = new FederationView();
-        try (TopicFollower follower = connection.follow(view, ConnectionOptions.ViewTopic.Events)) {
+        try (TopicFollower follower = name != null || selection.hasSelector()
+                ? connection.follow(view, ConnectionOptions.ViewTopic.Events, ConnectionOptions.ViewTopic.Applications)
+                : connection.follow(view, ConnectionOptions.ViewTopic.Events)) {
             connection.readToEnd(follower);
-            List<Event> past = view.events().stream().filter(this::matches).toList();
+            Predicate<Event> wanted = filter(view);
+            List<Event> past = view.events().stream().filter(wanted).toList();
             if (past.isEmpty()) {
                 console()
                         .message(
                                 name == null
-                                        ? "There are no events yet."
+                                        ? "There are no events"
+                                                + (selection.describe().isEmpty() && types.isEmpty()
+                                                        ? " yet"
+                                                        : (types.isEmpty() ? "" : " of these types")
+                                                                + selection.describe())
+                                                + "."
                                         : "There is no event of \"" + DisplayFormatter.plain(name)
-                                                + "\", neither as an application nor as a cluster; those of the last 7 days are kept.");
+                                                + "\", neither as an application nor as a cluster; those of the last 7 days are kept."
+                                                + ApplicationName.elsewhere(
+                                                                view,
+                                                                selection
+                                                                        .namespace()
+                                                                        .parse(name)
+                                                                        .toRead(view)
+                                                                        .application())
+                                                        .map(hint -> " " + hint)
+                                                        .orElse(""));
             }
-            show(past.subList(Math.max(0, past.size() - last), past.size()));
+            show(order.sort(
+                    EventLineFormatter.COLUMNS,
+                    past.subList(Math.max(0, past.size() - last), past.size()),
+                    event -> event,
+                    false));
             int seen = view.events().size();
             while (watch && !Thread.currentThread().isInterrupted()) {
                 follower.pollMore(Duration.ofMillis(500));
                 List<Event> all = view.events();
-                all.subList(seen, all.size()).stream().filter(this::matches).forEach(this::show);
+                all.subList(seen, all.size()).stream().filter(wanted).forEach(this::show);
                 seen = all.size();
             }
         }
@@ -91,10 +143,20 @@ public final class EventsCommand extends BaseCommand {
         return ExitCode.OK;
     }
 
-    private boolean matches(Event event) {
-        return name == null
-                || ArgumentParser.app(name).toString().equals(event.application())
-                || new ClusterNameConverter().convert(name).equals(event.cluster());
+    private Predicate<Event> filter(FederationView view) {
+        Predicate<Event> ofType = event -> types.isEmpty() || types.contains(event.severity());
+        Predicate<Event> selected = event -> event.application() == null
+                ? selection.namespace().name == null && !selection.hasSelector()
+                : selection.matches(view, AppKey.parse(event.application()));
+        if (name == null) {
+            return ofType.and(selected);
+        }
+        String cluster = new ClusterNameConverter().convert(name);
+        boolean isCluster = view.events().stream().anyMatch(event -> cluster.equals(event.cluster()));
+        ApplicationName typed = selection.namespace().parse(name);
+        String application = (isCluster ? typed.asWritten() : typed.toRead(view).application()).toString();
+        return ofType.and(selected)
+                .and(event -> application.equals(event.application()) || cluster.equals(event.cluster()));
     }
 
     private void show(List<Event> events) {

@@ -1,8 +1,9 @@
 package io.qonnect.cli.command.inspect;
 
 import io.qonnect.cli.command.base.BaseCommand;
-import io.qonnect.cli.command.options.ArgumentParser;
+import io.qonnect.cli.command.options.ApplicationName;
 import io.qonnect.cli.command.options.ConnectionOptions;
+import io.qonnect.cli.command.options.NamespaceOption;
 import io.qonnect.cli.console.Console;
 import io.qonnect.cli.console.ExitCode;
 import io.qonnect.cli.page.PlacementExplanationFormatter;
@@ -42,6 +43,9 @@ public final class ExplainCommand extends BaseCommand {
     String component;
 
     @Mixin
+    NamespaceOption namespace = new NamespaceOption();
+
+    @Mixin
     ConnectionOptions connection = new ConnectionOptions();
 
     @Option(
@@ -52,28 +56,31 @@ public final class ExplainCommand extends BaseCommand {
 
     @Override
     public Integer call() {
-        AppKey key = ArgumentParser.app(name);
+        ApplicationName typed = namespace.parse(name, component);
         FederationView view = connection.view(
                 ConnectionOptions.ViewTopic.Applications,
                 ConnectionOptions.ViewTopic.Decisions,
                 ConnectionOptions.ViewTopic.Sheets,
                 ConnectionOptions.ViewTopic.Profiles,
                 ConnectionOptions.ViewTopic.Reports);
-        AppExplanation explanation = AppExplanation.at(Instant.now(), view, key, Optional.ofNullable(component));
+        ApplicationName.Target target = typed.toRead(view);
+        AppKey key = target.application();
+        AppExplanation explanation =
+                AppExplanation.at(Instant.now(), view, key, Optional.ofNullable(target.component()));
         if (explanation.components().isEmpty()) {
             boolean known =
                     !AppExplanation.of(view, key, Optional.empty()).components().isEmpty();
-            throw RequestFailed.notAccepted(
-                    known
-                            ? "There is no component \"" + component + "\" in application \"" + name + "\"."
-                            : ArgumentParser.noApplication(name));
+            throw known
+                    ? RequestFailed.notAccepted("There is no component \"" + target.component() + "\" in application \""
+                            + DisplayFormatter.app(key) + "\".")
+                    : ApplicationName.notFound(view, key);
         }
         switch (output) {
             case text -> console().raw(PlacementExplanationFormatter.text(explanation, Console.width()));
             case json -> console().raw(DisplayFormatter.json(explanation));
             case yaml -> console().raw(DisplayFormatter.yaml(explanation));
         }
-        console().suggestNext("describe app " + name);
+        console().suggestNext("describe app " + DisplayFormatter.app(key));
         return ExitCode.OK;
     }
 }

@@ -2,10 +2,21 @@ package io.qonnect.cli.command.inspect;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.cli.command.base.BaseCommand;
+import io.qonnect.cli.command.options.ApplicationName;
 import io.qonnect.cli.command.options.ConnectionOptions;
+import io.qonnect.cli.command.options.NamespaceOption;
 import io.qonnect.cli.console.ExitCode;
+import io.qonnect.cli.page.PodListing;
+import io.qonnect.cli.page.PodLogsFormatter;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.context.FederationContext;
+import io.qonnect.client.pods.PodStatus;
+import io.qonnect.client.text.DisplayFormatter;
+import io.qonnect.client.view.FederationView;
+import io.qonnect.client.view.PublishWarnings;
+import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.reader.SafeText;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -15,6 +26,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -23,14 +36,37 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "logs",
-        description = "Shows the log of a process that `up` started; without a name, lists the processes.",
-        footer = {"", "Examples:", "  qonnect logs lead-1", "  qonnect logs lead-1 -f"})
+        description = {
+            "For an application, prints the kubectl command for the log of each pod. QONNECT itself reads no logs of pods.",
+            "For a process that `up` started, shows its log; without a name, lists the processes."
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  qonnect logs bookinfo/reviews",
+            "  qonnect logs lead-1",
+            "  qonnect logs lead-1 -f"
+        })
 public final class LogsCommand extends BaseCommand {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
-    @Parameters(index = "0", arity = "0..1", paramLabel = "PROCESS", description = "Such as lead-1.")
+    /** Matches the names that mean a process even where there is no list of processes. */
+    private static final Pattern PROCESS = Pattern.compile("(lead|streams|kafka|etcd)-[0-9]+");
+
+    @Parameters(
+            index = "0",
+            arity = "0..1",
+            paramLabel = "APP|PROCESS",
+            description = "An application, APP/COMPONENT or a pod; or a process, such as lead-1.")
     @Nullable
     String name;
+
+    @Parameters(index = "1", arity = "0..1", paramLabel = "COMPONENT", description = "Only this component.")
+    @Nullable
+    String component;
+
+    @Mixin
+    NamespaceOption namespace = new NamespaceOption();
 
     @Option(
             names = "--tail",
@@ -49,6 +85,9 @@ public final class LogsCommand extends BaseCommand {
 
     @Override
     public Integer call() throws IOException {
+        if (name != null && !isProcess(name)) {
+            return printPodCommands(name);
+        }
         FederationContext context = connection.context();
         JsonNode logs = context.content().path("logs");
         if (name == null) {
@@ -81,6 +120,54 @@ public final class LogsCommand extends BaseCommand {
         }
         console().suggestNext("events");
         return ExitCode.OK;
+    }
+
+    private boolean isProcess(String text) {
+        return namespace.name == null
+                && component == null
+                && (PROCESS.matcher(text).matches()
+                        || (connection.isContext()
+                                && connection.context().content().path("logs").has(text)));
+    }
+
+    private int printPodCommands(String text) {
+        FederationView view =
+                connection.view(GetCommand.ResourceType.pods.parts().toArray(ConnectionOptions.ViewTopic[]::new));
+        List<PodStatus> pods = PodStatus.all(view).stream()
+                .filter(pod -> namespace.matches(pod.application())
+                        && pod.logs() != null
+                        && (pod.name().equals(text.replaceFirst("^pods?/", ""))
+                                || PodListing.PODS.name().apply(pod).equals(text)))
+                .toList();
+        List<String> lines = pods.isEmpty()
+                ? linesOfApplication(view, text)
+                : pods.stream().map(pod -> String.valueOf(pod.logs())).toList();
+        console()
+                .message(
+                        lines.isEmpty()
+                                ? "It is in no cluster, so it has no pods."
+                                : "The logs of pods stay in their clusters. To read them, run:");
+        lines.forEach(console()::data);
+        return ExitCode.OK;
+    }
+
+    private List<String> linesOfApplication(FederationView view, String text) {
+        ApplicationName.Target target = namespace.parse(text, component).toRead(view);
+        AppKey key = target.application();
+        ApplicationSpec spec = PublishWarnings.currentSpec(key, view.wishes())
+                .orElseThrow(() -> RequestFailed.notAccepted("There is no process, application or pod "
+                        + SafeText.quoted(text) + ". "
+                        + ApplicationName.elsewhere(view, key)
+                                .orElse("`" + console().commands().of("get pods") + "` lists the pods"
+                                        + (connection.isContext()
+                                                ? ", and `"
+                                                        + console().commands().of("logs") + "` the processes."
+                                                : "."))));
+        if (target.component() != null && spec.component(target.component()).isEmpty()) {
+            throw RequestFailed.notAccepted("There is no component " + SafeText.quoted(target.component())
+                    + " in application \"" + DisplayFormatter.app(key) + "\".");
+        }
+        return PodLogsFormatter.lines(view, key, target.component());
     }
 
     private Deque<String> last(BufferedReader log) throws IOException {

@@ -9,7 +9,6 @@ import io.qonnect.client.kafka.RecordSender;
 import io.qonnect.client.kafka.TopicFollower;
 import io.qonnect.client.publish.NewestSpecFinder;
 import io.qonnect.client.source.LatestReadings;
-import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.versions.ApplicationVersionCollector;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.LatestDecisionFilter;
@@ -277,15 +276,22 @@ public final class ConnectionOptions {
      * @param view receives the accepted versions of all applications and the tenants, from the same read
      */
     public ApplicationVersionCollector versions(AppKey application, FederationView view) {
+        ApplicationVersionCollector collector = versionsIfAny(application, view);
+        if (collector.of(application).isEmpty()) {
+            throw ApplicationName.notFound(view, application);
+        }
+        return collector;
+    }
+
+    /** Like {@link #versions}, and does not fail for an unknown application. */
+    public ApplicationVersionCollector versionsIfAny(AppKey application, FederationView view) {
         ApplicationVersionCollector collector = new ApplicationVersionCollector(application);
         Consumer<TopicRecord> sink = collector::accept;
         Predicate<String> topics = topic -> ApplicationVersionCollector.reads(topic) || topic.equals(Topics.TENANTS);
         try (TopicFollower follower = new TopicFollower(kafka(), topics, sink.andThen(view::accept))) {
             readToEnd(follower);
         }
-        if (collector.of(application).isEmpty()) {
-            throw RequestFailed.notAccepted(ArgumentParser.noApplication(DisplayFormatter.app(application)));
-        }
+
         return collector;
     }
 

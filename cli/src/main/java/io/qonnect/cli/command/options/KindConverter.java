@@ -1,5 +1,6 @@
 package io.qonnect.cli.command.options;
 
+import io.qonnect.cli.console.TypoSuggester;
 import io.qonnect.client.RequestFailed;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -37,8 +38,13 @@ public abstract class KindConverter<E extends Enum<E>>
     public KindAndName<E> convert(String text) {
         int slash = text.indexOf('/');
         E kind = kind(slash < 0 ? text : text.substring(0, slash))
-                .orElseThrow(() -> new TypeConversionException(
-                        "expected one of " + Arrays.toString(known) + " but was '" + text + "'"));
+                .orElseThrow(() -> new TypeConversionException("expected one of " + Arrays.toString(known)
+                        + " but was '" + text + "'"
+                        + TypoSuggester.suggestionFor(
+                                        text,
+                                        Arrays.stream(known).map(Enum::name).toList())
+                                .map(line -> "\n" + line)
+                                .orElse("")));
         return new KindAndName<>(kind, slash < 0 ? null : text.substring(slash + 1));
     }
 
@@ -50,7 +56,12 @@ public abstract class KindConverter<E extends Enum<E>>
 
     private static String singularOf(String kind) {
         String singular = kind.toLowerCase(Locale.ROOT).replaceFirst("s$", "");
-        return singular.equals("application") ? "app" : singular;
+        return switch (singular) {
+            case "application", "applications.qonnect.io", "application.qonnect.io" -> "app";
+            case "po" -> "pod";
+            case "pvc", "persistentvolumeclaim" -> "claim";
+            default -> singular;
+        };
     }
 
     /**

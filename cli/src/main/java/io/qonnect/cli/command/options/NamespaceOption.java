@@ -20,4 +20,20 @@ public final class NamespaceOption {
     public boolean matches(AppKey application) {
         return name == null || name.equals(application.namespace());
     }
+
+    /** Reads the name of an application in any of the forms that kubectl's users type. */
+    public ApplicationName parse(String text) {
+        return parse(text, ApplicationName.Form.Application);
+    }
+
+    public ApplicationName parse(String text, ApplicationName.Form form) {
+        return new ApplicationName(text, name, form);
+    }
+
+    /** Reads {@code APP COMPONENT}, or without a second word {@code APP} or {@code APP/COMPONENT}. */
+    public ApplicationName parse(String text, @Nullable String component) {
+        return component == null
+                ? parse(text, ApplicationName.Form.ApplicationOrComponent)
+                : parse(text + "/" + component, ApplicationName.Form.Component);
+    }
 }

@@ -1,0 +1,42 @@
+package io.qonnect.cli.command.application;
+
+import io.qonnect.cli.command.options.ApplicationName;
+import io.qonnect.cli.command.options.ConnectionOptions;
+import io.qonnect.client.versions.ApplicationVersionCollector;
+import io.qonnect.client.versions.VersionHistory;
+import io.qonnect.client.view.FederationView;
+import io.qonnect.kb.name.AppKey;
+import java.util.function.BiFunction;
+
+/**
+ * The kept versions of the application that a user has named.
+ *
+ * @param view has the accepted versions of all applications, and the tenants
+ */
+record NamedVersions(AppKey key, ApplicationVersionCollector collector, FederationView view) {
+    /**
+     * Reads the versions. The topics are read a second time only if the name means another application than it spells.
+     *
+     * @param resolve {@link ApplicationName#toRead} or {@link ApplicationName#toChange}
+     */
+    static NamedVersions read(
+            ConnectionOptions connection,
+            ApplicationName name,
+            BiFunction<ApplicationName, FederationView, ApplicationName.Target> resolve) {
+        FederationView view = new FederationView();
+        ApplicationVersionCollector collector = connection.versionsIfAny(name.asWritten(), view);
+        if (!collector.of(name.asWritten()).isEmpty()) {
+            return new NamedVersions(name.asWritten(), collector, view);
+        }
+        AppKey key = resolve.apply(name, view).application();
+        if (!ApplicationName.isKnown(view, key)) {
+            throw ApplicationName.notFound(view, key);
+        }
+        FederationView again = new FederationView();
+        return new NamedVersions(key, connection.versions(key, again), again);
+    }
+
+    VersionHistory history() {
+        return VersionHistory.of(collector, key);
+    }
+}

@@ -1,0 +1,145 @@
+package io.qonnect.cli.command.application;
+
+import io.qonnect.cli.command.base.BaseCommand;
+import io.qonnect.cli.command.options.ApplicationName;
+import io.qonnect.cli.command.options.ArgumentParser;
+import io.qonnect.cli.command.options.ConnectionOptions;
+import io.qonnect.cli.command.options.NamespaceOption;
+import io.qonnect.cli.command.options.ProgressWaiter;
+import io.qonnect.cli.console.ExitCode;
+import io.qonnect.client.RequestFailed;
+import io.qonnect.client.text.DisplayFormatter;
+import io.qonnect.client.view.ChangeVerdict;
+import io.qonnect.client.view.FederationView;
+import io.qonnect.client.view.OperationProgress;
+import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.name.AppKey;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "rollout",
+        description = "Follows, lists and undoes the versions of an application, in kubectl's words.",
+        subcommands = {RolloutCommand.Status.class, RolloutCommand.History.class, RolloutCommand.Undo.class},
+        footer = {"", "Example:", "  qonnect rollout status bookinfo"})
+public final class RolloutCommand extends BaseCommand {
+    @Override
+    public Integer call() {
+        spec.commandLine().usage(console().err());
+        return ExitCode.USAGE;
+    }
+
+    /** Returns the generation that was given as an argument or as kubectl's option, in which 0 means none. */
+    private static @Nullable Long generation(@Nullable Long argument, long revision) {
+        if (argument != null && revision != 0) {
+            throw RequestFailed.usage("Give the generation once.");
+        }
+        return revision == 0 ? argument : Long.valueOf(revision);
+    }
+
+    @Command(
+            name = "status",
+            description =
+                    "Waits until the newest version of an application serves. Exit code 4: it does not serve yet.",
+            footer = {"", "Example:", "  qonnect rollout status app/bookinfo --timeout 5m"})
+    static final class Status extends BaseCommand {
+        @Parameters(index = "0", paramLabel = "APP", description = "The application: name or namespace/name.")
+        String name = "";
+
+        @Mixin
+        NamespaceOption namespace = new NamespaceOption();
+
+        @Option(
+                names = {"-w", "--watch"},
+                arity = "0..1",
+                defaultValue = "true",
+                fallbackValue = "true",
+                paramLabel = "true|false",
+                description = "With false, say how far it is, and do not wait.")
+        boolean watch = true;
+
+        @Option(
+                names = "--timeout",
+                paramLabel = "TIME",
+                defaultValue = "10m",
+                description = "Wait at most this long; default ${DEFAULT-VALUE}.")
+        String timeout = "10m";
+
+        @Mixin
+        ConnectionOptions connection = new ConnectionOptions();
+
+        @Override
+        public Integer call() {
+            Duration limit = ArgumentParser.parseDuration("--timeout", timeout);
+            ApplicationName typed = namespace.parse(name);
+            FederationView view = connection.view(
+                    ConnectionOptions.ViewTopic.Applications,
+                    ConnectionOptions.ViewTopic.Decisions,
+                    ConnectionOptions.ViewTopic.Profiles,
+                    ConnectionOptions.ViewTopic.Reports);
+            AppKey key = typed.toRead(view).application();
+            // a version that was published a moment ago may still wait for Intake
+            Wish newest = Optional.ofNullable(connection.newest(view, key).wish())
+                    .filter(wish -> !wish.deleted())
+                    .orElseThrow(() -> ApplicationName.notFound(view, key));
+            long generation = newest.generation();
+            Function<FederationView, OperationProgress> progress = now -> OperationProgress.ofSpec(
+                    now,
+                    key,
+                    generation,
+                    ChangeVerdict.of(now, key, generation, wish -> wish.hash().equals(newest.hash())));
+            OperationProgress end = progress.apply(view);
+            if (watch && end.outcome() == OperationProgress.Outcome.Waiting) {
+                end = ProgressWaiter.until(connection, console(), limit, progress);
+            }
+            if (end.outcome() == OperationProgress.Outcome.Refused) {
+                throw RequestFailed.refused(end.sentences());
+            }
+            end.sentences().forEach(console()::data);
+            if (end.outcome() == OperationProgress.Outcome.Done) {
+                console().data(DisplayFormatter.app(key) + " is rolled out.");
+            }
+            console().suggestNext("describe app " + DisplayFormatter.app(key));
+            return ProgressWaiter.exitCode(end.outcome());
+        }
+    }
+
+    @Command(
+            name = "history",
+            description = "The same as history.",
+            footer = {"", "Example:", "  qonnect rollout history app/bookinfo --revision 12"})
+    static final class History extends HistoryCommand {
+        @Option(names = "--revision", paramLabel = "GENERATION", description = "Print the document of this version.")
+        long revision;
+
+        @Override
+        public Integer call() {
+            generation = generation(generation, revision);
+            return super.call();
+        }
+    }
+
+    @Command(
+            name = "undo",
+            description = "The same as rollback.",
+            footer = {"", "Example:", "  qonnect rollout undo app/bookinfo --to-revision 12 --dry-run=server"})
+    static final class Undo extends RollbackCommand {
+        @Option(
+                names = "--to-revision",
+                paramLabel = "GENERATION",
+                description = "The version to go back to; 0 = the one before that in force.")
+        long revision;
+
+        @Override
+        public Integer call() {
+            generation = generation(generation, revision);
+            return super.call();
+        }
+    }
+}

@@ -1,0 +1,88 @@
+package io.qonnect.cli.command.options;
+
+import io.qonnect.client.RequestFailed;
+import io.qonnect.client.select.LabelSelector;
+import io.qonnect.client.text.DisplayFormatter;
+import io.qonnect.client.view.FederationView;
+import io.qonnect.client.view.PublishWarnings;
+import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.name.AppKey;
+import java.util.Map;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The options {@code -n}, {@code -A} and {@code -l} of the commands that show several applications or clusters. */
+public final class SelectionOptions {
+    @Mixin
+    NamespaceOption given = new NamespaceOption();
+
+    @Option(
+            names = {"-A", "--all-namespaces"},
+            description = "All namespaces (the default); overrides -n.")
+    boolean everywhere;
+
+    @Option(
+            names = {"-l", "--selector"},
+            paramLabel = "SELECTOR",
+            converter = SelectorConverter.class,
+            description =
+                    "Only applications or clusters with these labels, such as 'team=retail,env in (prod,test),!canary'.")
+    @Nullable
+    LabelSelector selector;
+
+    static final class SelectorConverter implements CommandLine.ITypeConverter<LabelSelector> {
+        @Override
+        public LabelSelector convert(String text) {
+            try {
+                return LabelSelector.parse(text);
+            } catch (RequestFailed invalid) {
+                throw new CommandLine.TypeConversionException(String.join(" ", invalid.sentences()));
+            }
+        }
+    }
+
+    /** Returns the namespace in effect, which {@code -A} clears. */
+    public NamespaceOption namespace() {
+        return everywhere ? new NamespaceOption() : given;
+    }
+
+    public boolean hasSelector() {
+        return selector != null && !selector.matchesAll();
+    }
+
+    /** Whether any of the options was given. */
+    public boolean isGiven() {
+        return everywhere || given.name != null || selector != null;
+    }
+
+    public boolean matches(Map<String, String> labels) {
+        return selector == null || selector.matches(labels);
+    }
+
+    /** Whether an application is selected. The view must have the applications if there is a selector. */
+    public boolean matches(FederationView view, AppKey application) {
+        return namespace().matches(application) && matches(labels(view, application));
+    }
+
+    /** Returns the test for a command that does not read the applications itself. They are read only for a selector. */
+    public Predicate<AppKey> applications(ConnectionOptions connection) {
+        FederationView view =
+                hasSelector() ? connection.view(ConnectionOptions.ViewTopic.Applications) : new FederationView();
+        return application -> matches(view, application);
+    }
+
+    public static Map<String, String> labels(FederationView view, AppKey application) {
+        return PublishWarnings.currentSpec(application, view.wishes())
+                .map(ApplicationSpec::labels)
+                .orElse(Map.of());
+    }
+
+    /** Returns the words that say what is selected, such as {@code " in namespace shop"}; empty = everything. */
+    public String describe() {
+        return (hasSelector() ? " with these labels" : "")
+                + (namespace().name == null ? "" : " in namespace " + DisplayFormatter.plain(namespace().name));
+    }
+}
