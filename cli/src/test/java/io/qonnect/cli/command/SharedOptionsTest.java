@@ -3,6 +3,7 @@ package io.qonnect.cli.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.cli.Main;
+import io.qonnect.cli.command.options.SelectionOptions;
 import io.qonnect.cli.console.ExitCode;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -19,7 +20,7 @@ import picocli.CommandLine.Model.CommandSpec;
 /** Walks over all commands, so that a new one cannot lack the options that kubectl's users expect of it. */
 class SharedOptionsTest {
     /** The commands that show several applications. */
-    private static final Set<String> LISTING = Set.of("get", "top", "describe", "events");
+    private static final Set<String> LISTING = Set.of("get", "top", "describe", "events", "report", "whatif", "advise");
 
     private static final Set<String> SORTING = Set.of("get", "top", "events");
 
@@ -130,5 +131,13 @@ class SharedOptionsTest {
     void refusesWrongUsageBeforeConnecting(String line, String message) {
         assertThat(run(line + " --context no-such-context")).isEqualTo(ExitCode.USAGE);
         assertThat(err.toString()).contains(message);
+    }
+
+    @Test
+    void whatShowsAllApplicationsByDefaultSelectsThemWithTheSharedOptions() {
+        assertThat(commands().filter(command -> command.findOption("-A") != null || command.findOption("-l") != null))
+                .allSatisfy(command -> assertThat(command.mixins().values())
+                        .as(command.qualifiedName())
+                        .anyMatch(mixin -> mixin.userObject() instanceof SelectionOptions));
     }
 }

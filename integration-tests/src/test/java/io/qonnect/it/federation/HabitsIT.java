@@ -90,6 +90,9 @@ class HabitsIT {
         assertThat(run("rollout history till")).contains("changed labels");
         assertThat(run("get apps -l team=tills -o custom-columns=NAME:.metadata.name,TEAM:.metadata.labels.team"))
                 .isEqualTo("NAME   TEAM\ntill   tills\n");
+        assertThat(run("backup")).containsIgnoringWhitespaces("tills");
+        run("report till");
+        run("whatif --lost cloud-energy -l team=tills");
         run("delete app habits/till --wait");
     }
 

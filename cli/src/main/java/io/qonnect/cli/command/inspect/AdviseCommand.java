@@ -4,7 +4,7 @@ import io.qonnect.cli.command.application.DryRunExecutor;
 import io.qonnect.cli.command.base.BaseCommand;
 import io.qonnect.cli.command.options.ArgumentParser;
 import io.qonnect.cli.command.options.ConnectionOptions;
-import io.qonnect.cli.command.options.NamespaceOption;
+import io.qonnect.cli.command.options.SelectionOptions;
 import io.qonnect.cli.console.ExitCode;
 import io.qonnect.cli.console.Spinner;
 import io.qonnect.cli.page.AdviceFormatter;
@@ -44,12 +44,7 @@ public final class AdviseCommand extends BaseCommand {
     String name;
 
     @Mixin
-    NamespaceOption namespace = new NamespaceOption();
-
-    @Option(
-            names = {"-A", "--all-namespaces"},
-            description = "Advise all namespaces (the default); overrides -n.")
-    boolean everywhere;
+    SelectionOptions selection = new SelectionOptions();
 
     @Option(names = "--preview", description = "Show the what-if answer of each piece of advice.")
     boolean preview;
@@ -75,7 +70,7 @@ public final class AdviseCommand extends BaseCommand {
     public Integer call() {
         Duration limit = ArgumentParser.parseDuration("--time-limit", timeLimit);
         Predicate<AppKey> wanted =
-                name != null ? namespace.app(name)::equals : key -> everywhere || namespace.matches(key);
+                name != null ? selection.find(name, connection)::equals : selection.applications(connection);
         DryRunSnapshot state = DryRunExecutor.state(connection);
         state.requireUsable();
         boolean any = state.situation().wishes().values().stream()

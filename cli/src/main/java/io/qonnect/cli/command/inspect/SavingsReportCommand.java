@@ -3,7 +3,7 @@ package io.qonnect.cli.command.inspect;
 import io.qonnect.cli.command.base.BaseCommand;
 import io.qonnect.cli.command.options.ArgumentParser;
 import io.qonnect.cli.command.options.ConnectionOptions;
-import io.qonnect.cli.command.options.NamespaceOption;
+import io.qonnect.cli.command.options.SelectionOptions;
 import io.qonnect.cli.console.Console;
 import io.qonnect.cli.console.ExitCode;
 import io.qonnect.cli.console.Spinner;
@@ -14,7 +14,6 @@ import io.qonnect.client.kafka.UsageHistoryReader;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import io.qonnect.kb.name.AppKey;
-import io.qonnect.kb.reader.SafeText;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -52,7 +51,7 @@ public final class SavingsReportCommand extends BaseCommand {
     String name;
 
     @Mixin
-    NamespaceOption namespace = new NamespaceOption();
+    SelectionOptions selection = new SelectionOptions();
 
     @Option(
             names = "--since",
@@ -77,12 +76,11 @@ public final class SavingsReportCommand extends BaseCommand {
     public Integer call() {
         String since = Objects.requireNonNullElse(period, byMonth ? "35d" : "24h");
         Duration duration = ArgumentParser.parseDuration("--since", since);
-        Predicate<AppKey> wanted = name == null ? namespace::matches : namespace.app(name)::equals;
+        AppKey named = name == null ? null : selection.find(name, connection);
+        Predicate<AppKey> wanted = named == null ? selection.applications(connection) : named::equals;
         Savings savings = read(Instant.now().truncatedTo(ChronoUnit.SECONDS).minus(duration), wanted);
         if (savings.applications().isEmpty()) {
-            String scopeSuffix = name != null
-                    ? " of " + namespace.app(name)
-                    : namespace.name == null ? "" : " in the namespace " + SafeText.quoted(namespace.name);
+            String scopeSuffix = named != null ? " of " + named : selection.describe();
             console()
                     .message("The history has nothing" + scopeSuffix + " for the last " + since
                             + ". Totals are written every five minutes.");

@@ -3,7 +3,7 @@ package io.qonnect.cli.command.inspect;
 import io.qonnect.cli.command.application.DryRunExecutor;
 import io.qonnect.cli.command.base.BaseCommand;
 import io.qonnect.cli.command.options.ConnectionOptions;
-import io.qonnect.cli.command.options.NamespaceOption;
+import io.qonnect.cli.command.options.SelectionOptions;
 import io.qonnect.cli.console.ExitCode;
 import io.qonnect.cli.console.Spinner;
 import io.qonnect.cli.page.WhatIfAnswerFormatter;
@@ -12,7 +12,9 @@ import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.whatif.WhatIfAnswer;
 import io.qonnect.client.whatif.WhatIfEvaluator;
 import io.qonnect.client.whatif.WhatIfQuestion;
+import io.qonnect.kb.name.AppKey;
 import java.time.Instant;
+import java.util.function.Predicate;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -38,7 +40,7 @@ public final class WhatIfCommand extends BaseCommand {
     WhatIfOptions whatIfOptions = new WhatIfOptions();
 
     @Mixin
-    NamespaceOption namespace = new NamespaceOption();
+    SelectionOptions selection = new SelectionOptions();
 
     @Option(names = "--all", description = "List every component, not only the first 20 of each list.")
     boolean all;
@@ -55,11 +57,12 @@ public final class WhatIfCommand extends BaseCommand {
     @Override
     public Integer call() {
         WhatIfQuestion request = whatIfOptions.question();
+        Predicate<AppKey> wanted = selection.applications(connection);
         DryRunSnapshot state = DryRunExecutor.state(connection);
         Spinner spinner = console().spinner("planning all applications");
         WhatIfAnswer answer;
         try {
-            answer = WhatIfEvaluator.answer(state, request, Instant.now()).only(namespace::matches);
+            answer = WhatIfEvaluator.answer(state, request, Instant.now()).only(wanted);
         } finally {
             spinner.close();
         }

@@ -74,6 +74,21 @@ public final class SelectionOptions {
         return application -> matches(view, application);
     }
 
+    /** Returns the application that a name stands for, which need not exist. Fails if the name is that of others in several namespaces. */
+    public AppKey find(String name, ConnectionOptions connection) {
+        if (hasSelector()) {
+            throw RequestFailed.usage("Give a name or -l, not both.");
+        }
+        ApplicationName typed = namespace().parse(name);
+        FederationView view = connection.view(ConnectionOptions.ViewTopic.Applications);
+        AppKey key = typed.toRead(view).application();
+        if (!ApplicationName.isKnown(view, key)
+                && ApplicationName.elsewhere(view, key).isPresent()) {
+            throw ApplicationName.notFound(view, key);
+        }
+        return key;
+    }
+
     public static Map<String, String> labels(FederationView view, AppKey application) {
         return PublishWarnings.currentSpec(application, view.wishes())
                 .map(ApplicationSpec::labels)
