@@ -37,6 +37,21 @@ groups:
         annotations:
           summary: "The stage {{ $labels.stage }} of Streams reads nothing."
           description: Placements rest on old values. See whether an instance of Streams runs, and read its log.
+      - alert: QonnectComponentDown
+        # a component that never ran takes nothing from its users, and is left to QonnectComponentNotAsWished
+        expr: max by (application, component) (qonnect_component_unhealthy{health="Down", cause!~"NeverRan|NotUpYet"})
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.component }} of {{ $labels.application }} was serving, and is down."
+          description: "Run qonnect describe app {{ $labels.application }}, or qonnect doctor for what helps."
+      - alert: QonnectComponentDegraded
+        expr: max by (application, component) (qonnect_component_unhealthy{health="Degraded"} and on (instance) qonnect_lead_leader == 1)
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.component }} of {{ $labels.application }} serves in part, or its cluster is silent."
+          description: "Run qonnect describe app {{ $labels.application }}."
       - alert: QonnectComponentNotAsWished
         expr: max by (application, component) (qonnect_component_not_as_wished)
         for: 10m

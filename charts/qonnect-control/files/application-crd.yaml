@@ -34,6 +34,9 @@ spec:
     - name: Age
       type: date
       jsonPath: .metadata.creationTimestamp
+    - name: Health
+      type: string
+      jsonPath: .status.health.status
     - name: Message
       type: string
       priority: 1
@@ -63,6 +66,23 @@ spec:
               code:
                 type: string
                 description: The error code with which the resource is refused, such as TENANT_HOST.
+              health:
+                description: Whether the application serves its users.
+                type: object
+                properties:
+                  status:
+                    type: string
+                    description: Up, Degraded or Down.
+                  cause:
+                    type: string
+                  since:
+                    type: string
+                    format: date-time
+                  reason:
+                    type: string
+              activity:
+                type: string
+                description: What is being done with its components, such as Moving; absent = nothing.
               undoneWork:
                 description: What the application fails to do although its components serve, such as a CronJob whose runs
                   cannot start.
@@ -123,6 +143,8 @@ spec:
                     why:
                       type: string
                       description: Why that cluster was chosen, or why none can take it.
+                    health:
+                      type: string
               published:
                 description: The last record that was sent to Kafka for this resource.
                 type: object

@@ -1056,6 +1056,8 @@ components:
         components: {type: integer, description: the number of copies in it that the user may view}
         reserved: {$ref: "#/components/schemas/ReservedShare"}
         values: {type: object, additionalProperties: {$ref: "#/components/schemas/ShownValue"}, description: "the known ones of price, power and carbon, by metric"}
+        label: {type: string, description: "the word to show: `Lost`, `Silent`, or else the state"}
+        silentSince: {type: string, format: date-time, description: "when a silent cluster last showed that it works; absent = it is not silent"}
     ClusterCardPage:
       type: object
       required: [items, total]
@@ -1169,6 +1171,8 @@ components:
         labels: {type: object, additionalProperties: {type: string}, description: "labels for `clusterAffinity`"}
         lastReport: {type: string, format: date-time, description: "time of the agent's last report; absent = never"}
         pools: {type: array, items: {$ref: "#/components/schemas/NodePool"}, description: "the kinds of nodes; absent = all nodes are alike"}
+        label: {type: string, description: "the word to show: `Lost`, `Silent`, or else the state"}
+        silentSince: {type: string, format: date-time, description: "when a silent cluster last showed that it works; absent = it is not silent"}
     ComponentCall:
       description: The calls of a component to a Service.
       type: object
@@ -1583,7 +1587,7 @@ components:
         since: {type: string, format: date-time, description: "since when users are affected; absent = the status is Up, or the time is not known"}
         reason: {type: string, description: "why, in words"}
     Incident:
-      description: "The loss of one cluster, as its users suffer it. The lists hold at most 20 components; the counts are complete."
+      description: "The loss of a cluster, or of several at once, as users suffer it. The lists hold at most 20 components; the counts are complete."
       type: object
       required: [cluster, state, silentSince, clusterBack, title, summary, downCount, recoveredCount, down, recovered, actions, together]
       properties:
@@ -1591,7 +1595,7 @@ components:
         state: {enum: [Ongoing, Unconfirmed, Ended], description: "components are down; the cluster is silent and does not count as lost; nothing is down any more"}
         silentSince: {type: string, format: date-time, description: when the cluster was last heard}
         ended: {type: string, format: date-time, description: "when the last component served again; absent = some component is down or in doubt"}
-        clusterBack: {type: boolean, description: whether the cluster reports again}
+        clusterBack: {type: boolean, description: whether its clusters work again}
         title: {type: string, description: what happened}
         summary: {type: string, description: what users suffer}
         unknown: {type: string, description: what cannot be known from here}
@@ -1601,7 +1605,7 @@ components:
         down: {type: array, items: {$ref: "#/components/schemas/IncidentDown"}}
         recovered: {type: array, items: {$ref: "#/components/schemas/IncidentRecovered"}, description: the longest wait first}
         actions: {type: array, items: {$ref: "#/components/schemas/IncidentAction"}, description: "what helps, the action that helps most components first"}
-        together: {type: array, items: {type: string}, description: the other clusters that fell silent at about the same time}
+        together: {type: array, items: {type: string}, description: "the other clusters of the incident, which fell silent within 10 s of the first"}
     IncidentAction:
       description: Something that an operator can do.
       type: object
@@ -1651,6 +1655,8 @@ components:
         cause: {type: string, description: "such as `ClusterLost`, `BetterOffer` or `WishChanged`; `Unknown` for old moves"}
         why: {type: string}
         arrived: {type: string, format: date-time, description: "when the new copy served; absent = not yet, or never"}
+        downSince: {type: string, format: date-time, description: "since when no copy served, which for a lost cluster is when it fell silent; absent = users did not wait, or that is not recorded"}
+        waitedSeconds: {type: number, description: "how long users waited; absent = they did not, still do, or that is not recorded"}
     MoveGroup:
       description: "Moves that followed each other closely, for one cause."
       type: object
@@ -1662,6 +1668,7 @@ components:
         count: {type: integer}
         served: {type: integer, description: the number of moves whose new copy has served}
         longestSeconds: {type: number, description: "the longest time until a new copy served; absent = none has served"}
+        longestWaitSeconds: {type: number, description: "the longest time that users waited; absent = none is recorded"}
         moves: {type: array, items: {$ref: "#/components/schemas/Move"}, description: the first few moves}
     MovePage:
       type: object
@@ -2040,6 +2047,8 @@ components:
         until: {type: string, format: date-time, description: "absent = the stay goes on"}
         cause: {type: string, description: "absent = not known"}
         why: {type: string, description: "empty = not known"}
+        served: {type: string, format: date-time, description: "when the component began to serve there; absent = not yet, never, or not known"}
+        lost: {type: boolean, description: "whether the stay ended because the cluster was lost; `until` is then when it fell silent"}
     Step:
       description: A value from a time on.
       type: object

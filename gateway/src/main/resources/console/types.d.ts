@@ -122,6 +122,8 @@ interface Move {
   cause: string;
   why: string;
   arrived?: string;
+  downSince?: string;
+  waitedSeconds?: number;
 }
 interface MoveGroup {
   at: string;
@@ -130,6 +132,7 @@ interface MoveGroup {
   count: number;
   served: number;
   longestSeconds?: number;
+  longestWaitSeconds?: number;
   moves: Move[];
 }
 interface Transfer {
@@ -161,6 +164,8 @@ interface Overview {
 }
 
 interface ClusterCard {
+  label: string;
+  silentSince?: string;
   cluster: string;
   tier: string;
   region?: string;
@@ -392,6 +397,8 @@ interface Call {
   detail?: string;
 }
 interface Stay {
+  served?: string;
+  lost: boolean;
   cluster: string;
   from?: string;
   until?: string;

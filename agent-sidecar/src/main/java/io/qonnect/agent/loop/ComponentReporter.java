@@ -76,14 +76,29 @@ final class ComponentReporter {
             checkLater(report.component(), state);
             return;
         }
+        state.troubledSince = troubledSince(report, last, state.troubledSince);
         state.reported = report;
         state.reportedDetails = detailsOf(report, state.command);
-        reports.component(report.withDetails(state.reportedDetails));
+        send(report, state);
         boolean newlyScheduled = report.podsScheduled()
                 && (last == null || !last.podsScheduled() || !last.stamp().equals(report.stamp()));
         if (newlyScheduled) {
             nodes.onPodsScheduled();
         }
+    }
+
+    private void send(ComponentReport report, ComponentState state) {
+        reports.component(report.withDetails(state.reportedDetails).withTroubledSince(state.troubledSince));
+    }
+
+    /** Returns since when a copy has had its present trouble, which lasts while the copy keeps having, or lacking, ready pods. */
+    private @Nullable Instant troubledSince(
+            ComponentReport report, @Nullable ComponentReport last, @Nullable Instant before) {
+        if (report.condition() == CopyCondition.Gone || !report.hasTrouble()) {
+            return null;
+        }
+        boolean lasts = before != null && last != null && (last.readyReplicas() == 0) == (report.readyReplicas() == 0);
+        return lasts ? before : clock.instant();
     }
 
     /** Hides the values of the component's Secrets in the message, which may quote a container or the kubelet. */
@@ -119,7 +134,7 @@ final class ComponentReporter {
             CopyDetails present = detailsOf(last, state.command);
             if (!Objects.equals(present, state.reportedDetails)) {
                 state.reportedDetails = present;
-                reports.component(last.withDetails(present));
+                send(last, state);
             }
         });
     }

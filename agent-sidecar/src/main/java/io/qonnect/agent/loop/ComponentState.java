@@ -4,6 +4,7 @@ import io.qonnect.agent.reconcile.command.CommandOutcome;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyDetails;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +44,10 @@ final class ComponentState {
 
     /** Whether a comparison of the objects and pods with those of the last report is scheduled. */
     boolean detailsCheckScheduled;
+
+    /** Since when the reports have shown their present trouble; null = the last one shows none. */
+    @Nullable
+    Instant troubledSince;
 
     /** Time of the next delayed check in milliseconds; {@link Long#MAX_VALUE} = none is scheduled. */
     long recheckAt = Long.MAX_VALUE;

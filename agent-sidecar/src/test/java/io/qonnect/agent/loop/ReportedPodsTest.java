@@ -20,6 +20,7 @@ import io.qonnect.kb.report.CopyDetails;
 import io.qonnect.kb.report.ObjectReport;
 import io.qonnect.kb.report.PodReport;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -88,6 +89,18 @@ class ReportedPodsTest {
                 .containsExactly("Deployment/web Ready", "Secret/login Applied", "Service/web Applied");
         assertThat(Json.text(details().pods())).isEqualTo("""
                 [{"name":"web-1-a","state":"Running","ready":1,"containers":1,"node":"n1","created":"2026-01-01T00:00:00Z"}]""");
+    }
+
+    @Test
+    void saysSinceWhenNoPodIsReadyInEveryLaterReport() {
+        assertThat(cluster.report().troubledSince()).isNull();
+        cluster.edit(WEB_SET, "status: {readyReplicas: 0, availableReplicas: 0}");
+        reported(crashing("web-1-a", "first"));
+        Instant since = cluster.report().troubledSince();
+
+        cluster.pass(Duration.ofMinutes(1));
+        reported(crashing("web-1-a", "second"));
+        assertThat(cluster.report().troubledSince()).isNotNull().isEqualTo(since);
     }
 
     @Test

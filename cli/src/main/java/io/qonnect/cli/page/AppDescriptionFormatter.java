@@ -59,6 +59,7 @@ public final class AppDescriptionFormatter {
         List<String> waits = WaitReasonFormatter.lines(view, key, commands);
         PodSectionFormatter contents = new PodSectionFormatter(CopyContents.of(view, key));
         return new DescribePageBuilder(description.head())
+                .section("Health", HealthFormatter.lines(description.status, ComponentStatus.of(view, key)))
                 .section("Wish", description.wish())
                 .section("Moved by hand", MoveByHandExplainer.ofAll(view, key))
                 .section("Places", description.placementTable())

@@ -47,7 +47,9 @@ class ClusterMetricsFormatterTest {
                 facts,
                 Map.of(),
                 null,
-                List.of());
+                List.of(),
+                "Ready",
+                null);
 
         assertThat(ClusterMetricsFormatter.lines(cluster, NOW))
                 .containsExactly(
@@ -83,7 +85,9 @@ class ClusterMetricsFormatterTest {
                 facts,
                 Map.of(),
                 null,
-                List.of());
+                List.of(),
+                "Ready",
+                null);
 
         assertThat(cluster.power()).isEqualTo("idle 3.10 W (estimate)");
         assertThat(ClusterMetricsFormatter.lines(cluster, NOW))

@@ -44,7 +44,9 @@ class NodePoolsFormatterTest {
                 Map.of("cost.node", price(1, "declared")),
                 Map.of(),
                 null,
-                List.of(gpu, plain));
+                List.of(gpu, plain),
+                "Ready",
+                null);
 
         assertThat(NodePoolsFormatter.lines(cluster))
                 .containsExactly(

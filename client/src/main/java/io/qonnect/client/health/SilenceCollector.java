@@ -1,45 +1,61 @@
 package io.qonnect.client.health;
 
 import io.qonnect.kb.cluster.ClusterProfile;
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.Outage;
+import io.qonnect.kb.event.Event;
+import io.qonnect.kb.event.EventReasons;
 import io.qonnect.kb.report.Heartbeat;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Finds the silent clusters from the heartbeats in the topics, without a clock: a cluster is silent when other clusters
- * have been heard for several of its heartbeat intervals, or when its profile says so. Every reader of the topics
- * therefore finds the same clusters and times, and a reader that has lost Kafka finds none. Not thread safe.
+ * Finds the silent and the lost clusters from the times of records, without a clock. A cluster is silent when several of
+ * its heartbeat intervals lie between its last heartbeat and a later record that shows time to have passed. Every reader
+ * of the topics therefore finds the same times, and a reader that has lost Kafka finds no silence. Not thread safe.
  */
 public final class SilenceCollector {
     /** The number of heartbeat intervals without a heartbeat after which a cluster counts as silent. */
-    private static final int MISSED_HEARTBEATS = 4;
+    private static final int MISSED_HEARTBEATS = 3;
 
     /** The shortest silence that counts, because heartbeats of different clusters are not read in one order. */
     private static final long SHORTEST_MILLIS = 3000;
 
     private final Map<String, Signs> clusters = new HashMap<>();
 
-    /** The time of the newest heartbeat of any cluster, in ms since 1970. */
+    /** The time of the newest heartbeat of any cluster, or of the lead's newest event about silence. */
     private long newest;
 
-    /** What the topics say of one cluster. Times are the broker's, in ms since 1970. */
+    /** What the topics say of one cluster. Times are the broker's, in ms since 1970; 0 = never. */
     private static final class Signs {
         long heardAt;
         long allowedMillis;
         boolean answers = true;
+        boolean hasNodes = true;
 
-        /** The time of the last heartbeat with an answering API server, or of the first one without if there is none. */
+        /** The last heartbeat with an answering API server, or the first one without if there is none. */
         long answeredAt;
 
-        /** The time of the first of the newest profiles that say that the cluster is not ready; 0 = it is ready. */
+        /** The first of the newest profiles that say that the cluster is not ready; 0 = it is ready. */
         long unreadyAt;
+
+        /** The event by which the lead declared the cluster lost; 0 = the lead has heard the cluster since. */
+        long lostAt;
+
+        /** The newest time from which a decision counts an outage because the cluster was lost. */
+        long outageSince;
+    }
+
+    private Signs signs(String cluster) {
+        return clusters.computeIfAbsent(cluster, name -> new Signs());
     }
 
     public void acceptHeartbeat(String cluster, Heartbeat heartbeat, long at) {
-        Signs signs = clusters.computeIfAbsent(cluster, name -> new Signs());
+        Signs signs = signs(cluster);
         signs.heardAt = at;
         signs.allowedMillis = Math.max(SHORTEST_MILLIS, MISSED_HEARTBEATS * heartbeat.intervalMillis());
         signs.answers = heartbeat.apiServerReachable();
@@ -50,8 +66,8 @@ public final class SilenceCollector {
     }
 
     public void acceptProfile(ClusterProfile profile, long at) {
-        Signs signs = clusters.computeIfAbsent(profile.cluster(), name -> new Signs());
-
+        Signs signs = signs(profile.cluster());
+        signs.hasNodes = profile.capacity().nodes() > 0;
         if (profile.ready()) {
             signs.unreadyAt = 0;
         } else if (signs.unreadyAt == 0) {
@@ -59,25 +75,55 @@ public final class SilenceCollector {
         }
     }
 
-    /** Returns the silence of a cluster; empty = the cluster works, or was never heard. */
+    public void acceptEvent(Event event, long at) {
+        String cluster = event.cluster();
+        if (Set.of(EventReasons.CLUSTER_SUSPECTED, EventReasons.CLUSTER_LOST, EventReasons.MASS_FAILURE)
+                .contains(event.reason())) {
+            newest = Math.max(newest, at);
+        }
+        if (cluster != null) {
+            switch (event.reason()) {
+                case EventReasons.CLUSTER_LOST -> signs(cluster).lostAt = at;
+                case EventReasons.CLUSTER_APPEARED,
+                        EventReasons.CLUSTER_RECOVERED,
+                        EventReasons.CLUSTER_RETURNING,
+                        EventReasons.CLUSTER_RETURNED -> signs(cluster).lostAt = 0;
+                default -> {}
+            }
+        }
+    }
+
+    /** Learns of losses from a decision, which outlasts the events and is read by more commands. */
+    public void acceptDecision(Decision decision) {
+        decision.outages().stream().filter(Outage::lost).forEach(outage -> {
+            Signs signs = signs(outage.cluster());
+            signs.outageSince = Math.max(signs.outageSince, outage.since().toEpochMilli());
+        });
+    }
+
+    /** Returns the silence of a cluster; empty = the cluster reports as usual, or was never heard. */
     public Optional<Silence> of(String cluster) {
         Signs signs = clusters.get(cluster);
         if (signs == null || signs.heardAt == 0) {
             return Optional.empty();
         }
         // the profile tells of the silence when no other cluster is heard either
-        boolean profileSaysSo = signs.unreadyAt - signs.heardAt > signs.allowedMillis;
-        if (newest - signs.heardAt > signs.allowedMillis || profileSaysSo) {
-            return silence(signs.answeredAt, Silence.Kind.Heartbeats);
-        }
-        if (!signs.answers) {
-            return silence(signs.answeredAt, Silence.Kind.ApiServer);
-        }
-        return Optional.empty();
+        boolean heard = Math.max(newest, signs.unreadyAt) - signs.heardAt <= signs.allowedMillis;
+        return heard && signs.answers
+                ? Optional.empty()
+                : Optional.of(new Silence(Instant.ofEpochMilli(signs.answeredAt), heard));
     }
 
-    private static Optional<Silence> silence(long since, Silence.Kind kind) {
-        return Optional.of(new Silence(Instant.ofEpochMilli(since), kind));
+    /** Whether the lead has declared a cluster lost, and the cluster has not worked since. */
+    public boolean isLost(String cluster) {
+        Signs signs = clusters.get(cluster);
+        if (signs == null || signs.heardAt == 0) {
+            return false;
+        }
+        // a cluster without a ready node is lost although its heartbeats go on
+        return of(cluster).isPresent()
+                ? Math.max(signs.lostAt, signs.outageSince) >= signs.answeredAt
+                : signs.lostAt != 0 && signs.unreadyAt != 0 && !signs.hasNodes;
     }
 
     /** Returns the silent clusters. */

@@ -3,17 +3,17 @@ package io.qonnect.client.incident;
 import io.qonnect.kb.name.AppKey;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The loss of one cluster, as its users suffer it. The lists are cut off after {@value #LISTED} components; the counts
- * are complete.
+ * The loss of a cluster, or of several at once, as users suffer it.
  *
- * @param cluster the cluster
+ * @param cluster the cluster that fell silent first
  * @param state how far the incident has come
  * @param silentSince when the cluster was last heard
  * @param ended when the last component served again; null = some component is down or in doubt
- * @param clusterBack whether the cluster reports again
+ * @param clusterBack whether its clusters work again
  * @param title what happened, such as {@code fog-1 is lost}
  * @param summary what users suffer, such as {@code 3 components are down. 6 recovered after 52 s.}
  * @param unknown what cannot be known from here; null = nothing worth saying
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param down the components that are down, or in doubt while the cluster is only silent
  * @param recovered the components that serve again, the longest wait first
  * @param actions what helps, the action that helps most components first; empty = nothing needs to be done
- * @param together the other clusters that fell silent at about the same time
+ * @param together the other clusters of the incident, which fell silent within seconds of the first
  */
 public record Incident(
         String cluster,
@@ -41,7 +41,32 @@ public record Incident(
         List<Recovered> recovered,
         List<Action> actions,
         List<String> together) {
-    public static final int LISTED = 20;
+    private static final int LISTED = 20;
+
+    /** Returns the incident with only the first components in its lists. The counts stay complete. */
+    public Incident cut() {
+        return new Incident(
+                cluster,
+                state,
+                silentSince,
+                ended,
+                clusterBack,
+                title,
+                summary,
+                unknown,
+                downCount,
+                recoveredCount,
+                longestWaitSeconds,
+                down.stream().limit(LISTED).toList(),
+                recovered.stream().limit(LISTED).toList(),
+                actions,
+                together);
+    }
+
+    /** Returns all clusters of the incident. */
+    public List<String> clusters() {
+        return Stream.concat(Stream.of(cluster), together.stream()).toList();
+    }
 
     /** How far an incident has come, the most urgent first. */
     public enum State {

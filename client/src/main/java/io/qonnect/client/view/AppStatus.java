@@ -119,7 +119,7 @@ public record AppStatus(
                 PlacementRiskFinder.of(view, application),
                 decision.map(d -> d.pause()).orElse(null),
                 spec.map(ApplicationSpec::labels).orElse(Map.of()),
-                HealthAssessor.ofApplication(components, failures),
+                HealthAssessor.ofApplication(decision.orElse(null), components, failures),
                 components.stream()
                         .map(ComponentStatus::activity)
                         .min(Comparator.naturalOrder())

@@ -2,6 +2,7 @@ package io.qonnect.client.view;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.qonnect.client.health.Silence;
 import io.qonnect.kb.cluster.Capacity;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.ClusterRegistration;
@@ -17,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -37,6 +39,8 @@ import org.jspecify.annotations.Nullable;
  * @param labels labels for {@code clusterAffinity}
  * @param lastReport time of the agent's last report; null = never
  * @param pools the kinds of nodes; empty = all nodes are alike
+ * @param label the word to show: {@code Lost}, {@code Silent}, or else the state, which follows a silence later than the lead does
+ * @param silentSince when a silent cluster last showed that it works; null = it is not silent
  */
 public record ClusterStatus(
         String cluster,
@@ -50,7 +54,12 @@ public record ClusterStatus(
         Map<String, Fact> facts,
         Map<String, String> labels,
         @Nullable Instant lastReport,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<NodePool> pools) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<NodePool> pools,
+        String label,
+        @Nullable Instant silentSince) {
+    /** The label of a cluster that the lead has declared lost. */
+    public static final String LOST = "Lost";
+
     /** The state of a cluster. */
     public enum State {
         Ready,
@@ -106,13 +115,22 @@ public record ClusterStatus(
                     Map.of(),
                     registration == null ? Map.of() : registration.labels(),
                     lastReportAt,
-                    List.of());
+                    List.of(),
+                    State.Silent.name(),
+                    null);
         }
+        State state = state(profile, registration);
+        Optional<Silence> silence = view.silences().of(name);
+        String label = view.silences().isLost(name)
+                ? LOST
+                : (silence.filter(one -> !one.heard()).isPresent() ? State.Silent : state).name();
         return new ClusterStatus(
                 name,
                 profile.tier(),
-                state(profile, registration),
-                profile.notReadyReason(),
+                state,
+                silence.filter(one -> !one.heard()).isPresent()
+                        ? ClusterProfile.NO_HEARTBEATS
+                        : profile.notReadyReason(),
                 profile.region(),
                 profile.gatewayAddress(),
                 copies,
@@ -120,7 +138,9 @@ public record ClusterStatus(
                 profile.facts(),
                 profile.labels(),
                 lastReportAt,
-                profile.pools());
+                profile.pools(),
+                label,
+                silence.map(Silence::since).orElse(null));
     }
 
     private static State state(ClusterProfile profile, @Nullable ClusterRegistration registration) {
@@ -138,7 +158,20 @@ public record ClusterStatus(
 
     public ClusterStatus withoutLastReport() {
         return new ClusterStatus(
-                cluster, tier, state, reason, region, gatewayAddress, copies, capacity, facts, labels, null, pools);
+                cluster,
+                tier,
+                state,
+                reason,
+                region,
+                gatewayAddress,
+                copies,
+                capacity,
+                facts,
+                labels,
+                null,
+                pools,
+                label,
+                silentSince);
     }
 
     /** Formats the value of a metric for tables, such as {@code 2.40 W}, {@code 2.40 W (stale)}, {@code 2.40 W (estimate)} or {@code unknown}. */

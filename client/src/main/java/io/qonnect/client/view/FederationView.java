@@ -1,6 +1,7 @@
 package io.qonnect.client.view;
 
 import io.qonnect.client.dryrun.simulation.ClusterRecords;
+import io.qonnect.client.health.HealthChangeCollector;
 import io.qonnect.client.health.SilenceCollector;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.cluster.ClusterProfile;
@@ -64,6 +65,8 @@ public final class FederationView {
     private final NetworkView network = new NetworkView();
     private final ClusterRecordCollector clusterLog = new ClusterRecordCollector();
     private final SilenceCollector silences = new SilenceCollector();
+    private final HealthChangeCollector healthChanges = new HealthChangeCollector();
+    private final Map<AppKey, Instant> acceptedAt = new HashMap<>();
     private final List<Event> events = new ArrayList<>();
     private DecisionLogReducer reducer = new DecisionLogReducer();
     private LeadTermCollector terms = new LeadTermCollector();
@@ -84,14 +87,14 @@ public final class FederationView {
     public void accept(TopicRecord entry) {
         writers.accept(entry);
         switch (entry.topic()) {
-            case Topics.APPLICATIONS -> read(entry, Wish.class).ifPresent(this::store);
+            case Topics.APPLICATIONS -> read(entry, Wish.class).ifPresent(wish -> store(wish, entry));
             case Topics.TENANTS -> read(entry, Tenant.class).ifPresent(this::store);
             case Topics.CLUSTERS -> acceptCluster(entry);
             case Topics.CLUSTER_PROFILES -> acceptProfile(entry);
             case Topics.PLACEMENTS -> acceptPlacement(entry);
             case Topics.SCORE_SHEETS -> read(entry, ScoreSheet.class).ifPresent(this::store);
             case Topics.DECISIONS -> acceptDecision(entry);
-            case Topics.EVENTS -> read(entry, Event.class).ifPresent(events::add);
+            case Topics.EVENTS -> read(entry, Event.class).ifPresent(event -> store(event, entry));
             default -> acceptOther(entry);
         }
     }
@@ -129,6 +132,7 @@ public final class FederationView {
         if (cluster.isPresent() && entry.value() == null) {
             network.accept(cluster.get(), entry.key(), null);
             clusterLog.report(cluster.get(), entry, null);
+            healthChanges.acceptTombstone(cluster.get(), String.valueOf(entry.key()));
             if (Report.EXPIRING_KEY.equals(entry.key())) {
                 expiringClaims.remove(cluster.get());
             }
@@ -152,8 +156,17 @@ public final class FederationView {
         return read;
     }
 
-    private void store(Wish wish) {
-        wishes.merge(wish.application(), wish, (old, now) -> now.generation() >= old.generation() ? now : old);
+    private void store(Wish wish, TopicRecord entry) {
+        Wish old = wishes.get(wish.application());
+        if (old == null || wish.generation() >= old.generation()) {
+            wishes.put(wish.application(), wish);
+            acceptedAt.put(wish.application(), Instant.ofEpochMilli(entry.timestamp()));
+        }
+    }
+
+    private void store(Event event, TopicRecord entry) {
+        events.add(event);
+        silences.acceptEvent(event, entry.timestamp());
     }
 
     private void store(Tenant tenant) {
@@ -206,6 +219,7 @@ public final class FederationView {
         if (verdict == DecisionLogReducer.Verdict.Effective) {
             terms.accept(decision.orElseThrow());
             moves.accept(decision.orElseThrow());
+            silences.acceptDecision(decision.orElseThrow());
         }
     }
 
@@ -234,6 +248,7 @@ public final class FederationView {
         }
         ComponentReport body = report.component();
         if (body != null) {
+            healthChanges.accept(cluster, body, Instant.ofEpochMilli(entry.timestamp()));
             recordStamp(body.stamp(), "the agent of " + cluster + " for " + body.component());
             reports.computeIfAbsent(cluster, c -> new HashMap<>()).put(Report.COMPONENT_KEY + body.component(), body);
         }
@@ -297,6 +312,15 @@ public final class FederationView {
 
     public SilenceCollector silences() {
         return silences;
+    }
+
+    public HealthChangeCollector healthChanges() {
+        return healthChanges;
+    }
+
+    /** Returns when the newest version of an application was accepted, by the broker's clock. */
+    Optional<Instant> acceptedAt(AppKey application) {
+        return Optional.ofNullable(acceptedAt.get(application));
     }
 
     public NetworkView network() {

@@ -5,6 +5,7 @@ import io.qonnect.kb.decision.ClusterChoice;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.DecisionTrigger;
+import io.qonnect.kb.decision.Outage;
 import io.qonnect.kb.name.AppKey;
 import java.time.Duration;
 import java.time.Instant;
@@ -41,6 +42,7 @@ public final class MoveCollector {
      * @param why what triggered the decision, and why this cluster was chosen
      * @param cause the type of the decision's trigger; null = it has none
      * @param arrived when the new copy was first known to serve; null = not yet, or never
+     * @param outage the time around the move during which no copy served; null = there was none, or none is recorded
      */
     public record Move(
             String component,
@@ -49,14 +51,19 @@ public final class MoveCollector {
             String to,
             String why,
             @JsonIgnore @Nullable String cause,
-            @Nullable Instant arrived) {
+            @Nullable Instant arrived,
+            @Nullable Outage outage) {
         /** Returns the time from the decision until the new copy served; empty = the new copy has not served. */
         public Optional<Duration> duration() {
             return Optional.ofNullable(arrived).map(a -> Duration.between(at, a));
         }
 
         private Move arrivedAt(Instant when) {
-            return new Move(component, at, from, to, why, cause, when);
+            return new Move(component, at, from, to, why, cause, when, outage);
+        }
+
+        private Move during(Outage present) {
+            return new Move(component, at, from, to, why, cause, arrived, present);
         }
     }
 
@@ -81,7 +88,13 @@ public final class MoveCollector {
                 String why = why(from == null ? null : decision.trigger(), choice);
                 String cause =
                         decision.trigger() == null ? null : decision.trigger().type();
-                history.moves.add(new Move(component, decision.at(), from, choice.cluster(), why, cause, null));
+                history.moves.add(new Move(component, decision.at(), from, choice.cluster(), why, cause, null, null));
+            }
+        }
+        for (Outage outage : decision.outages()) {
+            Integer index = history.open.get(outage.component());
+            if (index != null && (outage.until() == null || !outage.until().isBefore(decision.at()))) {
+                history.moves.set(index, history.moves.get(index).during(outage));
             }
         }
         history.open.values().removeIf(i -> markIfArrived(decision, history.moves, i));

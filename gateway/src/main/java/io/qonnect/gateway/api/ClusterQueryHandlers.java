@@ -59,7 +59,9 @@ final class ClusterQueryHandlers {
             @Nullable String reason,
             int components,
             ReservedShare reserved,
-            Map<String, ShownValue> values) {}
+            Map<String, ShownValue> values,
+            String label,
+            @Nullable Instant silentSince) {}
 
     /** The shares of a cluster's CPU and memory that pods request, from 0 to 1. */
     record ReservedShare(double cpu, double memory) {}
@@ -201,7 +203,9 @@ final class ClusterQueryHandlers {
                 new ReservedShare(
                         share(requested.cpuMillis(), all.cpuMillis()),
                         share(requested.memoryBytes(), all.memoryBytes())),
-                values);
+                values,
+                status.label(),
+                status.silentSince());
     }
 
     private static double share(long part, long whole) {

@@ -151,7 +151,9 @@ final class FederationQueryHandlers {
     }
 
     private static List<Incident> incidents(CurrentFederationState state, ApiRequest request) {
-        return IncidentFinder.find(state.view(), request::includes, request.now());
+        return IncidentFinder.find(state.view(), request::includes, request.now()).stream()
+                .map(Incident::cut)
+                .toList();
     }
 
     ApiReply findings(ApiRequest request) {

@@ -1,14 +1,18 @@
 package io.qonnect.gateway.api;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.qonnect.client.history.Savings;
 import io.qonnect.client.view.ComponentStatus;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.MoveCollector;
 import io.qonnect.gateway.model.HistoryModel;
+import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.MoveCause;
+import io.qonnect.kb.decision.Outage;
 import io.qonnect.kb.history.HistoryRecord;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.planner.copies.draft.DecisionCause;
+import io.qonnect.planner.status.HealthCause;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -18,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -52,6 +57,9 @@ final class MoveTimelineBuilder {
      * @param cause such as {@code ClusterLost}, {@code BetterOffer} or {@code WishChanged}; {@code Unknown} for old
      *     moves
      * @param arrived when the new copy served; null = not yet, or never
+     * @param downSince since when no copy served, which for a lost cluster is when it fell silent; null = users did not wait, or that is not recorded
+     * @param waitedSeconds how long users waited; null = they did not, still do, or that is not recorded
+     * @param afterLoss whether users waited because the cluster {@code from} was lost
      */
     record Move(
             AppKey application,
@@ -61,7 +69,10 @@ final class MoveTimelineBuilder {
             String to,
             String cause,
             String why,
-            @Nullable Instant arrived) {}
+            @Nullable Instant arrived,
+            @Nullable Instant downSince,
+            @Nullable Double waitedSeconds,
+            @JsonIgnore boolean afterLoss) {}
 
     /**
      * Moves that followed each other closely, for one cause.
@@ -70,6 +81,7 @@ final class MoveTimelineBuilder {
      * @param cluster the cluster that was lost or drained; null = the moves have another cause
      * @param served the number of moves whose new component copy has served
      * @param longestSeconds the longest time until a new copy served; null = none has served
+     * @param longestWaitSeconds the longest time that users waited; null = none is recorded
      * @param moves the first few moves
      */
     record MoveGroup(
@@ -79,6 +91,7 @@ final class MoveTimelineBuilder {
             int count,
             int served,
             @Nullable Double longestSeconds,
+            @Nullable Double longestWaitSeconds,
             List<Move> moves) {}
 
     /** The clusters of a component over time, oldest first. */
@@ -91,13 +104,17 @@ final class MoveTimelineBuilder {
      * @param until null = the stay goes on
      * @param cause null = not known
      * @param why empty = not known
+     * @param served when the component began to serve there; null = not yet, never, or not known
+     * @param lost whether the stay ended because the cluster was lost
      */
     record Stay(
             String cluster,
             @Nullable Instant from,
             @Nullable Instant until,
             @Nullable String cause,
-            String why) {}
+            String why,
+            @Nullable Instant served,
+            boolean lost) {}
 
     /** Returns the moves and first placements of an application, oldest first. */
     static List<Move> of(FederationView view, HistoryModel historyModel, AppKey application) {
@@ -106,6 +123,7 @@ final class MoveTimelineBuilder {
         for (MoveCollector.Move move : view.moves(application)) {
             oldest.putIfAbsent(move.component(), move.at());
             String cause = Objects.requireNonNullElse(move.cause(), NO_CAUSE);
+            Optional<Outage> outage = Optional.ofNullable(move.outage());
             moves.add(new Move(
                     application,
                     move.component(),
@@ -114,7 +132,11 @@ final class MoveTimelineBuilder {
                     move.to(),
                     cause,
                     move.why(),
-                    move.arrived()));
+                    move.arrived(),
+                    outage.map(Outage::since).orElse(null),
+                    outage.map(Outage::waitedSeconds).orElse(null),
+                    outage.filter(one -> one.lost() && one.cluster().equals(move.from()))
+                            .isPresent()));
         }
         for (Savings.TimedMove finished : historyModel.history(history -> history.moves(application))) {
             HistoryRecord.Move move = finished.move();
@@ -129,7 +151,10 @@ final class MoveTimelineBuilder {
                         move.to(),
                         causeOf(move),
                         move.reason(),
-                        finished.at()));
+                        finished.at(),
+                        null,
+                        null,
+                        false));
             }
         }
         moves.sort(Comparator.comparing(Move::at));
@@ -184,6 +209,10 @@ final class MoveTimelineBuilder {
                 moves.size(),
                 seconds.size(),
                 seconds.stream().max(Double::compare).orElse(null),
+                moves.stream()
+                        .flatMap(move -> Stream.ofNullable(move.waitedSeconds()))
+                        .max(Double::compare)
+                        .orElse(null),
                 moves.stream().limit(MOVES_PER_GROUP).toList());
     }
 
@@ -193,32 +222,57 @@ final class MoveTimelineBuilder {
                 .filter(move -> move.component().equals(component.component()))
                 .toList();
         List<Stay> stays = new ArrayList<>();
-        String first = moves.isEmpty() ? component.cluster() : moves.get(0).from();
+        String first =
+                moves.isEmpty() ? presentCluster(component) : moves.get(0).from();
         if (first != null) {
-            stays.add(new Stay(first, null, end(moves, 0), null, ""));
+            End end = end(component, first, moves, 0);
+            stays.add(new Stay(first, null, end.at(), null, "", null, end.lost()));
         }
         for (int i = 0; i < moves.size(); i++) {
             Move move = moves.get(i);
-            stays.add(new Stay(move.to(), move.at(), end(moves, i + 1), move.cause(), move.why()));
+            End end = end(component, move.to(), moves, i + 1);
+            stays.add(new Stay(move.to(), move.at(), end.at(), move.cause(), move.why(), move.arrived(), end.lost()));
         }
         return new Lane(component.component(), stays);
     }
 
+    private static @Nullable String presentCluster(ComponentStatus component) {
+        return component.cluster() != null
+                ? component.cluster()
+                : component.copies().stream()
+                        .filter(copy -> copy.state() == CopyState.Stranded)
+                        .map(ComponentStatus.CopyStatus::cluster)
+                        .findFirst()
+                        .orElse(null);
+    }
+
+    /** The end of a stay; {@code at} is null while the stay goes on. */
+    private record End(@Nullable Instant at, boolean lost) {}
+
     /**
-     * Returns when a component left a cluster, or null if it is still there. Normally that is when it began to serve in
-     * the next cluster. If the old cluster was lost, it is when the move was decided.
+     * Returns when a component left a cluster. Normally that is when it began to serve in the next cluster. If users
+     * waited in between, it is when the cluster fell silent or the component was stopped there.
      *
      * @param next the index of the move away from the cluster
      */
-    private static @Nullable Instant end(List<Move> moves, int next) {
+    private static End end(ComponentStatus component, String cluster, List<Move> moves, int next) {
         if (next >= moves.size()) {
-            return null;
+            boolean replaces = component.copies().stream()
+                    .anyMatch(copy -> copy.cluster().equals(cluster) && copy.state() == CopyState.Preparing);
+            boolean lost = component.health().cause() == HealthCause.ClusterLost && !replaces;
+            return new End(lost ? component.health().since() : null, lost);
         }
         Move move = moves.get(next);
+        Instant downSince = move.downSince();
+        // a replacement that was given up began after the outage did
+        if (downSince != null
+                && (next == 0 || downSince.isAfter(moves.get(next - 1).at()))) {
+            return new End(downSince, move.afterLoss());
+        }
         if (move.cause().equals(DecisionCause.ClusterLost.name())) {
-            return move.at();
+            return new End(move.at(), true);
         }
         boolean givenUp = move.arrived() == null && next + 1 < moves.size();
-        return givenUp ? moves.get(next + 1).at() : move.arrived();
+        return new End(givenUp ? moves.get(next + 1).at() : move.arrived(), false);
     }
 }

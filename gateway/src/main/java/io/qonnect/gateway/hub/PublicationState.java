@@ -1,6 +1,7 @@
 package io.qonnect.gateway.hub;
 
 import io.qonnect.admission.change.OwnerRelease;
+import io.qonnect.client.health.Activity;
 import io.qonnect.client.view.AppStatus;
 import io.qonnect.client.view.ChangeVerdict;
 import io.qonnect.client.view.FederationView;
@@ -186,7 +187,8 @@ record PublicationState(
                                         .flatMap(choice -> choice.why().stream())
                                         .findFirst())
                                 .map(why -> SafeText.plain(why, MAX_REASON_LENGTH))
-                                .orElse(null)))
+                                .orElse(null),
+                        component.health().label()))
                 .toList();
     }
 
@@ -214,6 +216,10 @@ record PublicationState(
                         .map(AppStatus::pause)
                         .map(pause -> new ResourceStatus.Paused(
                                 pause.author(), pause.since().truncatedTo(ChronoUnit.SECONDS)))
-                        .orElse(null));
+                        .orElse(null),
+                inForce == null ? null : ResourceStatus.Served.of(inForce.health(), MAX_REASON_LENGTH),
+                inForce == null || inForce.activity() == Activity.None
+                        ? null
+                        : inForce.activity().name());
     }
 }

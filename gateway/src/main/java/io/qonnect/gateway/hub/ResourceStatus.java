@@ -2,8 +2,11 @@ package io.qonnect.gateway.hub;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.client.health.Health;
+import io.qonnect.kb.reader.SafeText;
 import io.qonnect.kb.record.Json;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -21,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  * @param code the error code with which the resource is refused; null = it is not
  * @param undoneWork what the application fails to do although its components serve, one sentence each
  * @param pause null = the application is not paused
+ * @param health whether the application serves its users; null = it is not in force
+ * @param activity what is being done with its components; null = nothing
  */
 public record ResourceStatus(
         long observedGeneration,
@@ -31,9 +36,29 @@ public record ResourceStatus(
         @Nullable Publication published,
         @Nullable String code,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> undoneWork,
-        @Nullable Paused pause) {
+        @Nullable Paused pause,
+        @Nullable Served health,
+        @Nullable String activity) {
+
     public static final ResourceStatus NONE =
-            new ResourceStatus(-1, null, null, List.of(), List.of(), null, null, List.of(), null);
+            new ResourceStatus(-1, null, null, List.of(), List.of(), null, null, List.of(), null, null, null);
+
+    /** The {@link Health} of an application or a component, as text that a later release may extend. */
+    public record Served(
+            String status,
+            String cause,
+            @Nullable Instant since,
+            @Nullable String reason) {
+        static Served of(Health health, int maxReasonLength) {
+            Instant since = health.since();
+            String reason = health.reason();
+            return new Served(
+                    health.status().name(),
+                    health.cause().name(),
+                    since == null ? null : since.truncatedTo(ChronoUnit.SECONDS),
+                    reason == null ? null : SafeText.plain(reason, maxReasonLength));
+        }
+    }
 
     /** The author and the time of a pause. */
     public record Paused(@Nullable String by, Instant since) {}
@@ -56,7 +81,8 @@ public record ResourceStatus(
             String name,
             String state,
             @Nullable String cluster,
-            @Nullable String why) {}
+            @Nullable String why,
+            @Nullable String health) {}
 
     /**
      * The last record that was sent to {@code specs} for a resource. It lets any gateway replica distinguish a change

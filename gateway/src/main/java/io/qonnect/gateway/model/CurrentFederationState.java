@@ -29,6 +29,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The present state of a federation. Not thread safe: {@link FederationModel} guards it. */
@@ -42,6 +43,9 @@ public final class CurrentFederationState {
 
     /** Applications whose cached status may be outdated. */
     private final Set<AppKey> dirty = new HashSet<>();
+
+    /** The clusters that were silent at the last refresh, and whether each was lost. */
+    private Map<String, Boolean> silent = Map.of();
 
     /** When deletions were last resumed, by namespace; the empty name stands for all namespaces. */
     private final Map<String, Instant> deletionsResumedAt = new HashMap<>();
@@ -174,6 +178,28 @@ public final class CurrentFederationState {
             }
         }
         dirty.clear();
+    }
+
+    /** Marks the applications in clusters that have fallen silent, were lost or have returned, and reports these clusters. */
+    void followSilences(Consumer<String> changedCluster) {
+        Map<String, Boolean> present = new HashMap<>();
+        view.silences()
+                .all()
+                .keySet()
+                .forEach(cluster -> present.put(cluster, view.silences().isLost(cluster)));
+        Set<String> changed = Stream.concat(present.keySet().stream(), silent.keySet().stream())
+                .filter(cluster -> !Objects.equals(present.get(cluster), silent.get(cluster)))
+                .collect(Collectors.toSet());
+        silent = present;
+        if (!changed.isEmpty()) {
+            changed.forEach(changedCluster);
+            view.decisionState().decisions().forEach((key, decision) -> {
+                if (!decision.outages().isEmpty()
+                        || decision.copies().stream().anyMatch(copy -> changed.contains(copy.cluster()))) {
+                    dirty.add(key);
+                }
+            });
+        }
     }
 
     void trim(Instant before) {

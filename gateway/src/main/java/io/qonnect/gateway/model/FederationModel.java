@@ -126,6 +126,7 @@ public final class FederationModel {
 
     private void refresh() {
         Set<AppKey> differing = new HashSet<>();
+        state.followSilences(changedClusters::add);
         state.refresh(differing::add, changedByNeighbours::add);
         if (!differing.isEmpty()) {
             namespaces =

@@ -75,7 +75,17 @@ class MoveTimelineBuilderTest {
     private static MoveTimelineBuilder.Move move(
             int second, String from, String to, String cause, @Nullable Integer took) {
         return new MoveTimelineBuilder.Move(
-                SHOP, "web", at(second), from, to, cause, "", took == null ? null : at(second + took));
+                SHOP,
+                "web",
+                at(second),
+                from,
+                to,
+                cause,
+                "",
+                took == null ? null : at(second + took),
+                null,
+                null,
+                false);
     }
 
     private static Instant at(int second) {

@@ -70,6 +70,8 @@ class DeletionLimiterTest {
                 null,
                 null,
                 List.of(),
+                null,
+                null,
                 null);
         HubResource held = deleted(1, 60, status);
         Instant later = START.plusSeconds(3_600);

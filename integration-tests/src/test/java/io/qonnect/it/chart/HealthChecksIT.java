@@ -98,6 +98,8 @@ class HealthChecksIT {
                         null,
                         null,
                         List.of(),
+                        null,
+                        null,
                         null));
     }
 

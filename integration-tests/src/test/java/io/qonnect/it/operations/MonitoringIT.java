@@ -171,8 +171,11 @@ class MonitoringIT {
 
     @Test
     @Order(5)
-    void alertsFire() throws IOException {
+    void alertsFire() throws IOException, InterruptedException {
         awaitAlert("QonnectComponentNotAsWished greedy/greedy");
+        assertThat(prometheus.query("qonnect_component_unhealthy{application='greedy/greedy', cause='NeverRan'}"))
+                .isNotEmpty();
+        assertThat(prometheus.firing()).doesNotContain("QonnectComponentDown greedy/greedy");
         String cluster = federation.clusters().get(0).name();
         federation.killCluster(cluster);
         federation.streams(1).kill();

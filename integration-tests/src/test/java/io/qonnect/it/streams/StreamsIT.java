@@ -57,7 +57,7 @@ class StreamsIT {
             streams.fallSilent("fog-energy");
             ScoreSheet without = sheets.await(ScoreSheet.class, s -> best(s).equals("fog-cost"));
             assertThat(without.components().get(0).rejections().get(0).text())
-                    .isEqualTo("fog-energy is not ready: no heartbeat for 5 s.");
+                    .isEqualTo("fog-energy is not ready: its agent sends no heartbeats.");
         }
     }
 

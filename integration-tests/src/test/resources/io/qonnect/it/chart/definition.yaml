@@ -20,6 +20,7 @@ spec:
     - {name: State, type: string, jsonPath: '.status.conditions[?(@.type=="Ready")].reason'}
     - {name: Serving, type: string, jsonPath: .status.serving}
     - {name: Age, type: date, jsonPath: .metadata.creationTimestamp}
+    - {name: Health, type: string, jsonPath: .status.health.status}
     - {name: Message, type: string, priority: 1, jsonPath: '.status.conditions[?(@.type=="Ready")].message'}
     schema:
       openAPIV3Schema:
@@ -36,6 +37,23 @@ spec:
               serving: {type: string, description: "How many components serve, such as 3/4."}
               generation: {type: integer, format: int64, description: "The application's generation in Kafka, as qonnect history lists it."}
               code: {type: string, description: "The error code with which the resource is refused, such as TENANT_HOST."}
+              health:
+                description: Whether the application serves its users.
+                type: object
+                properties:
+                  status:
+                    type: string
+                    description: Up, Degraded or Down.
+                  cause:
+                    type: string
+                  since:
+                    type: string
+                    format: date-time
+                  reason:
+                    type: string
+              activity:
+                type: string
+                description: What is being done with its components, such as Moving; absent = nothing.
               undoneWork:
                 description: What the application fails to do although its components serve, such as a CronJob whose runs cannot start.
                 type: array
@@ -71,6 +89,7 @@ spec:
                     state: {type: string}
                     cluster: {type: string, description: The cluster in which it serves.}
                     why: {type: string, description: "Why that cluster was chosen, or why none can take it."}
+                    health: {type: string}
               published:
                 description: The last record that was sent to Kafka for this resource.
                 type: object

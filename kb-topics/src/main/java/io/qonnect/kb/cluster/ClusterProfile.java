@@ -53,6 +53,9 @@ public record ClusterProfile(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<NodePool> pools,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> untrustedLabels)
         implements WithClusterProfile {
+    /** The reason of a cluster whose heartbeats have ended. It names no duration, because the profile is not written again. */
+    public static final String NO_HEARTBEATS = "its agent sends no heartbeats.";
+
     public ClusterProfile {
         labels = labels == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(labels));
         facts = facts == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(facts));

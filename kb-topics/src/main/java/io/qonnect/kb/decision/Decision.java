@@ -52,7 +52,7 @@ import org.jspecify.annotations.Nullable;
  * @param pause the order that has paused the application; null = it is not paused
  * @param traffic the valid measurements of the traffic between components
  * @param undeclared the copies that clusters report outside their components' declarations, ordered by component, then cluster
- * @param outages the present or last outage of each component that had one lately; absent in decisions of earlier releases
+ * @param outages the outages that go on or ended lately, the oldest of each component first; absent in decisions of earlier releases
  */
 @Value.Builder
 @RecordStyle
@@ -82,7 +82,7 @@ public record Decision(
         @Nullable Pause pause,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<MeasuredTraffic> traffic,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<UndeclaredCopy> undeclared,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Outage> outages) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Outage> outages) {
     /** Kinds of decision records. */
     public enum Kind {
         /**
@@ -116,7 +116,7 @@ public record Decision(
         homes = homes == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(homes));
         moves = moves == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(moves));
         trials = trials == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(trials));
-        outages = outages == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(outages));
+        outages = outages == null ? List.of() : List.copyOf(outages);
         failures = failures == null ? Map.of() : sorted(failures);
         failureCauses = failureCauses == null ? Map.of() : sorted(failureCauses);
         if (kind != Kind.UNKNOWN && (kind == Kind.Barrier) != (application == null)) {
@@ -164,7 +164,7 @@ public record Decision(
                 .trials(Map.of())
                 .traffic(List.of())
                 .undeclared(List.of())
-                .outages(Map.of());
+                .outages(List.of());
     }
 
     /**
@@ -243,6 +243,14 @@ public record Decision(
      */
     public LastMove lastMove(String component) {
         return moves.getOrDefault(component, new LastMove(at, null, false));
+    }
+
+    /** Returns the outage of a component that has not ended; null = it has none. */
+    public @Nullable Outage openOutage(String component) {
+        return outages.stream()
+                .filter(outage -> outage.component().equals(component) && outage.until() == null)
+                .findFirst()
+                .orElse(null);
     }
 
     /** Returns why a component is pending; null = it is not. */

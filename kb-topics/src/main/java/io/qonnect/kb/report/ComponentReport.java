@@ -5,6 +5,7 @@ import io.qonnect.kb.builder.RecordStyle;
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -43,6 +44,7 @@ import org.jspecify.annotations.Nullable;
  * @param quota how the tenant's quota is enforced in the copy's namespace; null = the agent was not told to enforce it,
  *     or is too old to do so
  * @param details the objects and pods of the copy; null = the copy is gone, or the agent is too old to report them
+ * @param troubledSince since when the copy has had its present {@linkplain #hasTrouble trouble}, by the agent's clock. Compaction removes the report that first showed the trouble; null = it has none, or the agent is too old to say
  */
 @Value.Builder
 @RecordStyle
@@ -68,7 +70,8 @@ public record ComponentReport(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ObjectAction> actions,
         @Nullable Resources requests,
         @Nullable QuotaEnforcement quota,
-        @Nullable CopyDetails details)
+        @Nullable CopyDetails details,
+        @Nullable Instant troubledSince)
         implements WithComponentReport {
     /**
      * Reason code of a component that is starting normally. Nothing is wrong, but the time counts towards its start
@@ -124,6 +127,7 @@ public record ComponentReport(
                 List.of(),
                 null,
                 null,
+                null,
                 null);
     }
 
@@ -177,6 +181,11 @@ public record ComponentReport(
     /** Returns the notes which say that the component does not do its work. */
     public List<ObjectNote> undoneWork() {
         return notes.stream().filter(note -> note.kind().isUndoneWork()).toList();
+    }
+
+    /** Whether the copy is not Available, or fails to do its work. */
+    public boolean hasTrouble() {
+        return condition != CopyCondition.Available || !undoneWork().isEmpty();
     }
 
     /** Whether the reason describes a normal wait rather than an error. */

@@ -29,6 +29,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -262,6 +263,9 @@ final class ClusterInputHandler {
         LivenessSignal signal = new LivenessSignal(
                 arrival.nanos(), sign(read, heartbeat), heartbeat.stopping() && heartbeat.apiServerReachable());
         heartbeatHistory.add(cluster, signal);
+        if (heartbeat.apiServerReachable() && !clusters.ledger().isDown(cluster)) {
+            clusters.markWorking(cluster, Objects.requireNonNullElse(read.appendedAt(), arrival.at()));
+        }
         // the liveness of an unregistered cluster without managed components does not matter
         boolean monitored = clusters.registered(cluster) || unregisteredClusters.contains(cluster);
         return monitored ? applySignal(arrival.at(), cluster, signal) : List.of();

@@ -26,6 +26,7 @@ import io.qonnect.planner.selection.ExclusionReason;
 import io.qonnect.planner.selection.LeaveReason;
 import io.qonnect.qos.filter.ClusterAttributes;
 import io.qonnect.qos.filter.RejectionCode;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -48,6 +49,10 @@ final class ClusterStore implements PlanningContext {
     private final CapacityLedger ledger = new CapacityLedger();
     private final RoundTripTimeStore distances = new RoundTripTimeStore();
     private final Map<String, List<ExpiringClaim>> expiringClaims = new TreeMap<>();
+
+    /** The time of each cluster's last heartbeat that showed it to work. */
+    private final Map<String, Instant> lastWorked = new TreeMap<>();
+
     private long nanos;
 
     /** Time until which decisions wait for the reports of live clusters. */
@@ -196,6 +201,17 @@ final class ClusterStore implements PlanningContext {
         ClusterReports clusterReports = reports.get(cluster);
         ClusterReports.Entry entry = clusterReports == null ? null : clusterReports.components.get(component);
         return entry == null ? null : entry.report();
+    }
+
+    void markWorking(String cluster, Instant at) {
+        lastWorked.put(cluster, at);
+    }
+
+    /** Returns when a Lost cluster last showed that it works, or {@code now} if no heartbeat did; empty = it is not Lost. */
+    Optional<Instant> lostSince(String cluster, Instant now) {
+        return state(cluster) == ClusterState.Lost
+                ? Optional.of(lastWorked.getOrDefault(cluster, now))
+                : Optional.empty();
     }
 
     void markLost(String cluster) {

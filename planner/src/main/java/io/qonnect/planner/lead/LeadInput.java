@@ -11,6 +11,7 @@ import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.reading.ServiceReading;
 import io.qonnect.kb.report.Report;
 import io.qonnect.kb.score.ScoreSheet;
+import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,8 +48,18 @@ public sealed interface LeadInput {
      *
      * @param old whether the record existed before this process started to read; such a record does not prove that the
      *     cluster is alive now
+     * @param appendedAt the record's time, by the broker's clock; null = not known
      */
-    record ReportRead(String cluster, Report report, boolean old) implements LeadInput {
+    record ReportRead(
+            String cluster,
+            Report report,
+            boolean old,
+            @Nullable Instant appendedAt) implements LeadInput {
+        /** A report that counts as appended when it is read. */
+        public ReportRead(String cluster, Report report, boolean old) {
+            this(cluster, report, old, null);
+        }
+
         /** A report written after this process started. */
         public ReportRead(String cluster, Report report) {
             this(cluster, report, false);

@@ -4,12 +4,16 @@ import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
+import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.planner.liveness.ClusterState;
+import io.qonnect.planner.status.ComponentHealth;
 import io.qonnect.planner.status.ComponentProgress;
+import io.qonnect.planner.status.HealthCause;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -89,6 +93,32 @@ public final class LeadView {
                                     states.put(component.name(), state(wish, state.decision, component.name()))));
         }
         return states;
+    }
+
+    /** Returns the health of each component in the newest spec, by name; empty for a deleted or unknown application. */
+    public Map<String, HealthCause> health(AppKey application) {
+        AppState state = applications.find(application);
+        Wish wish = state == null ? null : state.wish;
+        Map<String, HealthCause> causes = new HashMap<>();
+        if (state != null && wish != null) {
+            wish.wanted()
+                    .ifPresent(spec -> spec.components()
+                            .forEach(component ->
+                                    causes.put(component.name(), health(wish, state.decision, component.name()))));
+        }
+        return causes;
+    }
+
+    private HealthCause health(Wish wish, @Nullable Decision decision, String component) {
+        ComponentKey key = wish.application().component(component);
+        Function<String, @Nullable ComponentReport> reports = cluster -> clusters.reported(cluster, key);
+        return ComponentHealth.of(
+                        ComponentProgress.of(wish, decision, component, reports),
+                        decision,
+                        component,
+                        reports,
+                        cluster -> !clusters.state(cluster).receivesHeartbeats())
+                .cause();
     }
 
     private ComponentState state(Wish wish, @Nullable Decision decision, String component) {

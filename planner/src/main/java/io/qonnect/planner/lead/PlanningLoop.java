@@ -1,5 +1,6 @@
 package io.qonnect.planner.lead;
 
+import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.ObjectTransfers;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.decision.Copy;
@@ -323,7 +324,20 @@ final class PlanningLoop {
                         stamp.epoch(),
                         arrival.at(),
                         component -> Duration.ofNanos(arrival.nanos() - state.timestamps.placedSince(component))))
+                .outages(OutageTracker.next(
+                        state.decision,
+                        change.content(),
+                        wantedComponents(state),
+                        arrival.at(),
+                        cluster -> clusters.lostSince(cluster, arrival.at())))
                 .build();
+    }
+
+    private static List<String> wantedComponents(AppState state) {
+        return Optional.ofNullable(state.wish).flatMap(Wish::wanted).stream()
+                .flatMap(spec -> spec.components().stream())
+                .map(ComponentSpec::name)
+                .toList();
     }
 
     private void reportFailures(InputArrival arrival, AppState state, PlanningResult plan, List<LeadEffect> effects) {

@@ -100,11 +100,11 @@ public record ComponentHealth(HealthCause cause, @Nullable ReportedCopy copy) {
     private static ComponentHealth withoutServingCopy(Decision decision, String component, List<ReportedCopy> copies) {
         Optional<ReportedCopy> stranded =
                 copies.stream().filter(copy -> copy.is(CopyState.Stranded)).findFirst();
-        Outage outage = decision.outages().get(component);
+        Outage outage = decision.openOutage(component);
         if (stranded.isPresent()) {
             return new ComponentHealth(HealthCause.ClusterLost, stranded.get());
         }
-        if (outage != null && outage.until() == null) {
+        if (outage != null) {
             return new ComponentHealth(outage.lost() ? HealthCause.ClusterLost : HealthCause.Stopped, null);
         }
         // the lead of an earlier release records no outage

@@ -129,7 +129,7 @@ public final class LeadFixture {
     private void giveOld(LeadInput record) {
         give(
                 record instanceof LeadInput.ReportRead read
-                        ? new LeadInput.ReportRead(read.cluster(), read.report(), true)
+                        ? new LeadInput.ReportRead(read.cluster(), read.report(), true, read.appendedAt())
                         : record);
     }
 

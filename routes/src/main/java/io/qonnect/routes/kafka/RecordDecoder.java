@@ -153,7 +153,8 @@ final class RecordDecoder {
             throws UnreadableRecordException {
         Optional<String> cluster = Topics.clusterOfReports(record.topic());
         return cluster.isPresent()
-                ? new LeadInput.ReportRead(cluster.get(), Json.read(value, Report.class), old)
+                ? new LeadInput.ReportRead(
+                        cluster.get(), Json.read(value, Report.class), old, Instant.ofEpochMilli(record.timestamp()))
                 : null;
     }
 

@@ -9,6 +9,7 @@ import io.qonnect.planner.lead.LeadView;
 import io.qonnect.planner.lead.LeadView.ComponentState;
 import io.qonnect.planner.leadership.LeadershipStateMachine;
 import io.qonnect.planner.liveness.ClusterState;
+import io.qonnect.planner.status.HealthStatus;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -32,6 +33,9 @@ final class StateGauges {
     private final MultiGauge components = gauge("components", "Components by their state");
     private final MultiGauge notAsWished =
             gauge("component.not.as.wished", "1 for each component that is not as wished");
+
+    private final MultiGauge health = gauge("components.by.health", "Components by their health");
+    private final MultiGauge unhealthy = gauge("component.unhealthy", "1 for each component that is Degraded or Down");
 
     private static MultiGauge gauge(String name, String description) {
         return MultiGauge.builder("qonnect." + name).description(description).register(Metrics.globalRegistry);
@@ -58,6 +62,37 @@ final class StateGauges {
         clusterState.register(states, true);
         reportAge.register(ages, true);
         updateComponents(view);
+        updateHealth(view);
+    }
+
+    private void updateHealth(LeadView view) {
+        Map<HealthStatus, Integer> counts = new EnumMap<>(HealthStatus.class);
+        List<MultiGauge.Row<?>> others = new ArrayList<>();
+        for (AppKey application : view.applications()) {
+            view.health(application).forEach((component, cause) -> {
+                counts.merge(cause.status(), 1, Integer::sum);
+                if (cause.status() != HealthStatus.Up) {
+                    others.add(MultiGauge.Row.of(
+                            Tags.of(
+                                    "application",
+                                    application.toString(),
+                                    "component",
+                                    component,
+                                    "health",
+                                    cause.status().name(),
+                                    "cause",
+                                    cause.name()),
+                            1));
+                }
+            });
+        }
+        health.register(
+                Stream.of(HealthStatus.values())
+                        .<MultiGauge.Row<?>>map(status ->
+                                MultiGauge.Row.of(Tags.of("health", status.name()), counts.getOrDefault(status, 0)))
+                        .toList(),
+                true);
+        unhealthy.register(others, true);
     }
 
     private void updateComponents(LeadView view) {

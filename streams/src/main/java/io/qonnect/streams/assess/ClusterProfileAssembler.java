@@ -13,7 +13,6 @@ import io.qonnect.kb.report.ClusterCapacityCalculator;
 import io.qonnect.kb.report.Heartbeat;
 import io.qonnect.kb.report.NodeReport;
 import io.qonnect.qos.cloud.CloudEstimator;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -50,7 +49,7 @@ final class ClusterProfileAssembler {
         if (last != null) {
             retainedNodeFacts(last, state.measuredAreStale()).forEach(facts::putIfAbsent);
         }
-        String notReady = notReady(state, capacity, settings);
+        String notReady = notReady(state, capacity);
         Map<String, String> common = last != null ? state.publishedNodeLabels() : labels(counted);
         Map<String, String> labels =
                 state.lastLabels().fill(common, lastLabels(state.publishedNodeLabels(), counted, common), now);
@@ -95,14 +94,13 @@ final class ClusterProfileAssembler {
                 .toList());
     }
 
-    private static @Nullable String notReady(ClusterState state, Capacity capacity, AssessSettings settings) {
+    private static @Nullable String notReady(ClusterState state, Capacity capacity) {
         Heartbeat heartbeat = state.heartbeat();
         if (heartbeat == null) {
             return "no heartbeat was ever received.";
         }
         if (state.isSilent()) {
-            return Objects.requireNonNullElse(
-                    state.restoredReason(), "no heartbeat for " + seconds(settings.silentAfter()) + ".");
+            return Objects.requireNonNullElse(state.restoredReason(), ClusterProfile.NO_HEARTBEATS);
         }
         if (!heartbeat.apiServerReachable()) {
             return "its API server does not answer its agent.";
@@ -112,10 +110,6 @@ final class ClusterProfileAssembler {
             return null;
         }
         return state.nodeCount() == 0 ? NO_NODE : "no node is ready and schedulable.";
-    }
-
-    private static String seconds(Duration duration) {
-        return duration.toMillis() % 1000 == 0 ? duration.toSeconds() + " s" : duration.toMillis() + " ms";
     }
 
     /**

@@ -332,7 +332,7 @@ class AssessCoreTest {
         assertThat(published(core.tick(now))).isEmpty();
         ClusterProfile silent = profile(pass(SECOND));
         assertThat(silent.ready()).isFalse();
-        assertThat(silent.notReadyReason()).isEqualTo("no heartbeat for 10 s.");
+        assertThat(silent.notReadyReason()).isEqualTo("its agent sends no heartbeats.");
         assertThat(pass(20 * SECOND)).isEmpty();
         assertThat(profile(beat("fog-1")).ready()).isTrue();
     }

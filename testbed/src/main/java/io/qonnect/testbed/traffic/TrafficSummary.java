@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.LongStream;
 
 /**
  * Summary of the requests in a time span.
@@ -11,9 +12,11 @@ import java.util.Locale;
  * @param asked number of requests
  * @param failed failed requests, oldest first
  * @param longestSilence longest time without a good response
+ * @param silentFrom when that time began, as {@link System#nanoTime()}
  * @param slowest durations of the slowest good responses, in descending order
  */
-public record TrafficSummary(int asked, List<RequestResult> failed, Duration longestSilence, List<Duration> slowest) {
+public record TrafficSummary(
+        int asked, List<RequestResult> failed, Duration longestSilence, long silentFrom, List<Duration> slowest) {
     private static final int SLOWEST = 5;
 
     /**
@@ -27,12 +30,16 @@ public record TrafficSummary(int asked, List<RequestResult> failed, Duration lon
                 .sorted(Comparator.comparingLong(RequestResult::end))
                 .toList();
         long silence = 0;
+        long silentFrom = from;
         long last = from;
-        for (RequestResult answer : good) {
-            silence = Math.max(silence, answer.end() - last);
-            last = Math.max(last, answer.end());
+        for (long end : LongStream.concat(good.stream().mapToLong(RequestResult::end), LongStream.of(to))
+                .toArray()) {
+            if (end - last > silence) {
+                silence = end - last;
+                silentFrom = last;
+            }
+            last = Math.max(last, end);
         }
-        silence = Math.max(silence, to - last);
         return new TrafficSummary(
                 answers.size(),
                 answers.stream()
@@ -40,6 +47,7 @@ public record TrafficSummary(int asked, List<RequestResult> failed, Duration lon
                         .sorted(Comparator.comparingLong(RequestResult::at))
                         .toList(),
                 Duration.ofNanos(silence),
+                silentFrom,
                 good.stream()
                         .map(answer -> Duration.ofNanos(answer.nanos()))
                         .sorted(Comparator.reverseOrder())

@@ -70,7 +70,7 @@ class AssessTopologyTest {
         pass(Duration.ofMillis(4_900));
         assertThat(driver.records(Topics.CLUSTER_PROFILES)).isEmpty();
         pass(Duration.ofMillis(200));
-        assertThat(last().notReadyReason()).isEqualTo("no heartbeat for 5 s.");
+        assertThat(last().notReadyReason()).isEqualTo("its agent sends no heartbeats.");
         beat(3);
         assertThat(last().ready()).isTrue();
     }

@@ -137,7 +137,8 @@ final class SimReportDisturbances {
                         truth.actions(),
                         null,
                         truth.quota(),
-                        truth.details())
+                        truth.details(),
+                        null)
                 .withWork(new BatchJobStatus(work.schedules(), ofCronJobs));
     }
 }

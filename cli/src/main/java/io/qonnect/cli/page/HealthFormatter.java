@@ -1,0 +1,54 @@
+package io.qonnect.cli.page;
+
+import io.qonnect.client.health.Activity;
+import io.qonnect.client.health.Health;
+import io.qonnect.client.text.DisplayFormatter;
+import io.qonnect.client.view.AppStatus;
+import io.qonnect.client.view.ComponentStatus;
+import io.qonnect.planner.status.HealthCause;
+import io.qonnect.planner.status.HealthStatus;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Puts health and activity into text for {@code get} and {@code describe}. */
+final class HealthFormatter {
+    private HealthFormatter() {}
+
+    /**
+     * Returns the health of an application, and below it that of each component of which there is something to say.
+     * Returns nothing for an application that is Up and at rest.
+     */
+    static List<String> lines(AppStatus status, List<ComponentStatus> components) {
+        List<String> own = components.stream()
+                .filter(component -> component.health().reason() != null)
+                .sorted(Comparator.comparing(ComponentStatus::health, Health.WORST_FIRST))
+                .map(component -> component.component() + ": " + summary(component.health(), component.activity())
+                        + ": " + component.health().reason() + ".")
+                .toList();
+        Health health = status.health();
+        if (own.isEmpty() && health.status() == HealthStatus.Up && status.activity() == Activity.None) {
+            return List.of();
+        }
+        // any other reason of an application repeats that of a component
+        String calls = health.cause() == HealthCause.CallsFail
+                ? ": " + DisplayFormatter.plain(String.valueOf(health.reason()))
+                : "";
+        return Stream.concat(Stream.of(summary(health, status.activity()) + calls + "."), own.stream())
+                .toList();
+    }
+
+    private static String summary(Health health, Activity activity) {
+        Instant since = health.since();
+        return health.label()
+                + (since == null ? "" : " since " + since.truncatedTo(ChronoUnit.SECONDS))
+                + (activity == Activity.None ? "" : " (" + activity + ")");
+    }
+
+    /** Returns an activity as a cell of a table. */
+    static String cell(Activity activity) {
+        return activity == Activity.None ? "-" : activity.name();
+    }
+}

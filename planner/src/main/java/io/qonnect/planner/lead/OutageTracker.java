@@ -1,0 +1,99 @@
+package io.qonnect.planner.lead;
+
+import io.qonnect.kb.decision.ClusterChoice;
+import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.Outage;
+import io.qonnect.planner.copies.draft.DecisionContent;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Derives from two consecutive decisions when a component stopped serving, and when it served again. */
+final class OutageTracker {
+    /** The number of outages that a decision lists for one component, so that a flapping cluster cannot inflate it. */
+    private static final int MAX_PER_COMPONENT = 3;
+
+    private OutageTracker() {}
+
+    /**
+     * Returns the outages to record in the next decision.
+     *
+     * @param wanted the components of the newest wish
+     * @param lostSince returns when a lost cluster last showed that it works; empty = the cluster is not lost
+     */
+    static List<Outage> next(
+            @Nullable Decision before,
+            DecisionContent next,
+            List<String> wanted,
+            Instant now,
+            Function<String, Optional<Instant>> lostSince) {
+        if (before == null) {
+            return List.of();
+        }
+        Map<String, List<Copy>> copies = next.copies().stream().collect(Collectors.groupingBy(Copy::component));
+        Set<String> done = next.choices().stream()
+                .filter(choice -> choice.done() != null)
+                .map(ClusterChoice::component)
+                .collect(Collectors.toSet());
+        List<Outage> all = new ArrayList<>();
+        for (String component : wanted) {
+            if (!done.contains(component)) {
+                Optional<String> servedIn = clusterOf(copies.getOrDefault(component, List.of()), CopyState.Serving);
+                List<Outage> own = Stream.concat(
+                                before.outages().stream()
+                                        .filter(outage ->
+                                                outage.component().equals(component) && isRecent(outage, now)),
+                                begun(before, component, servedIn, now, lostSince).stream())
+                        .map(outage -> outage.until() == null && servedIn.isPresent()
+                                ? outage.endedAt(now, servedIn.get())
+                                : outage)
+                        .toList();
+                all.addAll(own.subList(Math.max(0, own.size() - MAX_PER_COMPONENT), own.size()));
+            }
+        }
+        return all;
+    }
+
+    /** Returns the outage that begins with the next decision, in which the component serves in {@code servedIn}. */
+    private static Optional<Outage> begun(
+            Decision before,
+            String component,
+            Optional<String> servedIn,
+            Instant now,
+            Function<String, Optional<Instant>> lostSince) {
+        if (before.openOutage(component) != null) {
+            return Optional.empty();
+        }
+        List<Copy> copies = before.copiesOf(component);
+        // a Stranded copy without an outage was decided by an earlier release
+        return clusterOf(copies, CopyState.Serving)
+                .or(() -> clusterOf(copies, CopyState.Stranded))
+                .filter(cluster -> !servedIn.equals(Optional.of(cluster)))
+                .flatMap(cluster -> lostSince
+                        .apply(cluster)
+                        .map(since -> new Outage(component, cluster, true, since, null, null))
+                        .or(() -> servedIn.isPresent()
+                                ? Optional.empty()
+                                : Optional.of(new Outage(component, cluster, false, now, null, null))));
+    }
+
+    private static boolean isRecent(Outage outage, Instant now) {
+        return outage.until() == null || outage.until().plus(Outage.LISTED_FOR).isAfter(now);
+    }
+
+    private static Optional<String> clusterOf(List<Copy> copies, CopyState state) {
+        return copies.stream()
+                .filter(copy -> copy.state() == state)
+                .map(Copy::cluster)
+                .findFirst();
+    }
+}
