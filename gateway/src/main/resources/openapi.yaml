@@ -903,6 +903,7 @@ components:
         generation: {type: integer, description: "the generation that the sheet scores; -1 = there is no sheet yet"}
         components: {type: array, items: {$ref: "#/components/schemas/ComponentExplanation"}, description: the explanation of each component}
         converted: {$ref: "#/components/schemas/Conversion", description: "how the wish was converted from another format; absent = it was not converted"}
+        ignored: {type: array, items: {type: string}, description: "the weights, limits and cluster names that have no effect now, a sentence each; absent = none"}
     AppState:
       description: The state of an application or a component.
       enum: [Serving, Accepted, Placing, Moving, Stalled, FailingOver, Pending, NotAvailable, Disconnected, Retiring, Deleting, Deleted]
@@ -1137,6 +1138,7 @@ components:
         lastAt: {type: string, format: date-time, description: when its last reading arrived}
         lastValue: {type: string, description: "its newest value, with metric and unit"}
         problem: {type: string, description: why a value is missing; absent when none is}
+        ignored: {type: array, items: {type: string}, description: "where declared values hide its readings, a sentence each; absent = none"}
     SourceStatusPage:
       type: object
       required: [items, total]
@@ -1173,6 +1175,7 @@ components:
         pools: {type: array, items: {$ref: "#/components/schemas/NodePool"}, description: "the kinds of nodes; absent = all nodes are alike"}
         label: {type: string, description: "the word to show: `Lost`, `Silent`, or else the state"}
         silentSince: {type: string, format: date-time, description: "when a silent cluster last showed that it works; absent = it is not silent"}
+        ignored: {type: array, items: {type: string}, description: "the readings that declared values hide, a sentence each; absent = none"}
     ComponentCall:
       description: The calls of a component to a Service.
       type: object
@@ -1286,6 +1289,7 @@ components:
         generation: {type: integer, description: generation of the newest wish}
         copies: {type: array, items: {$ref: "#/components/schemas/CopyStatus"}, description: "its copies, ordered by cluster"}
         pending: {type: string, description: why no cluster can take it; absent when one can}
+        why: {type: string, description: "why its cluster was chosen; absent = it has none"}
     ComponentStatusPage:
       type: object
       required: [items, total]
@@ -1861,13 +1865,14 @@ components:
     Ranking:
       description: "Every cluster as a place for one component, scored now. Unlike a score sheet, it leaves out no cluster and no term."
       type: object
-      required: [algorithm, gainNeeded, candidates, rejected]
+      required: [algorithm, gainNeeded, candidates, rejected, ruledOut]
       properties:
         cluster: {type: string, description: "where the component runs; absent = nowhere"}
         algorithm: {$ref: "#/components/schemas/Algorithm"}
         gainNeeded: {type: number, description: the gain in per cent from which it moves for a better offer}
         candidates: {type: array, items: {$ref: "#/components/schemas/RankedCluster"}, description: "the clusters that could take it, the best first"}
         rejected: {type: array, items: {$ref: "#/components/schemas/RejectedCluster"}, description: "the other clusters, by name"}
+        ruledOut: {type: array, items: {$ref: "#/components/schemas/RuledOutClusters"}, description: "the rejected clusters by reason, first what an operator can change"}
     Receipt:
       description: Says where Kafka keeps a change.
       type: object
@@ -1908,6 +1913,15 @@ components:
         memoryBytes: {type: integer, description: memory in bytes}
         storageBytes: {type: integer, description: ephemeral storage in bytes}
         pods: {type: integer, description: number of pods}
+    RuledOutClusters:
+      description: The clusters that cannot take a component for one reason.
+      type: object
+      required: [code, text, clusters, detailed]
+      properties:
+        code: {type: string}
+        text: {type: string, description: "their number and the reason, such as `3 clusters are cordoned`"}
+        clusters: {type: array, items: {type: string}}
+        detailed: {type: boolean, description: "whether the sentences in `rejected` say more about each of them"}
     Rights:
       description: What a user may do.
       type: object

@@ -176,6 +176,7 @@ interface ClusterCard {
   values: Record<string, { value?: number; unit: string; state: string; estimate?: boolean }>;
 }
 interface Fact {
+  hidden?: Fact;
   value?: number;
   unit: string;
   state: string;
@@ -193,6 +194,7 @@ interface ClusterDetail {
     labels: Record<string, string>;
     lastReport?: string;
     pools?: NodePool[];
+    ignored?: string[];
   };
 }
 interface NodePool {
@@ -428,6 +430,7 @@ interface Version {
   deleted?: boolean;
 }
 interface Explanation {
+  ignored?: string[];
   components: { component: string; cluster: string; why: string[]; now?: string[] }[];
 }
 interface Term {
@@ -448,6 +451,7 @@ interface Ranking {
   gainNeeded: number;
   candidates: Candidate[];
   rejected: { cluster: string; code: string; why: string }[];
+  ruledOut: { code: string; text: string; clusters: string[]; detailed: boolean }[];
 }
 
 interface Receipt {

@@ -1,5 +1,6 @@
 import { RollbackButton } from '../changes/application.js';
 import { here, useParameter, withQuery } from '../lib/address.js';
+import { versionName } from '../lib/format.js';
 import { html } from '../lib/html.js';
 import { never, ofApplication, useResource } from '../lib/resource.js';
 import { Code, Diff } from '../parts/code.js';
@@ -27,10 +28,10 @@ export function Versions({ status }) {
                 <li>
                   <a class="version-entry" href=${here({ version: generation })} aria-current=${generation === selected.generation ? 'true' : null}>
                     <span class="row spread">
-                      <strong>${deleted ? 'Deleted' : `Version ${generation}`}</strong>
+                      <strong>${at ? html`${deleted && 'Deleted '}<${Time} at=${at} />` : deleted ? 'Deleted' : 'Earlier version'}</strong>
                       ${generation === status.generation && html`<span class="status pill good here">in force</span>`}
                     </span>
-                    <span class="muted small">${at && html`<${Time} at=${at} />`}${author && ` by ${author}`}</span>
+                    <span class="muted small">${author && `by ${author} · `}generation ${generation}</span>
                   </a>
                 </li>`,
             )}
@@ -43,12 +44,13 @@ export function Versions({ status }) {
 }
 
 /** @param {{status: AppStatus, version: Version, earlier?: Version}} props */
-function Content({ status: { application, generation: inForce }, version: { generation, deleted }, earlier }) {
+function Content({ status: { application, generation: inForce }, version, earlier }) {
+  const { generation, deleted } = version;
   const whole = useParameter('view') === 'whole' || !earlier;
   if (deleted)
     return html`<div class="card"><${Empty} icon="close" title="The application was deleted">Select an earlier version to bring it back.<//></div>`;
   const views = [
-    { name: `Changes since ${earlier?.generation}`, href: here({ view: null }), current: !whole },
+    { name: 'Changes', href: here({ view: null }), current: !whole },
     { name: 'Whole', href: here({ view: 'whole' }), current: whole },
   ];
   const path = whole
@@ -57,10 +59,10 @@ function Content({ status: { application, generation: inForce }, version: { gene
   const actions = html`
     <div class="row">
       ${earlier && html`<${Tabs} label="Views of the version" kind="segments" items=${views} />`}
-      ${generation !== inForce && html`<${RollbackButton} application=${application} generation=${generation} />`}
+      ${generation !== inForce && html`<${RollbackButton} application=${application} version=${version} />`}
     </div>`;
   return html`
-    <${Card} title="Version ${generation}" note="Values of Secrets are masked." aside=${actions}>
+    <${Card} title="The ${versionName(version)}" note="Values of Secrets are masked." aside=${actions}>
       <div class="body"><${Text} key=${path} path=${path} /></div>
     <//>`;
 }

@@ -4,11 +4,13 @@ import { percent, reasonAfter } from '../lib/format.js';
 import { html } from '../lib/html.js';
 import { ofApplication, useResource } from '../lib/resource.js';
 import { Sentence } from '../parts/code.js';
+import { Ignored } from '../parts/ignored.js';
 import { Card, Empty, Loaded, Notice, Tabs } from '../parts/layout.js';
 import { ClusterLink } from '../parts/links.js';
-import { Table } from '../parts/table.js';
 
 const SHOWN = 8;
+/** How many clusters of one reason are shown with a sentence of their own. */
+const DETAILED = 3;
 
 /** @param {{detail: AppDetail, component?: string}} props */
 export function Why({ detail: { status, components }, component = components[0]?.component }) {
@@ -30,6 +32,7 @@ function Reasons({ application, component }) {
   const explanation = useResource(`/applications/${application}/explanation`, ofApplication(application)).data;
   const [first, ...further] = explanation?.components.find((one) => one.component === component)?.why ?? [];
   return html`
+    <${Ignored} sentences=${explanation?.ignored} />
     <${Loaded} resource=${useResource(`/applications/${application}/components/${component}/ranking`)}>
       ${(/** @type {Ranking} */ ranking) => html`
         <section class="card verdict stack tight">
@@ -45,7 +48,7 @@ function Reasons({ application, component }) {
           <${WhyNot} ranking=${ranking} />
         </section>
         <${Scores} ranking=${ranking} />
-        <${Rejections} rejected=${ranking.rejected} />`}
+        <${RuledOut} ranking=${ranking} />`}
     <//>`;
 }
 
@@ -101,17 +104,33 @@ function Scores({ ranking: { cluster, candidates, algorithm, gainNeeded } }) {
     <//>`;
 }
 
-/** @type {import('../parts/table.js').Columns<Ranking['rejected'][number]>} */
-const REJECTIONS = [
-  ['Cluster', ({ cluster }) => html`<${ClusterLink} name=${cluster} />`, 'short wide'],
-  ['Why not', ({ why }) => html`<span class="muted"><${Sentence} text=${why} /></span>`, 'wide'],
-];
-
-/** @param {{rejected: Ranking['rejected']}} props */
-const Rejections = ({ rejected }) =>
-  rejected.length > 0 &&
-  html`
+/** @param {{ranking: Ranking}} props */
+function RuledOut({ ranking: { ruledOut, rejected } }) {
+  if (!ruledOut.length) return null;
+  const sentences = new Map(rejected.map(({ cluster, why }) => [cluster, why]));
+  return html`
     <${Card} title="Clusters that are ruled out">
-      <${Table} columns=${REJECTIONS} rows=${rejected.slice(0, SHOWN)} />
-      ${rejected.length > SHOWN && html`<footer class="muted">${rejected.length - SHOWN} more are ruled out. “Why not” shows any of them.</footer>`}
+      <ol class="list">${ruledOut.map((group) => html`<${Reason} key=${group.code} group=${group} sentences=${sentences} />`)}</ol>
     <//>`;
+}
+
+/**
+ * The clusters that are ruled out for one reason. The first few are shown, and the others fold.
+ * @param {{group: Ranking['ruledOut'][number], sentences: Map<string, string>}} props
+ */
+function Reason({ group: { text, clusters, detailed }, sentences }) {
+  const link = (/** @type {string} */ cluster) => html`<${ClusterLink} name=${cluster} />`;
+  const list = (/** @type {string[]} */ some) =>
+    detailed
+      ? html`<dl class="details">${some.map((cluster) => html`<dt>${link(cluster)}</dt><dd class="muted"><${Sentence} text=${sentences.get(cluster) ?? ''} /></dd>`)}</dl>`
+      : html`<p class="names">${some.map(link)}</p>`;
+  const shown = detailed ? DETAILED : SHOWN;
+  return html`
+    <li class="ruled-out">
+      <strong>${text}</strong>
+      <div class="stack tight">
+        ${list(clusters.slice(0, shown))}
+        ${clusters.length > shown && html`<details><summary>${clusters.length - shown} more</summary>${list(clusters.slice(shown))}</details>`}
+      </div>
+    </li>`;
+}

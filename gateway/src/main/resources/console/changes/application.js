@@ -1,7 +1,7 @@
 // The changes of one application.
 import { useState } from 'preact/hooks';
 import { applicationPath, go, useParameter } from '../lib/address.js';
-import { applicationName } from '../lib/format.js';
+import { applicationName, versionName } from '../lib/format.js';
 import { html } from '../lib/html.js';
 import { ChangeButton, ChangeDialog, needFor } from './change.js';
 import { positive, readWeights, WeightSliders } from './weights.js';
@@ -25,11 +25,11 @@ function WeightsDialog({ status: { application, weights: present } }) {
     <//>`;
 }
 
-/** @param {{application: string, generation: number}} props */
-export const RollbackButton = ({ application, generation }) => html`
+/** @param {{application: string, version: Version}} props */
+export const RollbackButton = ({ application, version }) => html`
   <${ChangeButton} name="rollback" label="Roll back to this">
-    <${ChangeDialog} title="Roll ${applicationName(application)} back to version ${generation}" verb="Roll back" need=${needFor(application)}
-      request=${{ method: 'POST', path: `/applications/${application}/rollback`, body: { generation } }}
+    <${ChangeDialog} title="Roll ${applicationName(application)} back to the ${versionName(version)}" verb="Roll back" need=${needFor(application)}
+      request=${{ method: 'POST', path: `/applications/${application}/rollback`, body: { generation: version.generation } }}
       onDone=${() => go(applicationPath(application))} />
   <//>`;
 

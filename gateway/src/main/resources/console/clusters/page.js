@@ -4,6 +4,7 @@ import { withQuery } from '../lib/address.js';
 import { MAIN_METRICS, metricName, quantity } from '../lib/format.js';
 import { html } from '../lib/html.js';
 import { useResource } from '../lib/resource.js';
+import { Ignored } from '../parts/ignored.js';
 import { Card, Empty, Facts, Loaded, Notice, PageHead } from '../parts/layout.js';
 import { Age, ComponentLink, NONE } from '../parts/links.js';
 import { Meter, Status, Tier } from '../parts/status.js';
@@ -16,10 +17,11 @@ const VALUES = [
   ['Metric', ([metric]) => metricName(metric)],
   [
     'Value',
-    ([, { value, unit, state, problem, kind, basis }]) => html`
+    ([, { value, unit, state, problem, kind, basis, hidden }]) => html`
       ${value == null ? NONE : html`<strong>${quantity(value, unit)}</strong>`} ${state === 'Stale' && html`<${Status} state=${state} />`}
       ${kind && html`<span class="muted small">${kind}</span>`}
       ${basis && html`<p class="muted small">Estimated for ${basis}</p>`}
+      ${hidden?.value != null && html`<p class="muted small">Ignored: ${quantity(hidden.value, hidden.unit)} from ${hidden.source}</p>`}
       ${problem && html`<p class="muted small">${problem}</p>`}`,
   ],
   ['Source', ([, { source }]) => html`<span class="muted">${source}</span>`],
@@ -57,6 +59,7 @@ function Content({ card: { cluster, tier, region, reason, reserved }, status }) 
   const questions = html`<p>What if it is <a href=${suppose('lost')}>lost</a> or <a href=${suppose('drained')}>drained</a>?</p>`;
   return html`
     ${reason && html`<${Notice} tone="warning">${reason}<//>`}
+    <${Ignored} sentences=${status.ignored} />
     <${Facts} items=${[
       ['Tier', html`<${Tier} tier=${tier} />`],
       ['Region', region ?? NONE],

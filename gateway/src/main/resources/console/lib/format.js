@@ -33,6 +33,12 @@ export function moment(at) {
 }
 
 /**
+ * Names a version by when it was published. Its generation is a position in a topic, and does not count versions.
+ * @param {{generation: number, at?: string}} version
+ */
+export const versionName = ({ generation, at }) => `version of ${at ? moment(at) : `generation ${generation}`}`;
+
+/**
  * Returns `shop` for `shop/shop`, and other keys as they are.
  * @param {string} key
  */

@@ -40,7 +40,7 @@ export const Notice = ({ tone = 'info', children }) => html`
   <div class="notice ${tone}" role=${tone === 'bad' ? 'alert' : null}><${Icon} name=${tone} /><div>${children}</div></div>`;
 
 /**
- * Shows a failed request with all its findings.
+ * Shows a failed request with all its findings. The message of a finding names its line and its field.
  * @param {{error: import('../lib/api.js').RequestError}} props
  */
 export function Problem({ error }) {
@@ -49,10 +49,7 @@ export function Problem({ error }) {
   return html`
     <${Notice} tone="bad">
       <strong>${repeats ? 'The request is refused.' : error.message}</strong>
-      ${findings.map(
-        ({ line, path, message }) =>
-          html`<p>${!!line && `Line ${line}: `}${path && html`<code>${path}</code> `}${message}</p>`,
-      )}
+      ${findings.map(({ message }) => html`<p>${message}</p>`)}
     <//>`;
 }
 

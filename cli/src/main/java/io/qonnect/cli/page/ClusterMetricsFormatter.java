@@ -55,7 +55,11 @@ final class ClusterMetricsFormatter {
                     .toList());
             footnote(fact).ifPresent(footnote -> footnotes.add(DisplayFormatter.plain(metric + ": " + footnote + ".")));
         });
-        return Stream.of(table.text().lines(), footnotes.stream(), origins(facts))
+        return Stream.of(
+                        table.text().lines(),
+                        footnotes.stream(),
+                        cluster.ignored().stream().map(DisplayFormatter::plain),
+                        origins(facts))
                 .flatMap(lines -> lines)
                 .toList();
     }

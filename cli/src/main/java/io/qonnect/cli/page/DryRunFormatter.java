@@ -7,7 +7,6 @@ import io.qonnect.client.view.AppExplanation.ComponentExplanation;
 import io.qonnect.client.view.DryRunResult;
 import io.qonnect.client.view.DryRunResult.Place;
 import io.qonnect.kb.name.AppKey;
-import io.qonnect.kb.score.ComponentScores;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,8 +17,6 @@ import java.util.stream.Stream;
 
 /** Formats the result of a dry run as text. */
 public final class DryRunFormatter {
-    /** Number of rejected clusters that are listed for a component that finds no place. */
-    private static final int MAX_REJECTIONS = 3;
 
     private DryRunFormatter() {}
 
@@ -35,7 +32,7 @@ public final class DryRunFormatter {
                     .forEach(sentence ->
                             why.append(DisplayFormatter.plain(sentence)).append('\n'));
             if (places.contains(new Place(component.component(), null, null))) {
-                nearestRejections(component)
+                rejections(component)
                         .forEach(miss -> why.append("  ").append(miss).append('\n'));
             }
         }
@@ -47,16 +44,11 @@ public final class DryRunFormatter {
                 + (lost.isEmpty() ? "" : "\n" + lost);
     }
 
-    /**
-     * Returns the rejected clusters that come closest to fitting the component. The dry run lists these clusters
-     * itself, because {@code explain} only covers published wishes.
-     */
-    private static List<String> nearestRejections(ComponentExplanation component) {
-        return Optional.ofNullable(component.scores()).map(ComponentScores::rejections).stream()
-                .flatMap(List::stream)
-                .limit(MAX_REJECTIONS)
-                .map(rejection -> "not " + rejection.cluster() + ": " + DisplayFormatter.plain(rejection.text()))
-                .toList();
+    /** Returns why each cluster is rejected. A dry run says that itself, because {@code explain} covers only published wishes. */
+    private static List<String> rejections(ComponentExplanation component) {
+        return Optional.ofNullable(component.scores())
+                .map(RejectionGroupFormatter::lines)
+                .orElse(List.of());
     }
 
     /** Returns a summary that counts separately the components that would move, start, end, or find no cluster. */

@@ -9,7 +9,6 @@ import io.qonnect.client.view.AppExplanation.ComponentExplanation;
 import io.qonnect.kb.application.FormatConversion;
 import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.score.CandidateCluster;
-import io.qonnect.kb.score.ClusterRejection;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.kb.score.ScoreTerm;
 import io.qonnect.qos.explain.ValueOriginExplainer;
@@ -50,9 +49,16 @@ public final class PlacementExplanationFormatter {
             if (scores != null) {
                 text.append(AppDescriptionFormatter.indented(
                         table(scores, component.cluster()).text(width - INDENT, 2)));
-                scores.rejections()
-                        .forEach(r -> text.append("  ").append(line(r)).append('\n'));
+                RejectionGroupFormatter.lines(scores)
+                        .forEach(line -> text.append("  ").append(line).append('\n'));
             }
+        }
+        if (!explanation.ignored().isEmpty()) {
+            text.append('\n');
+            explanation
+                    .ignored()
+                    .forEach(sentence ->
+                            text.append(DisplayFormatter.plain(sentence)).append('\n'));
         }
         FormatConversion converted = explanation.converted();
         if (converted != null) {
@@ -68,11 +74,6 @@ public final class PlacementExplanationFormatter {
                 List.of("Converted from " + conversion.from() + " to " + ApplicationReader.API_VERSION + ":"));
         conversion.notes().forEach(n -> lines.add("  " + n));
         return lines;
-    }
-
-    private static String line(ClusterRejection rejection) {
-        return "not " + rejection.cluster() + " (" + rejection.code() + "): "
-                + DisplayFormatter.plain(rejection.text());
     }
 
     private static Table table(ComponentScores scores, String chosen) {

@@ -268,7 +268,7 @@ public final class ResourceListings {
         }
         return component.copies().stream()
                 .map(c -> Stream.of(
-                                Stream.of(c.reason()),
+                                Stream.of(reason(component, c)),
                                 Stream.ofNullable(pending),
                                 c.undoneWork().stream().map(ObjectNote::message))
                         .flatMap(texts -> texts)
@@ -338,7 +338,18 @@ public final class ResourceListings {
                         + (source.unmatched().size() > 1
                                 ? " and " + (source.unmatched().size() - 1) + " more. "
                                 : ". ");
-        return orDash(DisplayFormatter.plain(unmatched + Objects.requireNonNullElse(source.problem(), ""))
+        return orDash(DisplayFormatter.plain(unmatched
+                        + Stream.concat(Stream.ofNullable(source.problem()), source.ignored().stream())
+                                .collect(Collectors.joining(" ")))
                 .strip());
+    }
+
+    /** Returns why a copy is where it is, if all is well with it; else what it does or lacks. */
+    private static String reason(ComponentStatus component, CopyStatus copy) {
+        String why = component.why();
+        boolean placed = component.copies().size() == 1
+                ? copy.state() == CopyState.Serving
+                : copy.state() == CopyState.Preparing;
+        return why != null && placed && copy.message() == null && component.pending() == null ? why : copy.reason();
     }
 }

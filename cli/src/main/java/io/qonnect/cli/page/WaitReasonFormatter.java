@@ -13,16 +13,15 @@ import io.qonnect.client.view.ServiceCallLister;
 import io.qonnect.kb.decision.PendingComponent;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.report.CopyCondition;
-import io.qonnect.kb.score.ClusterRejection;
-import io.qonnect.kb.score.ComponentScores;
+import io.qonnect.qos.explain.RejectionSummary;
 import io.qonnect.qos.filter.RejectionCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Lists what an application waits for, and what the user can change to end the wait. */
 final class WaitReasonFormatter {
-    private static final int MAX_REJECTIONS = 3;
 
     private final FederationView view;
     private final AppKey application;
@@ -63,7 +62,7 @@ final class WaitReasonFormatter {
         List<String> lines = new ArrayList<>();
         String pending = component.pending();
         if (pending != null) {
-            lines.add(component.component() + " is Pending: " + DisplayFormatter.plain(pending));
+            lines.add(DisplayFormatter.about(component.component(), DisplayFormatter.plain(pending)));
             changes(component.component()).forEach(c -> lines.add("  " + c));
         }
         for (CopyStatus copy : component.copies()) {
@@ -128,8 +127,7 @@ final class WaitReasonFormatter {
     }
 
     /**
-     * Returns what the user can change so that a Pending component is placed. Usually these are the clusters that
-     * nearly fit, each with the change that would make it fit.
+     * Returns what the user can change so that a Pending component is placed. Usually these are the reasons for which clusters are rejected, each with the change that would end it.
      */
     private List<String> changes(String component) {
         List<PendingComponent> pending = view.decisionState().decision(application).stream()
@@ -150,35 +148,32 @@ final class WaitReasonFormatter {
         if (pending.stream().anyMatch(PlacementBlockers::hasExhaustedRetries)) {
             return List.of("To have it tried again: " + commands.of("resume " + DisplayFormatter.app(application)));
         }
-        return view.sheet(application).flatMap(s -> s.component(component)).map(ComponentScores::rejections).stream()
-                .flatMap(List::stream)
-                .limit(MAX_REJECTIONS)
-                .map(this::change)
-                .toList();
+        return view.sheet(application)
+                .flatMap(s -> s.component(component))
+                .map(scores -> RejectionGroupFormatter.lines(scores, this::remedy))
+                .orElse(List.of());
     }
 
-    private String change(ClusterRejection rejection) {
-        String cluster = rejection.cluster();
-        String remedy = RejectionCode.of(rejection.code())
-                .map(code -> remedy(code, cluster))
-                .orElse("see what it says");
-        return "not " + cluster + ": " + DisplayFormatter.plain(rejection.text()) + " To change that: " + remedy + ".";
+    private Optional<String> remedy(RejectionSummary.Group group) {
+        String cluster =
+                group.examples().isEmpty() ? "CLUSTER" : group.examples().get(0).cluster();
+        return RejectionCode.of(group.code()).map(code -> remedy(code, cluster));
     }
 
-    private String remedy(RejectionCode code, String cluster) {
+    private @Nullable String remedy(RejectionCode code, String cluster) {
         return switch (code) {
-            case TIER_MISMATCH -> "name its tier in the component's tiers";
-            case NOT_IN_AFFINITY -> "let the component's clusterAffinity take it";
+            case TIER_MISMATCH -> "add a tier to the component's tiers";
+            case NOT_IN_AFFINITY -> "widen the component's clusterAffinity";
             case LABEL_NOT_DECLARED ->
                 "if the label is true, declare it: " + commands.of("set cluster " + cluster + " label.KEY=VALUE");
             case CORDONED -> commands.of("uncordon " + cluster);
-            case NOT_READY -> "its agent and nodes must report that they are ready";
-            case INSUFFICIENT_CAPACITY -> "free that much there, or request less";
+            case NOT_READY -> "bring the agent and the nodes there back";
+            case INSUFFICIENT_CAPACITY -> "make room there, or request less";
             case CONSTRAINT_VIOLATED -> "loosen the constraint";
             case VALUE_UNKNOWN ->
-                "let it report the value, or declare it: " + commands.of("set cluster " + cluster + " METRIC=VALUE");
+                "publish the value, or declare it: " + commands.of("set cluster " + cluster + " METRIC=VALUE");
             case NOT_REGISTERED -> commands.of("join " + cluster + " --tier TIER");
-            default -> "see what it says";
+            case PASSED_OVER, ALGORITHM_UNKNOWN -> null;
         };
     }
 }

@@ -91,7 +91,7 @@ class AppDescriptionGoldenTest {
                 Moves
                   DECIDED                COMPONENT   FROM       TO           SERVED AFTER   BECAUSE
                   2026-01-02T03:04:05Z   details     -          fog-cost     2.0 s          it is best.
-                  2026-01-02T03:05:05Z   details     fog-cost   fog-energy   -              BetterOffer: it is best.
+                  2026-01-02T03:05:05Z   details     fog-cost   fog-energy   -              it is best.
 
                 Waits for
                   details in fog-energy to become Available (no report yet).
@@ -177,7 +177,7 @@ class AppDescriptionGoldenTest {
                 new PendingComponent("details", Map.of("ConstraintViolated", 3), "details fits nowhere now."));
         assertThat(AppDescriptionFormatter.text(view, Bookinfo.KEY, COMMANDS))
                 .contains("Only where cost.node is below 0.001 EUR/h.")
-                .contains("details is Pending: details fits nowhere now.\n    not fog-cost: ")
+                .contains("details fits nowhere now.\n    3 clusters break a constraint: fog-cost,")
                 .contains("To change that: loosen the constraint.");
     }
 
@@ -243,7 +243,7 @@ class AppDescriptionGoldenTest {
                 new PendingComponent("details", Map.of("RepeatedlyFailed", 3), "details failed 3 times."));
         assertThat(AppDescriptionFormatter.text(view, Bookinfo.KEY, COMMANDS)).endsWith("""
                         Waits for
-                          details is Pending: details failed 3 times.
+                          details failed 3 times.
                             To have it tried again: ./qonnect resume bookinfo
                         """);
     }

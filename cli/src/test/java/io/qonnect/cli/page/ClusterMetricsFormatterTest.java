@@ -58,7 +58,9 @@ class ClusterMetricsFormatterTest {
                         "power.node     90.00 W        declared   -        -",
                         "water.usage    2.00 l         grid       30.0 s   the same",
                         "power.node: the declared value hides the reading 80.00 W of source grid.",
-                        "water.usage: the measurement 20.00 l differs so much that it waits for a second one.");
+                        "water.usage: the measurement 20.00 l differs so much that it waits for a second one.",
+                        "The node power from source grid is ignored in a, because a declared value wins over readings."
+                                + " To use the readings: `./qonnect set cluster a power.node=`.");
     }
 
     @Test

@@ -23,7 +23,7 @@ class SavingsReportFormatterTest {
              "seconds": 21.4, "reason": "cheaper", "cause": "Gain"}}
             """, """
             {"at": "2026-05-04T09:00:00Z", "move": {"component": "shop/web/ui", "from": "south", "to": "west",
-             "seconds": 12, "reason": "south is Lost", "cause": "Failover"}}
+             "seconds": 12, "reason": "south is lost", "cause": "Failover"}}
             """, """
             {"at": "2026-05-04T10:00:00Z", "totals": [
              {"application": "shop/web", "seconds": 86400,

@@ -466,7 +466,7 @@ class ViewGoldenTest {
                 List.of(new PendingComponent("ratings", Map.of("TierMismatch", 1), "ratings fits nowhere now.")));
         assertThat(PlacementExplanationFormatter.text(AppExplanation.of(view, Bookinfo.KEY, Optional.of("ratings"))))
                 .containsOnlyOnce("ratings fits nowhere now")
-                .containsOnlyOnce("cloud-cost is in tier cloud");
+                .containsOnlyOnce("in another tier: cloud-cost");
     }
 
     @Test
@@ -481,7 +481,7 @@ class ViewGoldenTest {
                           * fog-cost          1.000   0.0042 EUR/h (1.00 x 1.00 = 1.000)
                             fog-energy        0.500   16.39 EUR/h (0.50 x 1.00 = 0.500)
                             fog-performance   0.000   32.77 EUR/h (0.00 x 1.00 = 0.000)
-                          not cloud-cost (TierMismatch): cloud-cost is in tier cloud; details may be in [fog].
+                          6 clusters are in another tier: cloud-cost, cloud-energy, cloud-performance, edge-cost, edge-energy, edge-performance.
                         """);
     }
 

@@ -5,6 +5,7 @@ import io.qonnect.admission.change.CurrentVersion;
 import io.qonnect.admission.change.ObjectDeletion;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.FederationView;
+import io.qonnect.client.view.IgnoredInput;
 import io.qonnect.client.view.PublishWarnings;
 import io.qonnect.client.view.UnroutedCallDetector;
 import io.qonnect.kb.application.ApplicationSpec;
@@ -18,7 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Says what an admitted change deletes, disconnects and takes from other applications. */
+/** Says what an admitted change deletes, disconnects and takes from other applications, and what has no effect. */
 public final class ChangeWarnings {
     private ChangeWarnings() {}
 
@@ -37,6 +38,7 @@ public final class ChangeWarnings {
         warnings.addAll(ofHandovers(admitted));
         warnings.addAll(PublishWarnings.ofExpiringClaims(wish.application(), spec, view));
         warnings.addAll(UnroutedCallDetector.unlinked(wish.application(), spec, view.wishes()));
+        warnings.addAll(IgnoredInput.ofApplication(spec, view));
         return warnings;
     }
 

@@ -142,6 +142,8 @@ final class ClusterChecks {
     }
 
     private static String copies(ClusterStatus cluster) {
-        return cluster.copies() == 0 ? "It is to run nothing." : "Copies that it is to run: " + cluster.copies() + ".";
+        return cluster.copies() == 0
+                ? "No component is placed there."
+                : DisplayFormatter.count(cluster.copies(), "component is", "components are") + " placed there.";
     }
 }

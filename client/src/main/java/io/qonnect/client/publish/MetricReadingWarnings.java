@@ -1,13 +1,18 @@
 package io.qonnect.client.publish;
 
 import io.qonnect.client.RequestFailed;
+import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.FederationView;
+import io.qonnect.client.view.IgnoredInput;
+import io.qonnect.client.view.PublishWarnings;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.Fact;
 import io.qonnect.kb.cluster.ValueTrend;
 import io.qonnect.kb.cluster.reading.FactConverter;
+import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.reading.Reading;
 import io.qonnect.qos.reading.ReadingSeries;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,13 +28,27 @@ public final class MetricReadingWarnings {
     /**
      * Returns the remarks, a sentence each.
      *
+     * @param view has the clusters and their profiles; for the reading of a component, also the applications
      * @throws RequestFailed when the reading names a cluster that has not joined
      */
     public static List<String> of(Reading reading, FederationView view) {
+        if (reading.isWithdrawal()) {
+            return List.of();
+        }
         String named = reading.subject().cluster();
-        if (named != null && !view.clusters().containsKey(named) && !reading.isWithdrawal()) {
+        if (named != null && !view.clusters().containsKey(named)) {
             throw RequestFailed.refused(
                     "No cluster " + named + " has joined. Correct the name, or join the cluster first.");
+        }
+        ComponentKey component = reading.subject().component();
+        if (component != null) {
+            boolean exists = PublishWarnings.currentSpec(component.application(), view.wishes())
+                    .flatMap(spec -> spec.component(component.component()))
+                    .isPresent();
+            return exists
+                    ? List.of()
+                    : List.of("The reading has no effect, because " + DisplayFormatter.app(component.application())
+                            + " with a component " + component.component() + " is not published.");
         }
         List<ClusterProfile> clusters = view.profiles().values().stream()
                 .filter(reading.subject()::matches)
@@ -37,17 +56,35 @@ public final class MetricReadingWarnings {
         if (clusters.isEmpty() && reading.subject().selector() != null) {
             return List.of("No cluster has these labels now.");
         }
-        return clusters.stream()
-                .flatMap(cluster ->
-                        fact(reading, cluster).flatMap(fact -> warning(reading, cluster.cluster(), fact)).stream())
+        if (!clusters.isEmpty() && clusters.stream().noneMatch(reading.subject()::reaches)) {
+            return List.of("The reading has no effect, because no node there has these labels now.");
+        }
+        List<String> remarks = new ArrayList<>(IgnoredInput.ofMetric(reading.metric(), view));
+        List<String> declaring = clusters.stream()
+                .filter(cluster -> isDeclared(reading, cluster))
+                .map(ClusterProfile::cluster)
+                .sorted()
                 .toList();
+        if (!declaring.isEmpty()) {
+            remarks.add(IgnoredInput.hiddenReadings(reading.source(), reading.metric(), declaring));
+        }
+        clusters.stream()
+                .filter(cluster -> !isDeclared(reading, cluster))
+                .forEach(cluster -> fact(reading, cluster)
+                        .flatMap(fact -> jump(reading, cluster.cluster(), fact))
+                        .ifPresent(remarks::add));
+        return remarks;
+    }
+
+    private static boolean isDeclared(Reading reading, ClusterProfile cluster) {
+        return cluster.fact(reading.metric()).source().equals(FactConverter.DECLARED);
     }
 
     /** Returns the value that a reading is to replace; empty = its nodes have none. */
     private static Optional<Fact> fact(Reading reading, ClusterProfile cluster) {
         Map<String, String> nodes = reading.subject().nodes();
         Fact whole = cluster.fact(reading.metric());
-        return nodes == null || whole.source().equals(FactConverter.DECLARED)
+        return nodes == null
                 ? Optional.of(whole)
                 : cluster.pools().stream()
                         .filter(pool -> pool.hasLabels(nodes))
@@ -55,14 +92,10 @@ public final class MetricReadingWarnings {
                         .map(pool -> pool.facts().get(reading.metric()));
     }
 
-    private static Optional<String> warning(Reading reading, String cluster, Fact fact) {
+    private static Optional<String> jump(Reading reading, String cluster, Fact fact) {
         Double last = fact.value();
         if (reading.intervals().isEmpty() || last == null) {
             return Optional.empty();
-        }
-        if (fact.source().equals("declared")) {
-            return Optional.of("The declared " + reading.metric() + " of " + cluster
-                    + " wins over readings. Take it back with " + reading.metric() + "= in set cluster.");
         }
         ValueTrend trend = fact.course();
         boolean first = reading.measured()

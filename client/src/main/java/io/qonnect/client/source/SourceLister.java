@@ -1,6 +1,7 @@
 package io.qonnect.client.source;
 
 import io.qonnect.client.view.FederationView;
+import io.qonnect.client.view.IgnoredInput;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.Fact;
 import io.qonnect.kb.cluster.Metric;
@@ -56,7 +57,7 @@ public final class SourceLister {
         Stream.concat(earlier, recent.stream())
                 .forEach(result -> bySource.computeIfAbsent(result.source(), name -> new ArrayList<>())
                         .add(result));
-        return bySource.values().stream().map(SourceLister::status).toList();
+        return bySource.values().stream().map(results -> status(results, view)).toList();
     }
 
     /** Returns a result for each value of a cluster that comes from a source, also if a declared value hides it. */
@@ -79,7 +80,7 @@ public final class SourceLister {
     }
 
     /** Sums up the results of one source. A source may serve more regions than there are, so what reaches nothing counts only if all that reaches something has fallen silent. */
-    private static SourceStatus status(List<SourceResult> all) {
+    private static SourceStatus status(List<SourceResult> all, FederationView view) {
         List<SourceResult> current = withoutReplaced(all);
         boolean reachesAny =
                 current.stream().anyMatch(result -> result.reachesAny() && result.state() != SourceStatus.State.Silent);
@@ -111,7 +112,8 @@ public final class SourceLister {
                         .max(byTime)
                         .map(SourceResult::value)
                         .orElse(null),
-                worst.problem());
+                worst.problem(),
+                ignored(worst.source(), view));
     }
 
     /**
@@ -165,5 +167,21 @@ public final class SourceLister {
         return labels.entrySet().stream()
                 .map(label -> label.getKey() + "=" + label.getValue())
                 .collect(Collectors.joining(","));
+    }
+
+    private static List<String> ignored(String source, FederationView view) {
+        Map<String, List<String>> clustersByMetric = new TreeMap<>();
+        for (ClusterProfile profile : new TreeMap<>(view.profiles()).values()) {
+            profile.facts()
+                    .forEach((metric, fact) -> IgnoredInput.hiddenReading(fact)
+                            .filter(reading ->
+                                    profile.registered() && reading.source().equals(source))
+                            .ifPresent(reading -> clustersByMetric
+                                    .computeIfAbsent(metric, none -> new ArrayList<>())
+                                    .add(profile.cluster())));
+        }
+        return clustersByMetric.entrySet().stream()
+                .map(hidden -> IgnoredInput.hiddenReadings(source, hidden.getKey(), hidden.getValue()))
+                .toList();
     }
 }

@@ -1,5 +1,6 @@
 package io.qonnect.client.source;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param lastAt when its last reading arrived; null = not known
  * @param lastValue its newest value, such as {@code power.node 84 W}; null = none of its last readings has a value
  * @param problem why a value is missing; null = none is
+ * @param ignored where declared values hide its readings, a sentence for each metric
  */
 public record SourceStatus(
         String source,
@@ -25,7 +27,8 @@ public record SourceStatus(
         List<String> unmatched,
         @Nullable Instant lastAt,
         @Nullable String lastValue,
-        @Nullable String problem) {
+        @Nullable String problem,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> ignored) {
     /** The states of a source, from best to worst. */
     public enum State {
         /** All values of the source are valid. */
@@ -43,6 +46,7 @@ public record SourceStatus(
         clusters = List.copyOf(clusters);
         components = List.copyOf(components);
         unmatched = List.copyOf(unmatched);
+        ignored = ignored == null ? List.of() : List.copyOf(ignored);
     }
 
     /** Returns the clusters and components that the source reaches. */
@@ -52,6 +56,6 @@ public record SourceStatus(
 
     /** Returns a copy without the fields that change at every poll. */
     public SourceStatus withoutVolatileFields() {
-        return new SourceStatus(source, state, metrics, clusters, components, unmatched, null, null, problem);
+        return new SourceStatus(source, state, metrics, clusters, components, unmatched, null, null, problem, ignored);
     }
 }

@@ -72,4 +72,9 @@ public final class DisplayFormatter {
                 .build();
         return new Dump(settings, new QuotingYamlRepresenter(settings)).dumpToString(plain);
     }
+
+    /** Returns a message so that it names its subject once: as it is if it begins with the subject, else after a colon. */
+    public static String about(String subject, String message) {
+        return message.startsWith(subject + " ") ? message : subject + ": " + message;
+    }
 }

@@ -28,14 +28,17 @@ import org.jspecify.annotations.Nullable;
  * @param generation the generation that the sheet scores; -1 = there is no sheet yet
  * @param components the explanation of each component
  * @param converted how the application version was converted from another format; null = it was not converted
+ * @param ignored the weights, limits and cluster names of the application that have no effect now
  */
 public record AppExplanation(
         AppKey application,
         long generation,
         List<ComponentExplanation> components,
-        @Nullable FormatConversion converted) {
+        @Nullable FormatConversion converted,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> ignored) {
     public AppExplanation {
         components = List.copyOf(components);
+        ignored = ignored == null ? List.of() : List.copyOf(ignored);
     }
 
     /**
@@ -85,11 +88,14 @@ public record AppExplanation(
                 .filter(c -> only.isEmpty() || only.get().equals(c.component()))
                 .map(c -> of(c.component(), decision, sheet, traffic, currentIssues(view, application, c, sheet)))
                 .toList();
-        FormatConversion converted = Optional.ofNullable(view.wishes().get(application))
-                .flatMap(Wish::wanted)
-                .map(ApplicationSpec::converted)
-                .orElse(null);
-        return new AppExplanation(application, sheet.map(ScoreSheet::generation).orElse(-1L), all, converted);
+        Optional<ApplicationSpec> wanted =
+                Optional.ofNullable(view.wishes().get(application)).flatMap(Wish::wanted);
+        return new AppExplanation(
+                application,
+                sheet.map(ScoreSheet::generation).orElse(-1L),
+                all,
+                wanted.map(ApplicationSpec::converted).orElse(null),
+                wanted.map(spec -> IgnoredInput.ofApplication(spec, view)).orElse(List.of()));
     }
 
     /** Explains a decision that may be hypothetical, with the cluster scores that it is based on. */
@@ -98,7 +104,7 @@ public record AppExplanation(
                 .map(scores ->
                         of(scores.component(), Optional.of(decision), Optional.of(sheet), Optional.empty(), List.of()))
                 .toList();
-        return new AppExplanation(sheet.application(), sheet.generation(), all, null);
+        return new AppExplanation(sheet.application(), sheet.generation(), all, null, List.of());
     }
 
     private static List<String> currentIssues(

@@ -112,7 +112,11 @@ public record AppStatus(
                 decision.map(d -> d.stamp().text()).orElse(null),
                 Stream.concat(
                                 components.stream()
-                                        .flatMap(c -> c.issues().stream().map(t -> c.component() + " " + t)),
+                                        .flatMap(c -> c
+                                                .issues(decision.map(d -> d.pending(c.component()))
+                                                        .filter(p -> p.wording() == 0)
+                                                        .isPresent())
+                                                .stream()),
                                 failures.stream())
                         .toList(),
                 components.stream().flatMap(c -> UndoneWork.of(c).stream()).toList(),

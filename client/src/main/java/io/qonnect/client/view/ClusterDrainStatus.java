@@ -7,11 +7,10 @@ import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.PendingComponent;
 import io.qonnect.kb.name.AppKey;
+import io.qonnect.qos.explain.RejectionSummary;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The components that are placed on one cluster, and the progress of removing them. */
@@ -226,15 +225,9 @@ public final class ClusterDrainStatus {
         return problem.isEmpty() ? "" : ": " + problem;
     }
 
+    /** Returns why the other clusters do not take a component, in brackets; empty = it is held for another reason. */
     private static String reasons(PendingComponent pending) {
-        Map<String, Integer> reasons = pending.reasons();
-        return reasons.isEmpty()
-                ? ""
-                : " ("
-                        + reasons.entrySet().stream()
-                                .map(e -> e.getValue() + " " + e.getKey())
-                                .collect(Collectors.joining(", "))
-                        + ")";
+        return RejectionSummary.countsClusters(pending) ? " (" + RejectionSummary.whyPending(pending) + ")" : "";
     }
 
     private static Optional<PendingComponent> pending(PlacedCopy entry) {

@@ -3,6 +3,7 @@ package io.qonnect.client.view;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.qonnect.client.health.Silence;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.qonnect.kb.cluster.Capacity;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.ClusterRegistration;
@@ -202,5 +203,12 @@ public record ClusterStatus(
     private boolean hasValue(Metric metric) {
         Fact fact = facts.get(metric.id());
         return fact != null && fact.value() != null;
+    }
+
+    /** Returns the readings that have no effect, because a declared value hides them; a sentence each. */
+    @JsonProperty(access = JsonProperty.Access.READ_ONLY)
+    @JsonInclude(JsonInclude.Include.NON_EMPTY)
+    public List<String> ignored() {
+        return IgnoredInput.ofValues(cluster, facts);
     }
 }

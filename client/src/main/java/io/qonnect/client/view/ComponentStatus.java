@@ -18,6 +18,7 @@ import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.kb.report.ObjectNote;
 import io.qonnect.planner.status.ComponentProgress;
 import io.qonnect.planner.status.ReportedCopy;
+import io.qonnect.qos.explain.PlacementExplainer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -37,6 +38,7 @@ import org.jspecify.annotations.Nullable;
  * @param pending why no cluster can take the component; null = the component is not Pending
  * @param health whether the component serves its users
  * @param activity what is being done with the component
+ * @param why why its cluster was chosen; null = it has none
  */
 public record ComponentStatus(
         AppKey application,
@@ -47,7 +49,8 @@ public record ComponentStatus(
         List<CopyStatus> copies,
         @Nullable String pending,
         Health health,
-        Activity activity) {
+        Activity activity,
+        @Nullable String why) {
     public ComponentStatus {
         copies = List.copyOf(copies);
     }
@@ -164,14 +167,19 @@ public record ComponentStatus(
                                 .anyMatch(CopyStatus::hasReadyPods));
     }
 
-    /** Returns the present problems, such as {@code in fog-1: 0/1 ready}. */
-    List<String> issues() {
+    /**
+     * Returns the present problems, each beginning with the component's name, such as {@code web in fog-1: 0/1 ready}.
+     *
+     * @param asReleased whether to word them as the release did that wrote the decision, whose output must not change
+     */
+    List<String> issues(boolean asReleased) {
         List<String> problems = new ArrayList<>();
         copies.stream()
                 .filter(c -> !c.issue().isEmpty() && !c.isCoveredBy(pending))
-                .forEach(c -> problems.add("in " + c.cluster() + ": " + c.issue()));
+                .forEach(c -> problems.add(component + " in " + c.cluster() + ": " + c.issue()));
         if (pending != null) {
-            problems.add("is Pending: " + DisplayFormatter.plain(pending));
+            boolean named = !asReleased && pending.startsWith(component + " ");
+            problems.add((named ? "" : component + " is Pending: ") + DisplayFormatter.plain(pending));
         }
         return problems;
     }
@@ -238,7 +246,10 @@ public record ComponentStatus(
                 seen,
                 pending,
                 HealthAssessor.ofComponent(view, key, progress),
-                Activity.of(progress, copies));
+                Activity.of(progress, copies),
+                decision.map(d -> d.choice(name))
+                        .flatMap(PlacementExplainer::firstReason)
+                        .orElse(null));
     }
 
     private static String podCount(int ready, int wanted) {

@@ -1,12 +1,11 @@
 package io.qonnect.client.view;
 
-import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.qonnect.kb.decision.ClusterChoice;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
-import io.qonnect.kb.decision.DecisionTrigger;
 import io.qonnect.kb.decision.Outage;
 import io.qonnect.kb.name.AppKey;
+import io.qonnect.qos.explain.PlacementExplainer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -39,7 +38,7 @@ public final class MoveCollector {
      * @param at time of the decision, by the leader's clock
      * @param from the previous cluster; null = none
      * @param to the new cluster
-     * @param why what triggered the decision, and why this cluster was chosen
+     * @param why why the component left its previous cluster; for a first placement, why this cluster was chosen
      * @param cause the type of the decision's trigger; null = it has none
      * @param arrived when the new copy was first known to serve; null = not yet, or never
      * @param outage the time around the move during which no copy served; null = there was none, or none is recorded
@@ -50,7 +49,7 @@ public final class MoveCollector {
             @Nullable String from,
             String to,
             String why,
-            @JsonIgnore @Nullable String cause,
+            @Nullable String cause,
             @Nullable Instant arrived,
             @Nullable Outage outage) {
         /** Returns the time from the decision until the new copy served; empty = the new copy has not served. */
@@ -84,8 +83,7 @@ public final class MoveCollector {
             String from = known == null ? previousCluster(decision, choice) : known;
             if (!choice.cluster().equals(from)) {
                 history.open.put(component, history.moves.size());
-                // a first placement needs no trigger to explain it
-                String why = why(from == null ? null : decision.trigger(), choice);
+                String why = PlacementExplainer.firstReason(choice).orElse("");
                 String cause =
                         decision.trigger() == null ? null : decision.trigger().type();
                 history.moves.add(new Move(component, decision.at(), from, choice.cluster(), why, cause, null, null));
@@ -121,13 +119,6 @@ public final class MoveCollector {
             return true;
         }
         return false;
-    }
-
-    private static String why(@Nullable DecisionTrigger trigger, ClusterChoice choice) {
-        String head = choice.component() + " -> " + choice.cluster() + ": ";
-        String first = choice.why().isEmpty() ? "" : choice.why().get(0);
-        String reason = first.startsWith(head) ? first.substring(head.length()) : first;
-        return trigger == null ? reason : trigger.type() + ": " + reason;
     }
 
     private static boolean serves(Decision decision, Move move) {

@@ -137,7 +137,7 @@ public record OperationProgress(
      */
     private static String pending(ComponentStatus component) {
         String why = DisplayFormatter.plain(String.valueOf(component.pending()));
-        return why.startsWith(component.component() + " ") ? why : component.component() + ": " + why;
+        return DisplayFormatter.about(component.component(), why);
     }
 
     private static String line(ComponentStatus component) {

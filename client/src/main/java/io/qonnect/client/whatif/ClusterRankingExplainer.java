@@ -121,7 +121,9 @@ final class ClusterRankingExplainer {
         }
         double gain = RelativeGainCalculator.percent(offer, present);
         if (sameRank && !MinimumGain.of(spec).isReachedBy(gain)) {
-            return "a move would bring " + RelativeGainCalculator.text(gain) + ", and needs "
+            // rounded down, so that a gain just below the minimum does not read as the minimum
+            double shown = gain < 1 ? gain : Math.floor(10 * gain) / 10;
+            return "a move would bring " + RelativeGainCalculator.text(shown) + ", and needs "
                     + new Amount(spec.minImprovementPercent(), "%").text() + ".";
         }
         MoveProposals offers = scores.offers();

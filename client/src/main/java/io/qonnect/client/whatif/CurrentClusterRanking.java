@@ -10,8 +10,11 @@ import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.application.RankingAlgorithm;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.name.ComponentKey;
+import io.qonnect.kb.score.ClusterRejection;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.kb.score.ScoreTerm;
+import io.qonnect.qos.explain.RejectionKind;
+import io.qonnect.qos.explain.RejectionSummary;
 import io.qonnect.qos.explain.ValueOriginExplainer;
 import io.qonnect.qos.filter.RejectionCode;
 import io.qonnect.qos.objective.AmountFormatter;
@@ -20,6 +23,7 @@ import io.qonnect.qos.sheet.Scorer;
 import io.qonnect.qos.traffic.TrafficExplainer;
 import io.qonnect.qos.traffic.TrafficFlow;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -33,13 +37,22 @@ import org.jspecify.annotations.Nullable;
  * @param gainNeeded the minimum gain in per cent for which the component moves to a better-scoring cluster
  * @param candidates the clusters that could take the component, the best first
  * @param rejected the other clusters, by name
+ * @param ruledOut the rejected clusters by reason, first what an operator can change
  */
 public record CurrentClusterRanking(
         @Nullable String cluster,
         RankingAlgorithm algorithm,
         double gainNeeded,
         List<Ranked> candidates,
-        List<Rejected> rejected) {
+        List<Rejected> rejected,
+        List<RuledOut> ruledOut) {
+    /**
+     * The clusters that are rejected for one reason.
+     *
+     * @param text their number and the reason, such as "3 clusters are cordoned"
+     * @param detailed whether the sentences in {@code rejected} say more about each of them
+     */
+    public record RuledOut(String code, String text, List<String> clusters, boolean detailed) {}
 
     /**
      * A cluster that could take the component.
@@ -97,7 +110,8 @@ public record CurrentClusterRanking(
                                         .toList(),
                                 reasons.of(one)))
                         .toList(),
-                List.copyOf(rejected.values()));
+                List.copyOf(rejected.values()),
+                byReason(rejected.values()));
     }
 
     private static Points points(ScoreTerm term) {
@@ -110,5 +124,19 @@ public record CurrentClusterRanking(
                         + ValueOriginExplainer.mark(term)
                                 .map(mark -> " (" + mark + ")")
                                 .orElse(""));
+    }
+
+    private static List<RuledOut> byReason(Collection<Rejected> rejected) {
+        return RejectionSummary.of(rejected.stream()
+                        .map(no -> new ClusterRejection(no.cluster(), no.code(), no.why()))
+                        .toList())
+                .groups()
+                .stream()
+                .map(group -> new RuledOut(
+                        group.code(),
+                        group.text(),
+                        group.examples().stream().map(ClusterRejection::cluster).toList(),
+                        RejectionKind.of(group.code()).hasDetails()))
+                .toList();
     }
 }

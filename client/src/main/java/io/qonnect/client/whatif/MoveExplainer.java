@@ -7,6 +7,7 @@ import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.name.AppKey;
+import io.qonnect.qos.explain.PlacementExplainer;
 import io.qonnect.qos.filter.ClusterFilterChain;
 import io.qonnect.qos.filter.Feasibility;
 import io.qonnect.qos.filter.FilterInput;
@@ -49,12 +50,13 @@ final class MoveExplainer {
                     + (from == null ? "end" : "move to " + from) + ".";
         }
         List<String> sentences = new ArrayList<>();
-        Optional<String> forced = today == null ? Optional.empty() : mustLeave(spec, component, today);
-        forced.ifPresent(sentences::add);
-        Optional.ofNullable(decision.choice(component.name()))
-                .flatMap(choice -> choice.why().stream().findFirst())
-                .ifPresent(why -> sentences.add(withoutHead(why, component.name(), to)));
-        if (today != null && forced.isEmpty()) {
+        boolean forced = today != null && mustLeave(spec, component, today);
+        Optional.ofNullable(decision.choice(component.name())).stream()
+                .flatMap(choice -> choice.why().stream())
+                // a forced move first says why the component left, and then why it goes to this cluster
+                .limit(forced ? 2 : 1)
+                .forEach(why -> sentences.add(withoutHead(why, component.name(), to)));
+        if (today != null && !forced) {
             cooldownLeft(present.decisions().get(key), decision.generation(), spec, component.name(), now)
                     .ifPresent(left ->
                             sentences.add("It moves in " + DisplayFormatter.span(left) + ", after its cooldown."));
@@ -65,23 +67,21 @@ final class MoveExplainer {
         return String.join(" ", sentences);
     }
 
-    private Optional<String> mustLeave(ApplicationSpec spec, ComponentSpec component, String name) {
+    private boolean mustLeave(ApplicationSpec spec, ComponentSpec component, String name) {
         ClusterRecords cluster = changed.clusters().get(name);
         if (changed.lost().contains(name)) {
-            return Optional.of(name + " is lost.");
+            return true;
         }
         if (cluster == null || cluster.profile() == null) {
-            return Optional.empty();
+            return false;
         }
         if (cluster.registration() != null && cluster.registration().draining()) {
-            return Optional.of(name + " is drained.");
+            return true;
         }
         FilterInput input =
                 new FilterInput(component, spec.qos(), cluster.profile().at(now), true);
         return ClusterFilterChain.check(input).feasibility() instanceof Feasibility.Infeasible no
-                        && !RejectionCode.isOnlyForNew(no.code().text())
-                ? Optional.of(no.text())
-                : Optional.empty();
+                && !RejectionCode.isOnlyForNew(no.code().text());
     }
 
     /**
@@ -102,8 +102,7 @@ final class MoveExplainer {
      * already shows both names.
      */
     static String withoutHead(String sentence, String component, String cluster) {
-        String head = component + " -> " + cluster + ": ";
-        String rest = sentence.startsWith(head) ? sentence.substring(head.length()) : sentence;
+        String rest = PlacementExplainer.withoutHead(sentence, component, cluster);
         return rest.isEmpty() ? rest : Character.toUpperCase(rest.charAt(0)) + rest.substring(1);
     }
 }

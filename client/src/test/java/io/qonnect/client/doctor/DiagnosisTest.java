@@ -302,7 +302,7 @@ class DiagnosisTest {
     @Test
     void clusterWithoutFirstReportIsNotLost() {
         fixture.put(Topics.CLUSTERS, "new", ClusterRegistration.open("new", Tier.fog, null, null, Map.of(), Map.of()));
-        fixture.event("ClusterLost", "new", "new was never heard and counts as Lost");
+        fixture.event("ClusterLost", "new", "new was never heard and counts as lost");
         assertThat(fixture.complaints())
                 .containsExactly("warning clusters: new has joined, but has never reported. [NotReady]");
     }
@@ -315,7 +315,7 @@ class DiagnosisTest {
                 .containsExactly(
                         "problem clusters: Copies of lost clusters are not replaced: 5 of 9 clusters fell silent at"
                                 + " once. [MassFailure]",
-                        "problem clusters: fog-cost is lost: fog-cost was silent for 6 s. Copies that it is to run: 1."
+                        "problem clusters: fog-cost is lost: fog-cost was silent for 6 s. 1 component is placed there."
                                 + " [ClusterLost]");
         fixture.event("LeaderChanged", null, "lead-2 leads");
         fixture.event("MassFailure", null, "5 of 9 clusters are silent at once");
@@ -337,7 +337,7 @@ class DiagnosisTest {
         fixture.secondsLater(60);
         assertThat(fixture.complaints())
                 .hasSize(9)
-                .contains("problem clusters: fog-cost was last heard 61.0 s ago. Copies that it is to run: 1."
+                .contains("problem clusters: fog-cost was last heard 61.0 s ago. 1 component is placed there."
                         + " [ClusterSuspected]");
     }
 

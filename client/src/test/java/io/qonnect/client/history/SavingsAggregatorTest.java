@@ -78,7 +78,7 @@ class SavingsAggregatorTest {
         for (int i = 0; i < causes.size(); i++) {
             read("""
       {"at": "2026-05-04T11:0%d:00Z", "move": {"component": "shop/web/ui", "from": "a", "to": "b",
-       "seconds": 1, "reason": "a is Lost"%s}}
+       "seconds": 1, "reason": "a is lost"%s}}
       """.formatted(i, causes.get(i)).getBytes(UTF_8));
         }
         assertThat(fold.savings().total().movesByCause())

@@ -140,7 +140,7 @@ class ClusterDrainStatusTest {
                         OperationProgress.Outcome.Pending,
                         List.of(
                                 "shop web can go nowhere now: fog-cost is being drained; no other cluster can take it now"
-                                        + " (2 InsufficientCapacity, 6 TierMismatch)")));
+                                        + " (2 clusters have no room, 6 are in another tier)")));
     }
 
     @Test
@@ -196,7 +196,7 @@ class ClusterDrainStatusTest {
                 "shop",
                 List.of(copy("store", "fog-cost", CopyState.Stranded)),
                 List.of(choice("store", "fog-cost")),
-                List.of(new PendingComponent("store", Map.of("DataKept", 1), "fog-cost is Lost")));
+                List.of(new PendingComponent("store", Map.of("DataKept", 1), "fog-cost is lost")));
 
         assertThat(ClusterDrainStatus.of(view, "fog-cost").canAllBeForgotten()).isTrue();
     }

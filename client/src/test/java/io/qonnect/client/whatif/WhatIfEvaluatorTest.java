@@ -47,7 +47,7 @@ class WhatIfEvaluatorTest {
         WhatIfAnswer answer = ask(WhatIfQuestion.ofLostClusters("cheap"));
 
         assertThat(moves(answer)).containsExactly("shop cheap>middle");
-        assertThat(answer.moves().get(0).why()).startsWith("cheap is lost. Cost decides");
+        assertThat(answer.moves().get(0).why()).startsWith("It moves because cheap is lost. Why middle: cost decides");
         assertThat(answer.before()).isEqualTo(new EstimatedConsumption(Map.of("EUR", 0.1), 20.0, 10.0));
         assertThat(answer.after()).isEqualTo(new EstimatedConsumption(Map.of("EUR", 0.15), 15.0, 6.0));
         assertThat(answer.change()).isEqualTo(new EstimatedConsumption(Map.of("EUR", 0.05), -5.0, -4.0));

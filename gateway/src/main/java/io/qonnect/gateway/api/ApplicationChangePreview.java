@@ -10,6 +10,7 @@ import io.qonnect.client.versions.SpecDiffGenerator;
 import io.qonnect.client.view.AppExplanation;
 import io.qonnect.client.view.ComponentStatus;
 import io.qonnect.client.view.DryRunResult;
+import io.qonnect.client.view.IgnoredInput;
 import io.qonnect.client.view.PublishWarnings;
 import io.qonnect.client.view.UnroutedCallDetector;
 import io.qonnect.client.whatif.ConsumptionEstimator;
@@ -65,6 +66,7 @@ record ApplicationChangePreview(
         warnings.addAll(ChangeWarnings.ofHandovers(admitted));
         warnings.addAll(model.read(state -> PublishWarnings.ofExpiringClaims(key, wanted.spec(), state.view())));
         answer.uncheckedKinds().ifPresent(warnings::add);
+        warnings.addAll(model.read(state -> IgnoredInput.ofApplication(wanted.spec(), state.view())));
         return new ApplicationChangePreview(
                 key,
                 inForce.map(Wish::generation).orElse(null),

@@ -1,5 +1,6 @@
 package io.qonnect.kb.decision;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.qonnect.kb.event.EventReasons;
 import java.util.Collections;
 import java.util.Map;
@@ -11,8 +12,19 @@ import java.util.TreeMap;
  * @param component name of the component
  * @param reasons number of clusters by reason code
  * @param message one sentence
+ * @param wording the {@link #WORDING} of the lead that wrote the message; 0 = it did not say
  */
-public record PendingComponent(String component, Map<String, Integer> reasons, String message) {
+public record PendingComponent(
+        String component,
+        Map<String, Integer> reasons,
+        String message,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) int wording) {
+    /**
+     * The edition of the messages that this version writes. Raise it with every release that rewords one of them, so
+     * that a lead does not take the new words for news; see {@link #isRewordingOf}.
+     */
+    public static final int WORDING = 1;
+
     /** Reason code: the component failed on several clusters and is not retried. */
     public static final String REPEATEDLY_FAILED = "RepeatedlyFailed";
 
@@ -56,5 +68,15 @@ public record PendingComponent(String component, Map<String, Integer> reasons, S
     /** Whether this reason code is among its reasons. */
     public boolean has(String code) {
         return reasons.containsKey(code);
+    }
+
+    /** Creates a record whose message has this version's wording. */
+    public PendingComponent(String component, Map<String, Integer> reasons, String message) {
+        this(component, reasons, message, WORDING);
+    }
+
+    /** Whether another version has recorded the same reasons for this component, in its own words. */
+    public boolean isRewordingOf(PendingComponent other) {
+        return wording != other.wording && component.equals(other.component) && reasons.equals(other.reasons);
     }
 }

@@ -44,7 +44,7 @@ public final class Planner {
         triggers.wakeAt(Math.min(RecentState.nextChange(draft), ObjectTakers.nextCheck(draft)));
 
         DecisionContent content = draft.content(stamp);
-        boolean same = current == null ? input.waitsForSheet() : content.equals(DecisionContent.of(current));
+        boolean same = current == null ? input.waitsForSheet() : content.saysSameAs(current);
         return new PlanningResult(
                 same
                         ? null

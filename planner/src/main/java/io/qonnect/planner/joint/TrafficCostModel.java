@@ -172,8 +172,11 @@ final class TrafficCostModel {
         String unit = costs.currency() + "/h";
         double next = total(after);
         double now = total(before);
-        return "at a cost of " + AmountFormatter.textDistinctFrom(next, unit, now) + " instead of "
-                + AmountFormatter.textDistinctFrom(now, unit, next) + ", traffic included";
+        if (AmountFormatter.isNearlyEqual(next, now)) {
+            return "at nearly the same cost of " + AmountFormatter.brief(next, unit) + ", traffic included";
+        }
+        return "at a cost of " + AmountFormatter.briefBeside(next, unit, now) + " instead of "
+                + AmountFormatter.briefBeside(now, unit, next) + ", traffic included";
     }
 
     /** Whether the cost of every covered component is known in a placement. */

@@ -362,7 +362,7 @@ final class ClusterStore implements PlanningContext {
         ClusterState state = liveness.state(cluster);
         return state == ClusterState.Alive
                 ? null
-                : new ExclusionReason(RejectionCode.NOT_READY, cluster + " is " + state);
+                : new ExclusionReason(RejectionCode.NOT_READY, state.describe(cluster));
     }
 
     @Override

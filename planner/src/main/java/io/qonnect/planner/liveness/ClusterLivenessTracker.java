@@ -250,13 +250,16 @@ public final class ClusterLivenessTracker {
         String why = member.hasSentHeartbeat
                 ? member.silence(cluster, nanos, times.suspectedAfter())
                 : cluster + " was never heard";
-        changes.add(new LivenessChange(Kind.Lost, cluster, why + " and counts as Lost"));
+        changes.add(new LivenessChange(Kind.Lost, cluster, why + " and counts as lost"));
     }
 
     private LivenessChange settle(String cluster, ClusterLiveness member, long nanos) {
         member.settle(nanos);
         return new LivenessChange(
-                Kind.Returned, cluster, cluster + " has lived for " + ClusterLiveness.text(holdTime(member)));
+                Kind.Returned,
+                cluster,
+                cluster + " has reported for " + ClusterLiveness.text(holdTime(member))
+                        + " without a break, and takes components again");
     }
 
     private void endMassFailure(List<LivenessChange> changes, long nanos) {

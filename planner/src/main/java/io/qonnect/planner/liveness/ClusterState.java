@@ -23,4 +23,15 @@ public enum ClusterState {
     public boolean receivesHeartbeats() {
         return this == Alive || this == Returning;
     }
+
+    /** Says in a clause that a cluster is in this state. */
+    public String describe(String cluster) {
+        return cluster
+                + switch (this) {
+                    case Alive -> " reports";
+                    case Suspected -> " has fallen silent";
+                    case Lost -> " is lost";
+                    case Returning -> " has only just returned";
+                };
+    }
 }

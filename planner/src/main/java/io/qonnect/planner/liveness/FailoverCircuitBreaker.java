@@ -60,7 +60,7 @@ final class FailoverCircuitBreaker {
                         null,
                         countSilent() + " of " + countNotLost()
                                 + " clusters are silent at once, more than the share of " + share
-                                + "; none is declared Lost until they are heard again or an operator resumes"))
+                                + "; none is declared lost until they are heard again or an operator resumes"))
                 : Optional.empty();
     }
 

@@ -8,7 +8,6 @@ import io.qonnect.planner.selection.SelectionResult.Kind;
 import io.qonnect.qos.filter.RejectionCode;
 import io.qonnect.qos.gain.MinimumGain;
 import io.qonnect.qos.gain.RelativeGainCalculator;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -134,13 +133,7 @@ public final class ClusterSelector {
     }
 
     private static String comparison(CandidateCluster offer, CandidateCluster present) {
-        return String.format(
-                Locale.ROOT,
-                "%s scores %.3f against %.3f of %s",
-                offer.cluster(),
-                offer.total(),
-                present.total(),
-                present.cluster());
+        return offer.cluster() + " is better than " + present.cluster();
     }
 
     /**
@@ -249,13 +242,12 @@ public final class ClusterSelector {
         }
         if (offer.tierRank() != present.tierRank()) {
             return offer.tierRank() < present.tierRank()
-                    ? "the tier of " + offer.cluster() + " is wished for before that of " + present.cluster()
+                    ? "the tier of " + offer.cluster() + " is preferred to that of " + present.cluster()
                     : null;
         }
         if (offer.broken() != present.broken()) {
             return offer.broken() < present.broken()
-                    ? offer.cluster() + " breaks " + offer.broken() + " of the preferred limits, and "
-                            + present.cluster() + " " + present.broken()
+                    ? offer.cluster() + " breaks fewer preferred limits than " + present.cluster()
                     : null;
         }
         if (offer.total() <= present.total() || !minimum.justifiesMove(offer, present, place.newWish())) {

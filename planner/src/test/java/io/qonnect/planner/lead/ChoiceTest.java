@@ -69,7 +69,7 @@ class ChoiceTest {
 
         assertThat(lead.states()).containsExactly("front@a:Serving", "front@b:Preparing");
         assertThat(lead.decision().trigger())
-                .hasToString("DecisionTrigger[type=BetterOffer, detail=b scores 0.900 against 0.500 of a]");
+                .hasToString("DecisionTrigger[type=BetterOffer, detail=b is better than a]");
         assertThat(lead.eventCodes()).contains("MoveStarted");
     }
 

@@ -214,7 +214,7 @@ class ClaimTest {
         lead.sheet("front b=0.9");
         assertThat(lead.states()).containsExactly("front@a:Stranded");
         assertThat(lead.decision().pending().get(0).message())
-                .isEqualTo("a is Lost; the data of front is there, in its claims: it waits for a." + HINT);
+                .isEqualTo("a is lost; the data of front is there, in its claims: it waits for a." + HINT);
 
         lead.heal("a");
         lead.pass(Duration.ofSeconds(30));

@@ -97,7 +97,7 @@ class ComponentRequirementCheckTest {
         publish(object("example.org/v1", "Widget", "w", ""));
         assertThat(lead.states()).isEmpty();
         assertThat(lead.decision().pending().get(0).message())
-                .contains("3 KindNotServed", "a does not serve Widget of example.org/v1.");
+                .contains("3 clusters lack a kind of object", "a does not serve Widget of example.org/v1.");
 
         reports("b", new ServedApi("v1.34.3", Map.of("example.org/v1", List.of("Widget"))));
         assertThat(lead.states()).containsExactly("web@b:Preparing");

@@ -38,7 +38,8 @@ class DrainTest {
         assertThat(lead.decision().trigger())
                 .hasFieldOrPropertyWithValue("type", "ClusterDrained")
                 .hasFieldOrPropertyWithValue("detail", "a is being drained");
-        assertThat(lead.decision().choices().get(0).why()).contains("a is being drained");
+        assertThat(lead.decision().choices().get(0).why())
+                .startsWith("back -> b: it moves because a is being drained.");
     }
 
     @Test

@@ -203,9 +203,9 @@ class FailoverTest {
         fixture.silence("a");
         assertThat(fixture.decision().choices().get(0).why())
                 .containsExactly(
-                        "front -> b: total 0.50 against 0.20 of c.",
-                        "Nearest: c, 0.30 behind.",
-                        "Passed over: a is Lost");
+                        "front -> b: it moves because a is lost.",
+                        "Why b: it scores higher than c.",
+                        "Next best: c, with a score of 0.20 against 0.50.");
     }
 
     @Test
@@ -216,7 +216,8 @@ class FailoverTest {
         fixture.silence("a");
         assertThat(fixture.decision().choices().get(0).why())
                 .containsExactly(
-                        "front -> b: the only feasible cluster, so nothing is compared.", "Passed over: a is Lost");
+                        "front -> b: it moves because a is lost.",
+                        "Why b: it is the only cluster that can take the component.");
     }
 
     @Test
@@ -511,7 +512,7 @@ class FailoverTest {
         assertThat(fixture.events)
                 .filteredOn(e -> e.reason().equals("ClusterLost"))
                 .singleElement()
-                .satisfies(e -> assertThat(e.message()).startsWith(why).endsWith(" and counts as Lost"));
+                .satisfies(e -> assertThat(e.message()).startsWith(why).endsWith(" and counts as lost"));
     }
 
     @Test

@@ -57,7 +57,7 @@ class JudgedOfferTest {
         offers("a", "c", "b");
         assertThat(lead.states()).containsExactly("front@a:Serving", "front@c:Preparing");
         assertThat(lead.decision().choices().get(0).why())
-                .contains("c scores 0.500 against 0.500 of a, for a gain of 40.0 %");
+                .contains("Worth a move: c is better than a, for a gain of 40.0 %.");
     }
 
     @Test

@@ -56,7 +56,7 @@ class MoveTest {
         lead.says("front", "a", CopyCondition.Available);
 
         assertThat(lead.state("front", "a")).isEqualTo(CopyState.Serving);
-        assertThat(lead.the("front", "a").reason()).isEqualTo("Available in a");
+        assertThat(lead.the("front", "a").reason()).isEqualTo("it has become available");
     }
 
     @Test

@@ -48,8 +48,7 @@ class OfferTest {
         lead.score(with("a", 2.4043), with("b", 2.28));
         assertThat(lead.states()).containsExactly("front@a:Serving", "front@b:Preparing");
         assertThat(lead.decision().trigger())
-                .hasToString(
-                        "DecisionTrigger[type=BetterOffer, detail=b scores 1.000 against 0.000 of a, for a gain of 5.2 %]");
+                .hasToString("DecisionTrigger[type=BetterOffer, detail=b is better than a, for a gain of 5.2 %]");
     }
 
     @Test
@@ -105,7 +104,7 @@ class OfferTest {
         lead.score(with("a", 2, 3), with("b", 3, 1));
         assertThat(lead.states()).containsExactly("front@a:Serving", "front@b:Preparing");
         assertThat(lead.decision().trigger())
-                .hasToString("DecisionTrigger[type=BetterOffer, detail=b breaks 0 of the preferred limits, and a 1]");
+                .hasToString("DecisionTrigger[type=BetterOffer, detail=b breaks fewer preferred limits than a]");
         lead.settle();
 
         lead.score(with("a", 2, 3), with("b", 3, 1));

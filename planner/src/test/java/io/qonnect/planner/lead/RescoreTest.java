@@ -61,7 +61,7 @@ class RescoreTest {
         assertThat(asked()).containsExactly(List.of("a"), List.of("a", "b"));
         assertThat(lead.decision().pending().get(0).reasons()).isEqualTo(Map.of("NoWatchdog", 2));
         assertThat(lead.decision().pending().get(0).message())
-                .isEqualTo("front fits nowhere now: 2 of 3 clusters rejected: 2 NoWatchdog.");
+                .isEqualTo("front fits nowhere now: 2 clusters have no watchdog that can stop it.");
 
         listed("c", 1, Map.of("PassedOver", 2));
         assertThat(lead.states()).containsExactly("front@c:Preparing");

@@ -27,7 +27,7 @@ class ScoreSheetCompactorTest {
 
         assertThat(PlacementExplainer.of(kept, "b", cluster -> !cluster.equals("a"))
                         .get(0))
-                .isEqualTo("web -> b: energy decides (weight 1.00): 2.00 W against 3.00 W of c, 33.3 % less.");
+                .isEqualTo("web -> b: energy decides: 2 W against 3 W in c, 33.3 % less.");
     }
 
     @Test

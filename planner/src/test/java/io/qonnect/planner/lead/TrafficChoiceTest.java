@@ -71,7 +71,7 @@ class TrafficChoiceTest {
         assertThat(shop.why("web"))
                 .startsWith(
                         "web -> a: placed by its own cost and its traffic with db, in one choice for the whole application.",
-                        "The traffic with db, 48.00 GB/day, stays within a and costs nothing.",
+                        "The traffic with db, 48 GB/day, stays within a and costs nothing.",
                         "Not b, which is better for web alone: its traffic would cost 0.2 EUR/h more, and its pods 0.1 EUR/h less.");
     }
 
@@ -110,7 +110,7 @@ class TrafficChoiceTest {
         assertThat(shop.history()).containsExactly("db@b web@b", "db@a web@a");
         assertThat(shop.why("web"))
                 .contains(
-                        "the application is better off with web in a, db in a, at a cost of 0.2 EUR/h instead of 0.3 EUR/h, traffic included");
+                        "web -> a: it leaves b because the application is better off with web in a, db in a, at a cost of 0.2 EUR/h instead of 0.3 EUR/h, traffic included.");
     }
 
     @Test
@@ -149,7 +149,7 @@ class TrafficChoiceTest {
                 .orElseThrow();
         assertThat(first.choices()).extracting(ClusterChoice::cluster).containsExactly("a", "b");
         assertThat(first.choices().get(1).why())
-                .contains("The traffic with db, 2400.00 GB/day, crosses to a and costs 10.00 EUR/h.");
+                .contains("The traffic with db, 2400 GB/day, crosses to a and costs 10.00 EUR/h.");
     }
 
     @Test

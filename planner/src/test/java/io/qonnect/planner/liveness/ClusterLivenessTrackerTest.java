@@ -79,7 +79,7 @@ class ClusterLivenessTrackerTest {
         assertThat(liveness.state("a")).isEqualTo(ClusterState.Suspected);
         pass(1, "b", "c");
         assertThat(liveness.state("a")).isEqualTo(ClusterState.Lost);
-        assertThat(changes.get(1).text()).isEqualTo("a is silent for 10 s and counts as Lost");
+        assertThat(changes.get(1).text()).isEqualTo("a is silent for 10 s and counts as lost");
     }
 
     @Test
@@ -204,7 +204,7 @@ class ClusterLivenessTrackerTest {
         assertThat(changes.get(0).text())
                 .isEqualTo("the API server of a has not answered its agent for 3000 ms; nothing new goes there");
         assertThat(changes.get(1).text())
-                .isEqualTo("the API server of a has not answered its agent for 10 s and counts as Lost");
+                .isEqualTo("the API server of a has not answered its agent for 10 s and counts as lost");
     }
 
     @Test
@@ -212,7 +212,7 @@ class ClusterLivenessTrackerTest {
         appear("a", "b", "c");
         passWithoutTheApiServerOfA(5);
         pass(5, "b", "c");
-        assertThat(changes.get(1).text()).isEqualTo("a is silent for 10 s and counts as Lost");
+        assertThat(changes.get(1).text()).isEqualTo("a is silent for 10 s and counts as lost");
     }
 
     @Test
@@ -280,7 +280,7 @@ class ClusterLivenessTrackerTest {
         assertThat(liveness.state("b")).isEqualTo(ClusterState.Suspected);
         assertThat(kinds()).containsExactly(Kind.Suspected, Kind.Suspected, Kind.MassFailure);
         assertThat(changes.get(2).text())
-                .isEqualTo("2 of 3 clusters are silent at once, more than the share of 0.5; none is declared Lost until"
+                .isEqualTo("2 of 3 clusters are silent at once, more than the share of 0.5; none is declared lost until"
                         + " they are heard again or an operator resumes");
 
         hear("a");

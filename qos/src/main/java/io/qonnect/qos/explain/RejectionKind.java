@@ -74,4 +74,13 @@ public enum RejectionKind {
     public String predicate(int clusters) {
         return clusters == 1 ? singular : plural;
     }
+
+    /** Whether the sentence about a single cluster says more than this kind does, such as the value that breaks a limit. */
+    public boolean hasDetails() {
+        return this != CORDONED
+                && this != NOT_REGISTERED
+                && this != TIER_MISMATCH
+                && this != PASSED_OVER
+                && this != ALGORITHM_UNKNOWN;
+    }
 }

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * The clusters that cannot take a component, grouped by reason and put into words without codes.
@@ -42,6 +43,11 @@ public record RejectionSummary(List<Group> groups) {
         return of(reasons, List.of());
     }
 
+    /** Groups a complete list of rejections. */
+    public static RejectionSummary of(List<ClusterRejection> all) {
+        return of(all.stream().collect(Collectors.toMap(ClusterRejection::code, one -> 1, Integer::sum)), all);
+    }
+
     private static RejectionSummary of(Map<String, Integer> reasons, List<ClusterRejection> named) {
         Map<RejectionKind, Integer> counts = new EnumMap<>(RejectionKind.class);
         reasons.forEach((code, count) -> counts.merge(RejectionKind.of(code), count, Integer::sum));
@@ -58,13 +64,19 @@ public record RejectionSummary(List<Group> groups) {
     }
 
     /**
-     * Says why a component waits, without a full stop. If clusters were ruled out, the words are made from their
-     * codes, whichever version wrote the decision. Any other cause, such as data or a pause, has its own message.
+     * Says why a component waits, without a full stop. If clusters were ruled out, the words are made from their codes,
+     * whichever version wrote the decision. Any other cause, such as data or a pause, has its own message.
      */
     public static String whyPending(PendingComponent pending) {
-        boolean countsClusters = !pending.reasons().isEmpty()
+        return countsClusters(pending)
+                ? of(pending.reasons()).text()
+                : pending.message().replaceFirst("\\.$", "");
+    }
+
+    /** Whether the reasons of a Pending component count rejected clusters. Data, a pause or failures have other codes. */
+    public static boolean countsClusters(PendingComponent pending) {
+        return !pending.reasons().isEmpty()
                 && pending.reasons().keySet().stream().allMatch(code -> RejectionKind.of(code) != RejectionKind.OTHER);
-        return countsClusters ? of(pending.reasons()).text() : pending.message().replaceFirst("\\.$", "");
     }
 
     /** Returns the number of clusters that are ruled out. */

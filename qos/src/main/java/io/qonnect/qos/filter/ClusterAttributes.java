@@ -35,6 +35,11 @@ public record ClusterAttributes(String name, Tier tier, Map<String, String> labe
                         .toList());
     }
 
+    /** Whether a component's tiers and affinity allow this cluster. */
+    public boolean isAllowedFor(ComponentSpec component) {
+        return tierMismatch(component).isEmpty() && affinityMismatch(component).isEmpty();
+    }
+
     /** Returns why the cluster must not get Secrets by a component's declaration; empty = it may. */
     public Optional<Infeasible> mismatchForSecrets(ComponentSpec component) {
         return tierMismatch(component).or(() -> affinityMismatch(component)).or(() -> untrustedMatch(component));

@@ -19,7 +19,6 @@ import java.util.Map;
  * of those metrics. If a value is stale or unknown, the difference of the normalised scores is used.
  */
 public final class RelativeGainCalculator {
-    private static final double SMALL = 1;
 
     private RelativeGainCalculator() {}
 
@@ -47,8 +46,7 @@ public final class RelativeGainCalculator {
         if (percent <= 0) {
             return "no gain";
         }
-        return "a gain of "
-                + (percent < SMALL ? AmountFormatter.number(percent) + " %" : AmountFormatter.percent(percent));
+        return "a gain of " + AmountFormatter.difference(percent);
     }
 
     /**

@@ -8,6 +8,7 @@ import java.util.Locale;
 /** Formats amounts with their units for messages. */
 public final class AmountFormatter {
     private static final double MAX_PERCENT_BELOW_100 = 99.9;
+    private static final double SMALLEST_PERCENT = 0.1;
 
     private static final String[] BINARY = {"B", "KiB", "MiB", "GiB", "TiB", "PiB"};
     private static final String[] DECIMAL = {"", "k", "M", "G", "T", "P"};
@@ -90,5 +91,46 @@ public final class AmountFormatter {
     public static String percent(double percent) {
         double shown = percent < 100 ? Math.min(percent, MAX_PERCENT_BELOW_100) : percent;
         return String.format(Locale.ROOT, "%.1f %%", shown);
+    }
+
+    /** Whether two values are less than 0.1 % apart, which is too little to show both. */
+    public static boolean isNearlyEqual(double value, double other) {
+        return value == other
+                || 100 * Math.abs(value - other) < SMALLEST_PERCENT * Math.max(Math.abs(value), Math.abs(other));
+    }
+
+    /** Formats a value for a sentence: three significant digits, all digits before the point, no trailing zeros. */
+    public static String brief(double value, String unit) {
+        return brief(value, unit, 0);
+    }
+
+    /**
+     * Formats a value as {@link #brief(double, String)} does, with a further digit only if {@code other} would read the
+     * same. Callers show two values only if these are not {@link #isNearlyEqual nearly equal}.
+     */
+    public static String briefBeside(double value, String unit, double other) {
+        int more = 0;
+        while (!isNearlyEqual(value, other) && brief(value, unit, more).equals(brief(other, unit, more))) {
+            more++;
+        }
+        return brief(value, unit, more);
+    }
+
+    private static String brief(double value, String unit, int more) {
+        if (unit.equals("B") || unit.equals("bit/s")) {
+            return text(value, unit, more);
+        }
+        double shown = unit.equals("m") ? value / 1000 : value;
+        BigDecimal exact = new BigDecimal(shown);
+        String digits = plain(shown, Math.max(more, exact.precision() - exact.scale() - 3));
+        if (unit.equals("m")) {
+            return digits + (digits.equals("1") ? " core" : " cores");
+        }
+        return unit.isEmpty() ? digits : digits + " " + unit;
+    }
+
+    /** Formats the size of a difference, in per cent. One that is too small to print reads "less than 0.1 %". */
+    public static String difference(double percent) {
+        return percent < SMALLEST_PERCENT ? "less than " + percent(SMALLEST_PERCENT) : percent(percent);
     }
 }

@@ -66,7 +66,7 @@ public final class TrafficExplainer {
         String partner = flow.other(component);
         String there = clusterOf.apply(partner).orElseThrow();
         String head = "The traffic with " + partner + ", "
-                + AmountFormatter.text(flow.volume().gigabytesPerHour() * HOURS_PER_DAY, "GB/day") + ", ";
+                + AmountFormatter.brief(flow.volume().gigabytesPerHour() * HOURS_PER_DAY, "GB/day") + ", ";
         if (there.equals(cluster)) {
             return head + "stays within " + cluster + " and costs nothing.";
         }

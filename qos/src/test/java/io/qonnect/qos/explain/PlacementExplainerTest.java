@@ -28,8 +28,9 @@ class PlacementExplainerTest {
     void namesDecidingObjectiveAndNearestCluster() {
         assertThat(PlacementExplainer.of(reviews(Objective.energy), "fog-energy"))
                 .containsExactly(
-                        "reviews -> fog-energy: energy decides (weight 1.00): 2.40 W against 2.57 W of fog-cost, 6.4 % less.",
-                        "Nearest: fog-cost, 0.50 behind.", "6 of 9 clusters rejected: 6 TierMismatch.");
+                        "reviews -> fog-energy: energy decides: 2.4 W against 2.57 W in fog-cost, 6.4 % less.",
+                        "Next best: fog-cost, with a score of 0.50 against 1.00.",
+                        "Ruled out: 6 clusters are in another tier.");
     }
 
     @Test
@@ -37,9 +38,7 @@ class PlacementExplainerTest {
         assertThat(PlacementExplainer.of(reviews(Objective.performance), "fog-performance")
                         .get(0))
                 .isEqualTo(
-                        "reviews -> fog-performance: performance decides (weight 1.00): 1.00 against 0.125 of fog-energy"
-                                + " (cpu 10 cores against 6 cores, memory 11.7 GiB against 6.67 GiB, bandwidth 100 Gbit/s"
-                                + " against 52.5 Gbit/s, storage 5.83 GiB against 3.83 GiB).");
+                        "reviews -> fog-performance: performance decides: bandwidth 100 Gbit/s against 52.5 Gbit/s, memory 11.7 GiB against 6.67 GiB in fog-energy.");
     }
 
     @Test
@@ -49,9 +48,8 @@ class PlacementExplainerTest {
                 ProfileEdit.fact(PaperTestbed.profile(Tier.fog, Kind.cost), Metric.CARBON, 100));
         ApplicationSpec spec = Bookinfo.spec().only(Objective.carbon).build();
         assertThat(PlacementExplainer.of(score(spec, profiles), "fog-cost").get(0))
-                .isEqualTo("reviews -> fog-cost: carbon decides (weight 1.00): 0.257 gCO2eq/h against 0.962 gCO2eq/h of"
-                        + " fog-energy, 73.3 % less (carbon.intensity 100.00 gCO2eq/kWh against 400.00 gCO2eq/kWh,"
-                        + " power.node 2.57 W against 2.40 W).");
+                .isEqualTo(
+                        "reviews -> fog-cost: carbon decides: 0.257 gCO2eq/h against 0.962 gCO2eq/h in fog-energy, 73.3 % less (carbon intensity 100 gCO2eq/kWh against 400 gCO2eq/kWh, node power 2.57 W against 2.4 W).");
     }
 
     @Test
@@ -59,17 +57,17 @@ class PlacementExplainerTest {
         CandidateCluster best = new CandidateCluster("a", 1, 0, List.of(), 1);
         assertThat(PlacementExplainer.of(web(best, new CandidateCluster("b", 0.5, 0, List.of(), 1)), "a"))
                 .containsExactly(
-                        "web -> a: total 1.00 against 0.50 of b.",
-                        "Nearest: b, 0.50 behind.",
-                        "It breaks 1 of the preferred limits.");
+                        "web -> a: it scores higher than b.",
+                        "Next best: b, with a score of 0.50 against 1.00.",
+                        "It breaks 1 preferred limit.");
         assertThat(PlacementExplainer.of(web(best, new CandidateCluster("b", 1, 0, List.of(), 2)), "a"))
                 .containsExactly(
-                        "web -> a: it breaks 1 of the preferred limits, and b 2 of the preferred limits.",
-                        "Nearest: b, with other limits broken (total 1.00).");
+                        "web -> a: it breaks 1 preferred limit, and b breaks 2.",
+                        "Next best: b, which breaks more preferred limits.");
         assertThat(PlacementExplainer.of(web(best), "a"))
                 .containsExactly(
-                        "web -> a: the only feasible cluster, so nothing is compared.",
-                        "It breaks 1 of the preferred limits.");
+                        "web -> a: it is the only cluster that can take the component.",
+                        "It breaks 1 preferred limit.");
     }
 
     private static ComponentScores web(CandidateCluster... candidates) {
@@ -80,8 +78,8 @@ class PlacementExplainerTest {
     void saysThatABetterOneWasThere() {
         assertThat(PlacementExplainer.of(reviews(Objective.cost), "fog-energy").subList(0, 2))
                 .containsExactly(
-                        "reviews -> fog-energy: although fog-cost scores better, for a gain of 99.9 %.",
-                        "Better: fog-cost, 0.50 ahead.");
+                        "reviews -> fog-energy: it was chosen although fog-cost scores higher, which would bring a gain of 99.9 %.",
+                        "Better: fog-cost, with a score of 1.00 against 0.50.");
     }
 
     @Test
@@ -93,8 +91,8 @@ class PlacementExplainerTest {
         assertThat(PlacementExplainer.of(score(spec, PaperTestbed.profiles()), "fog-energy")
                         .subList(0, 2))
                 .containsExactly(
-                        "reviews -> fog-energy: energy decides (weight 0.70): 2.40 W against 2.57 W of fog-cost, 6.4 % less.",
-                        "Nearest: fog-cost, 0.20 behind.");
+                        "reviews -> fog-energy: energy decides (weight 70 %): 2.4 W against 2.57 W in fog-cost, 6.4 % less.",
+                        "Next best: fog-cost, with a score of 0.65 against 0.85.");
     }
 
     @Test
@@ -105,8 +103,8 @@ class PlacementExplainerTest {
         ApplicationSpec spec = Bookinfo.spec().only(Objective.energy).build();
         assertThat(PlacementExplainer.of(score(spec, profiles), "fog-energy"))
                 .containsExactly(
-                        "reviews -> fog-energy: energy decides (weight 1.00): 2.40 W against an unknown value of fog-cost.",
-                        "Nearest: fog-cost, 1.00 behind.");
+                        "reviews -> fog-energy: energy decides: 2.4 W against an unknown value in fog-cost.",
+                        "Next best: fog-cost, with a score of 0.00 against 1.00.");
     }
 
     @Test
@@ -116,7 +114,8 @@ class PlacementExplainerTest {
                 List.of(ProfileEdit.named(one, "a", Tier.fog), ProfileEdit.named(one, "b", Tier.fog));
         assertThat(PlacementExplainer.of(score(Bookinfo.spec().build(), twins), "a"))
                 .containsExactly(
-                        "reviews -> a: equal in total to b; the name decides.", "Nearest: b, with the same total.");
+                        "reviews -> a: it scores the same as b, and comes first by name.",
+                        "Next best: b, with the same score.");
     }
 
     @Test
@@ -124,18 +123,18 @@ class PlacementExplainerTest {
         ComponentScores scores = fog(0.5, 0.5);
         assertThat(PlacementExplainer.of(scores, "fog-cost").subList(0, 2))
                 .containsExactly(
-                        "reviews -> fog-cost: equal in total to fog-energy; its values are better, for a gain of 46.8 %.",
-                        "Nearest: fog-energy, with the same total.");
+                        "reviews -> fog-cost: it scores the same as fog-energy, and its values are better, for a gain of 46.8 %.",
+                        "Next best: fog-energy, with the same score.");
         assertThat(PlacementExplainer.of(scores, "fog-energy").get(0))
-                .isEqualTo("reviews -> fog-energy: equal in total to fog-cost, so it stays.");
+                .isEqualTo("reviews -> fog-energy: it scores the same as fog-cost.");
     }
 
     @Test
     void explainsStayDespiteSlightlyBetterCluster() {
         assertThat(PlacementExplainer.of(fog(0.49, 0.51), "fog-energy").subList(0, 2))
                 .containsExactly(
-                        "reviews -> fog-energy: although fog-cost scores better, for a gain of 47.8 %.",
-                        "Better: fog-cost, 0.01 ahead.");
+                        "reviews -> fog-energy: it was chosen although fog-cost scores higher, which would bring a gain of 47.8 %.",
+                        "Better: fog-cost, with a score of 0.76 against 0.75.");
     }
 
     private static ComponentScores fog(double energy, double cost) {
@@ -162,15 +161,15 @@ class PlacementExplainerTest {
                 new SpecBuilder().component(either).only(Objective.energy).build();
         assertThat(PlacementExplainer.of(score(spec, profiles), "fog-performance"))
                 .containsExactly(
-                        "reviews -> fog-performance: its tier is wished for before that of cloud-energy.",
-                        "Nearest: cloud-energy, in another tier (total 1.00).");
+                        "reviews -> fog-performance: its tier is preferred to that of cloud-energy.",
+                        "Next best: cloud-energy, in a less preferred tier.");
     }
 
     @Test
     void saysThatThereIsNoChoice() {
         List<ClusterProfile> profiles = List.of(PaperTestbed.profile(Tier.fog, Kind.energy));
         assertThat(PlacementExplainer.of(score(Bookinfo.spec().build(), profiles), "fog-energy"))
-                .containsExactly("reviews -> fog-energy: the only feasible cluster, so nothing is compared.");
+                .containsExactly("reviews -> fog-energy: it is the only cluster that can take the component.");
     }
 
     @Test
@@ -179,26 +178,37 @@ class PlacementExplainerTest {
         profiles.replaceAll(p -> p.cluster().equals("fog-energy") ? ProfileEdit.notReady(p, "no node is ready.") : p);
         ApplicationSpec spec = Bookinfo.spec().only(Objective.energy).build();
         assertThat(PlacementExplainer.of(score(spec, profiles), "fog-energy").get(0))
-                .isEqualTo(
-                        "reviews -> fog-energy: it is no candidate now (NotReady): fog-energy is not ready: no node is ready.");
+                .isEqualTo("reviews -> fog-energy: it is no candidate now. fog-energy is not ready: no node is ready.");
         assertThat(PlacementExplainer.of(score(spec, profiles), "elsewhere").get(0))
                 .isEqualTo("reviews -> elsewhere: it is not among the listed candidates now.");
     }
 
     @Test
     void explainsWhyNoClusterFits() {
-        List<ClusterProfile> profiles = List.of(
-                ProfileEdit.cordoned(PaperTestbed.profile(Tier.fog, Kind.energy)),
-                PaperTestbed.profile(Tier.cloud, Kind.cost),
-                PaperTestbed.profile(Tier.edge, Kind.cost));
-        assertThat(PlacementExplainer.pending(score(Bookinfo.spec().build(), profiles)))
-                .containsExactly(
-                        "reviews fits nowhere now: 3 of 3 clusters rejected: 2 TierMismatch, 1 Cordoned.",
-                        "fog-energy is cordoned: nothing new may be placed on it.",
-                        "cloud-cost is in tier cloud; reviews may be in [fog].",
-                        "edge-cost is in tier edge; reviews may be in [fog].");
-        assertThat(PlacementExplainer.pending(score(Bookinfo.spec().build(), List.of())))
-                .containsExactly("reviews fits nowhere now: no cluster is known.");
+        assertThat(PlacementExplainer.fitsNowhere("reviews", Map.of("TierMismatch", 2, "Cordoned", 1)))
+                .isEqualTo("reviews fits nowhere now: 1 cluster is cordoned, 2 are in another tier.");
+        assertThat(PlacementExplainer.fitsNowhere("reviews", Map.of()))
+                .isEqualTo("reviews fits nowhere now: no cluster is known.");
+    }
+
+    @Test
+    void showsOneValueIfTheTwoAreNearlyTheSame() {
+        ClusterProfile one = PaperTestbed.profile(Tier.fog, Kind.energy);
+        List<ClusterProfile> twins = List.of(
+                ProfileEdit.fact(ProfileEdit.named(one, "a", Tier.fog), Metric.COST, 0.54628),
+                ProfileEdit.fact(ProfileEdit.named(one, "b", Tier.fog), Metric.COST, 0.54629));
+        assertThat(PlacementExplainer.of(
+                                score(Bookinfo.spec().only(Objective.cost).build(), twins), "a")
+                        .get(0))
+                .isEqualTo("reviews -> a: cost decides: 0.546 EUR/h, nearly the same as in b.");
+    }
+
+    @Test
+    void comparesAMoveWithTheClusterThatItLeft() {
+        assertThat(PlacementExplainer.ofMove(reviews(Objective.energy), "fog-energy", "fog-performance", open -> true)
+                        .get(0))
+                .contains("in fog-performance")
+                .doesNotContain("fog-cost");
     }
 
     private static ComponentScores reviews(Objective objective) {

@@ -65,7 +65,8 @@ class ComparisonTest {
         signals.restart();
         assertThat(PlacementExplainer.of(signals.scores(), "clean"))
                 .first()
-                .isEqualTo("web -> clean: equal in total to cheap; its values are better, for a gain of 43.5 %.");
+                .isEqualTo(
+                        "web -> clean: it scores the same as cheap, and its values are better, for a gain of 43.5 %.");
         assertThat(signals.everOffered()).isEmpty();
 
         cheapOrClean(50);
@@ -162,8 +163,7 @@ class ComparisonTest {
         signals.wish("weights: {water.usage: 1}");
         assertThat(PlacementExplainer.of(signals.scores(), "b"))
                 .first()
-                .isEqualTo(
-                        "web -> b: water.usage decides (weight 1.00): 0.4 l/kWh against 1.80 l/kWh of a, 77.8 % less.");
+                .isEqualTo("web -> b: water.usage decides: 0.4 l/kWh against 1.8 l/kWh in a, 77.8 % less.");
 
         signals.wish(
                 "weights: {solar.share: 1}, moreIsBetter: [solar.share], constraints: [{metric: water.usage, op: lt, value: 2 l/kWh}]");

@@ -64,6 +64,9 @@ public final class SimulatedFederation {
     /** The default for the minimum improvement that a spec requires before a component moves, in percent. */
     public static final double MIN_IMPROVEMENT = 5;
 
+    /** Replace this before the run to see what the leads write. */
+    public LeadObserver observer = LeadObserver.NONE;
+
     public final SimulationOptions options;
     public final DiscreteEventEngine engine;
     public final SimKafkaTopics log;

@@ -10,6 +10,7 @@ import io.qonnect.client.change.ChangeWarnings;
 import io.qonnect.client.dryrun.DryRunSnapshot;
 import io.qonnect.client.dryrun.ServerDryRun;
 import io.qonnect.client.view.FederationView;
+import io.qonnect.client.view.IgnoredInput;
 import io.qonnect.client.view.PublishWarnings;
 import io.qonnect.client.whatif.ConsumptionEstimator;
 import java.time.Instant;
@@ -38,6 +39,7 @@ final class ChangePreviewPrinter {
         ChangeWarnings.ofHandovers(admitted).forEach(console::message);
         PublishWarnings.ofExpiringClaims(change.key(), admitted.wish().wanted().orElseThrow(), view)
                 .forEach(console::message);
+        IgnoredInput.ofApplication(admitted.wish().wanted().orElseThrow(), view).forEach(console::message);
         answer.replacements().forEach(console::message);
         answer.unlinked().forEach(console::message);
         answer.uncheckedKinds().ifPresent(console::message);

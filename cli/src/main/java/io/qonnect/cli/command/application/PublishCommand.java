@@ -123,12 +123,16 @@ public final class PublishCommand extends BaseCommand {
             return ExitCode.OK;
         }
         // only the agents' reports say whether a claim would get the data of a deleted one
-        Optional<FederationView> view = PublishWarnings.listsClaims(
-                        published.application().spec())
-                ? connection
-                        .viewIfAllowed(ConnectionOptions.ViewTopic.Applications, ConnectionOptions.ViewTopic.Reports)
-                        .or(() -> connection.viewIfAllowed(ConnectionOptions.ViewTopic.Applications))
-                : connection.viewIfAllowed(ConnectionOptions.ViewTopic.Applications);
+        Optional<FederationView> view =
+                PublishWarnings.listsClaims(published.application().spec())
+                        ? connection
+                                .viewIfAllowed(
+                                        ConnectionOptions.ViewTopic.Applications,
+                                        ConnectionOptions.ViewTopic.Clusters,
+                                        ConnectionOptions.ViewTopic.Profiles,
+                                        ConnectionOptions.ViewTopic.Reports)
+                                .or(() -> applicationsAndClusters())
+                        : applicationsAndClusters();
         if (view.isEmpty()) {
             console().message("This Kafka user may not read, so nothing is known of what this version deletes.");
         }
@@ -166,5 +170,15 @@ public final class PublishCommand extends BaseCommand {
                                 + published.bytes().length + " bytes");
         }
         sayNotPublished("Not published: it would go to " + Topics.SPECS + " under the key " + key + ".");
+    }
+
+    /** Reads what the warnings about a version need, as far as the Kafka user may. */
+    private Optional<FederationView> applicationsAndClusters() {
+        return connection
+                .viewIfAllowed(
+                        ConnectionOptions.ViewTopic.Applications,
+                        ConnectionOptions.ViewTopic.Clusters,
+                        ConnectionOptions.ViewTopic.Profiles)
+                .or(() -> connection.viewIfAllowed(ConnectionOptions.ViewTopic.Applications));
     }
 }

@@ -90,7 +90,12 @@ public final class SetQosCommand extends BaseCommand {
         output.check(dryRun != null);
         ApplicationName typed = namespace.parse(name);
         Map<Objective, Double> wanted = weights(weights);
-        FederationView view = connection.view(ConnectionOptions.ViewTopic.Applications);
+        FederationView view = connection
+                .viewIfAllowed(
+                        ConnectionOptions.ViewTopic.Applications,
+                        ConnectionOptions.ViewTopic.Clusters,
+                        ConnectionOptions.ViewTopic.Profiles)
+                .orElseGet(() -> connection.view(ConnectionOptions.ViewTopic.Applications));
         AppKey key = typed.toChange(view).application();
         NewestSpecFinder.NewestSpec base = connection.newest(view, key);
         ApplicationSpec newest = base.spec().orElseThrow(() -> ApplicationName.notFound(view, key));

@@ -142,7 +142,11 @@ public final class PublishReadingCommand extends BaseCommand {
                         .map(sentence -> sentence.replaceFirst("^line \\d+, column \\d+: ", ""))
                         .toList()));
         List<String> remarks = connection
-                .viewIfAllowed(ConnectionOptions.ViewTopic.Clusters, ConnectionOptions.ViewTopic.Profiles)
+                .viewIfAllowed(
+                        ConnectionOptions.ViewTopic.Clusters,
+                        component == null
+                                ? ConnectionOptions.ViewTopic.Profiles
+                                : ConnectionOptions.ViewTopic.Applications)
                 .map(view -> MetricReadingWarnings.of(reading, view))
                 .orElse(List.of());
         try (RecordSender sender = connection.sender()) {

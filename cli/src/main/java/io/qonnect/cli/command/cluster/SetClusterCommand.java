@@ -6,9 +6,13 @@ import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.console.ExitCode;
 import io.qonnect.client.doctor.ConnectivityHints;
 import io.qonnect.client.publish.ClusterRegistrationEditor;
+import io.qonnect.client.view.FederationView;
+import io.qonnect.client.view.IgnoredInput;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.clients.producer.RecordMetadata;
@@ -53,18 +57,24 @@ public final class SetClusterCommand extends BaseCommand {
 
     @Override
     public Integer call() {
+        FederationView view = connection
+                .viewIfAllowed(ConnectionOptions.ViewTopic.Clusters, ConnectionOptions.ViewTopic.Profiles)
+                .orElseGet(FederationView::new);
         AtomicReference<ClusterRegistration> declared = new AtomicReference<>();
+        AtomicReference<List<String>> ignored = new AtomicReference<>(List.of());
         RecordMetadata at = new ClusterRegistrationStore(connection).change(name, old -> {
             ClusterRegistration changed = ClusterRegistrationEditor.apply(old, changes);
             if (!changed.connectivityOrNone().equals(old.connectivityOrNone())) {
                 declared.set(changed);
             }
+            ignored.set(IgnoredInput.ofDeclaration(old, changed, view));
             return changed;
         });
         console().data(name + " declared: " + ClusterRegistrationStore.position(at));
         Optional.ofNullable(declared.get())
                 .flatMap(changed -> ConnectivityHints.warning(changed, console().commands()))
                 .ifPresent(console()::message);
+        Objects.requireNonNull(ignored.get()).forEach(console()::message);
         console().suggestNext("get clusters " + name + " -o wide");
         return ExitCode.OK;
     }

@@ -61,6 +61,7 @@ public final class ExplainCommand extends BaseCommand {
                 ConnectionOptions.ViewTopic.Applications,
                 ConnectionOptions.ViewTopic.Decisions,
                 ConnectionOptions.ViewTopic.Sheets,
+                ConnectionOptions.ViewTopic.Clusters,
                 ConnectionOptions.ViewTopic.Profiles,
                 ConnectionOptions.ViewTopic.Reports);
         ApplicationName.Target target = typed.toRead(view);

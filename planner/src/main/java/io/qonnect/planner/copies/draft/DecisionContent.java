@@ -14,6 +14,7 @@ import io.qonnect.kb.decision.TrialMove;
 import io.qonnect.kb.decision.UndeclaredCopy;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -76,5 +77,29 @@ public record DecisionContent(
         failures.forEach((component, places) -> places.forEach((cluster, failure) ->
                 parts.computeIfAbsent(component, none -> new TreeMap<>()).put(cluster, part.apply(failure))));
         return parts;
+    }
+
+    /** Whether this content says what a decision says. Words that only a change of versions has changed do not count. */
+    public boolean saysSameAs(Decision decision) {
+        List<PendingComponent> asRecorded = pending.stream()
+                .map(now -> Optional.ofNullable(decision.pending(now.component()))
+                        .filter(now::isRewordingOf)
+                        .orElse(now))
+                .toList();
+        return of(decision)
+                .equals(new DecisionContent(
+                        generation,
+                        deleted,
+                        copies,
+                        asRecorded,
+                        choices,
+                        kept,
+                        homes,
+                        failures,
+                        objects,
+                        trials,
+                        pause,
+                        traffic,
+                        undeclared));
     }
 }

@@ -3,6 +3,8 @@ package io.qonnect.planner.copies.facts;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionDraft;
+import io.qonnect.planner.selection.LeaveReason;
+import io.qonnect.qos.explain.PlacementExplainer;
 import java.util.Comparator;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -56,9 +58,24 @@ public final class CurrentCopyFinder {
         return target != null && target.is(CopyState.Preparing) && draft.isReachable(target);
     }
 
-    public static String stillRuns(CopyDraft copy) {
-        return copy.component + " -> " + copy.cluster
-                + ": it still runs there, and its other place failed or was lost.";
+    /** Explains why a component goes back to a copy that still runs. Call this before that choice is recorded. */
+    public static String stillRuns(DecisionDraft draft, CopyDraft copy) {
+        String left = draft.target(copy.component);
+        return PlacementExplainer.head(copy.component, copy.cluster)
+                + (left == null || left.equals(copy.cluster)
+                        ? "it still runs there."
+                        : "it still runs there, and " + whyGone(draft, copy.component, left) + ".");
+    }
+
+    /** Says why the cluster that was chosen for a component has no copy that counts, in a clause that names it. */
+    public static String whyGone(DecisionDraft draft, String component, String cluster) {
+        if (!draft.input.facts().state(cluster).reachable()) {
+            return cluster + " is lost";
+        }
+        if (draft.failures.hasFailed(component, cluster)) {
+            return "it failed in " + cluster;
+        }
+        return draft.input.facts().leaving(cluster).map(LeaveReason::text).orElse("it no longer runs in " + cluster);
     }
 
     /**

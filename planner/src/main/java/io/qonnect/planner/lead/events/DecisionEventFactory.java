@@ -45,7 +45,7 @@ public final class DecisionEventFactory {
         next.trials().forEach((component, trial) -> addTrialEvents(events, key, component, old, trial, next));
         next.choices().forEach(c -> addChoiceEvents(events, key, before.get(c.component()), c, next));
         next.pending().stream()
-                .filter(p -> !p.equals(pendingBefore.get(p.component())))
+                .filter(p -> isNews(p, pendingBefore.get(p.component())))
                 .forEach(p ->
                         events.add(event(next.at(), Severity.Warning, code(p), key, p.component(), null, p.message())));
         next.copies()
@@ -172,7 +172,7 @@ public final class DecisionEventFactory {
         };
         if (!code.isEmpty()) {
             Severity severity = now.state() == CopyState.Stranded ? Severity.Warning : Severity.Normal;
-            String text = now.component() + " in " + now.cluster() + " is " + now.state() + ": " + now.reason();
+            String text = now.component() + " in " + now.cluster() + " " + words(now.state()) + ": " + now.reason();
             events.add(event(next.at(), severity, code, key, now.component(), now.cluster(), text));
         }
     }
@@ -253,5 +253,20 @@ public final class DecisionEventFactory {
                 null,
                 what + AuthorNameSanitizer.by(author) + ".",
                 author));
+    }
+
+    private static boolean isNews(PendingComponent now, @Nullable PendingComponent before) {
+        return before == null || !(now.equals(before) || now.isRewordingOf(before));
+    }
+
+    /** Says what has become of a copy, as the predicate of a sentence. */
+    private static String words(CopyState state) {
+        return switch (state) {
+            case Preparing, UNKNOWN -> "starts";
+            case Serving -> "serves";
+            case Stranded -> "is out of reach";
+            case Draining -> "gets no new calls";
+            case Retired -> "is being removed";
+        };
     }
 }

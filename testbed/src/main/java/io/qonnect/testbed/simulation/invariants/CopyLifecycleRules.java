@@ -4,6 +4,7 @@ import io.qonnect.kb.decision.ClusterChoice;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.MoveCause;
 import io.qonnect.kb.decision.ProviderBinding;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
@@ -24,8 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,7 +32,6 @@ import org.jspecify.annotations.Nullable;
  * {@link CopyTransitionChecker}, and adds rules for draining, for staying with data, and for when a move is worthwhile.
  */
 public final class CopyLifecycleRules implements CopyTransitionChecker.ApplicationVersionLookup {
-    private static final Pattern OFFER = Pattern.compile("scores [0-9.]+ against [0-9.]+ of");
 
     private final SimulatedFederation world;
 
@@ -221,7 +219,8 @@ public final class CopyLifecycleRules implements CopyTransitionChecker.Applicati
         if (!moved) {
             return;
         }
-        Matcher offer = OFFER.matcher(now.why().isEmpty() ? "" : String.join("\n", now.why()));
+        // a joint choice may move one component at a loss, for the gain of the whole application
+        boolean offer = after.lastMove(now.component()).cause() == MoveCause.Gain && !now.byDistance();
         boolean sameWish = before != null && before.generation() == after.generation();
         // A component may leave a cluster in which it failed, regardless of cooldown and gain. The copy's state does
         // not reveal the failure: it stays Serving while it has the only instance of an object. So look in the
@@ -232,13 +231,13 @@ public final class CopyLifecycleRules implements CopyTransitionChecker.Applicati
                 && old != null
                 && sameWish
                 && !failed
-                && offer.find()
+                && offer
                 && serves(before, old)
                 && serves(after, old)) {
             world.count("moved by an offer");
             CandidateCluster to = world.checker.sheets.cited(after, now.component(), now.cluster());
             CandidateCluster from = world.checker.sheets.cited(after, now.component(), old.cluster());
-            if (to != null && from != null) {
+            if (to != null && from != null && CandidateCluster.RANK.compare(to, from) == 0) {
                 gains(key, to, from);
             }
             Instant until =

@@ -176,6 +176,9 @@ public final class InvariantChecker {
                 decision.term(),
                 verdict);
         world.engine.recordEvent(JsonHash.of(Json.mapper().valueToTree(decision)));
+        if (verdict == Verdict.Effective) {
+            world.observer.decided(before.orElse(null), decision);
+        }
         world.engine.trace(() -> "decision " + decision.stamp() + " of " + decision.lead() + " at " + offset + " is "
                 + verdict + ": " + text(decision));
         if (verdict != Verdict.Effective) {

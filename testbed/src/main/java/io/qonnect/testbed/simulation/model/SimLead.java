@@ -323,6 +323,7 @@ public final class SimLead {
         } else if (effect instanceof LeadEffect.ReadReports read) {
             catchUp.requestCatchUp(new LeadInput.ReportsReadTo(read.cluster(), read.askedNanos()));
         } else if (effect instanceof LeadEffect.EmitEvent emit) {
+            world.observer.emitted(emit.event());
             world.event(name, emit.event());
             silence.onEvent(emit.event(), engine.now());
         } else if (effect instanceof LeadEffect.WakeAt wake) {

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
@@ -28,12 +29,14 @@ final class ClusterChoiceExplainer {
     /**
      * Returns the reasons for placing a component on the chosen cluster.
      *
+     * @param departure the cluster that the component leaves, if it moves
      * @param failures clusters on which the component failed, with a reason that names the cluster
      * @param isAlternative whether another cluster could have been chosen
      */
     static List<String> of(
             ComponentScores scores,
             SelectionResult pick,
+            Optional<Departure> departure,
             Map<String, String> failures,
             Predicate<String> isAlternative) {
         String cluster = pick.cluster();
@@ -41,18 +44,19 @@ final class ClusterChoiceExplainer {
         if (cluster != null) {
             // Compare the chosen cluster only with clusters that the selector did not refuse. For example, a cluster
             // with an equal score is refused if it would have to add a node.
-            why.addAll(PlacementExplainer.of(
-                    scores,
-                    cluster,
-                    other -> isAlternative.test(other) && !pick.refused().containsKey(other)));
+            Predicate<String> open = isAlternative.and(other -> !pick.refused().containsKey(other));
+            why.addAll(departure
+                    .map(left -> ofMove(scores, cluster, left, open))
+                    .orElseGet(() -> PlacementExplainer.of(scores, cluster, open)));
             if (pick.addsNode()) {
                 why.add("No node of " + cluster + " has room for it now: a node has to be added there.");
             }
         }
-        if (pick.kind() == SelectionResult.Kind.Leave || pick.kind() == SelectionResult.Kind.Offer) {
-            why.add(pick.text());
+        if (pick.kind() == SelectionResult.Kind.Offer) {
+            why.add(worthAMove(pick));
         }
         Map<String, String> passed = new TreeMap<>(pick.refused());
+        departure.ifPresent(left -> passed.remove(left.cluster()));
         passed.putAll(failures);
         bestFirst(scores, passed).values().stream()
                 .limit(MAX_NAMED)
@@ -63,21 +67,47 @@ final class ClusterChoiceExplainer {
         return why;
     }
 
+    private static List<String> ofMove(ComponentScores scores, String chosen, Departure left, Predicate<String> open) {
+        String necessity = left.necessity();
+        return necessity == null
+                ? PlacementExplainer.ofMove(scores, chosen, left.cluster(), open)
+                : PlacementExplainer.ofForcedMove(
+                        scores, chosen, shorten(necessity), open.and(other -> !other.equals(left.cluster())));
+    }
+
     /**
-     * Returns the reasons for a cluster that was chosen jointly for several components: first the joint reasons, then
-     * the reasons that compare clusters for this component alone.
+     * Returns the reasons for a cluster that was chosen jointly for several components. A move begins with why the
+     * component left its cluster. The joint reasons follow, then those that compare clusters for this component alone.
      */
-    static List<String> jointReasons(ClusterChoice choice, List<String> joint) {
+    static List<String> jointReasons(
+            ClusterChoice choice, SelectionResult pick, Optional<Departure> departure, List<String> joint) {
         if (joint.isEmpty()) {
             return choice.why();
         }
-        String head = choice.component() + " -> " + choice.cluster() + ": ";
+        String component = choice.component();
+        List<String> alone = new ArrayList<>(choice.why());
+        String first = alone.remove(0);
         List<String> why = new ArrayList<>(joint);
-        choice.why().stream()
-                .map(s ->
-                        s.startsWith(head) ? "For " + choice.component() + " alone: " + s.substring(head.length()) : s)
-                .forEach(why::add);
+        if (departure.isPresent()) {
+            why.set(0, "It is " + PlacementExplainer.withoutHead(joint.get(0), component, choice.cluster()));
+        }
+        if (departure.isPresent() && departure.get().necessity() != null) {
+            why.add(0, first);
+        } else {
+            departure.ifPresent(left -> why.add(
+                    0,
+                    PlacementExplainer.head(component, choice.cluster()) + "it leaves " + left.cluster() + " because "
+                            + pick.text() + "."));
+            why.add("For " + component + " alone: "
+                    + PlacementExplainer.withoutHead(first, component, choice.cluster()));
+            alone.remove(worthAMove(pick));
+        }
+        why.addAll(alone);
         return why;
+    }
+
+    private static String worthAMove(SelectionResult pick) {
+        return "Worth a move: " + pick.text() + ".";
     }
 
     private static Map<String, String> bestFirst(ComponentScores scores, Map<String, String> byCluster) {

@@ -54,7 +54,7 @@ final class ClusterChoiceRecorder {
             case Place, Offer, Leave -> {
                 draft.clearPending(name);
                 if (cluster != null) {
-                    draft.chooseCluster(name, cluster, pick.total(), reasonLines(component, scores, pick));
+                    draft.chooseCluster(name, cluster, pick.total(), reasonLines(open, pick));
                     if (!draft.trials.hasRequest(name)) {
                         draft.addCause(cause(pick, name, present), pick.text());
                     }
@@ -68,8 +68,8 @@ final class ClusterChoiceRecorder {
                 draft.clearPending(name);
                 if (present != null && (!draft.isTarget(present) || input.newGeneration())) {
                     List<String> why = draft.isTarget(present)
-                            ? reasonLines(component, scores, pick)
-                            : List.of(CurrentCopyFinder.stillRuns(present));
+                            ? reasonLines(open, pick)
+                            : List.of(CurrentCopyFinder.stillRuns(draft, present));
                     draft.chooseCluster(name, present.cluster, pick.total(), why);
                 }
             }
@@ -97,12 +97,13 @@ final class ClusterChoiceRecorder {
         if (!tied && (rejected || (present == null && !lastResort && !strandedThere(name)))) {
             draft.removeChoice(name);
         } else if (present != null && !draft.isTarget(present)) {
-            draft.chooseCluster(name, present.cluster, pick.total(), List.of(CurrentCopyFinder.stillRuns(present)));
+            draft.chooseCluster(
+                    name, present.cluster, pick.total(), List.of(CurrentCopyFinder.stillRuns(draft, present)));
         }
         if (!lastResort) {
             String message = pick.kind() == SelectionResult.Kind.Stuck
                     ? pick.text()
-                    : PlacementExplainer.pending(refused(scores, pick)).get(0) + lacks(name, pick);
+                    : PlacementExplainer.fitsNowhere(name, pick.reasons()) + lacks(name, pick);
             draft.markPending(new PendingComponent(name, pick.reasons(), message));
         }
         Set<String> full = pick.full();
@@ -125,15 +126,6 @@ final class ClusterChoiceRecorder {
                         .map(missingRequirement ->
                                 " " + missingRequirement.text().replaceFirst("\\.$", "") + ".")
                         .collect(Collectors.joining());
-    }
-
-    /**
-     * Returns the input for explaining why no cluster can take a component: scores with no candidates, and with the
-     * number of clusters that {@code pick} rejected for each reason.
-     */
-    private static ComponentScores refused(ComponentScores scores, SelectionResult pick) {
-        int unlisted = scores.feasible() - scores.candidates().size();
-        return new ComponentScores(scores.component(), List.of(), unlisted, pick.reasons(), scores.rejections());
     }
 
     /**
@@ -165,7 +157,8 @@ final class ClusterChoiceRecorder {
         };
     }
 
-    private List<String> reasonLines(ComponentSpec component, ComponentScores scores, SelectionResult pick) {
+    private List<String> reasonLines(ComponentToPlace open, SelectionResult pick) {
+        ComponentSpec component = open.component();
         String cluster = pick.cluster();
         if (cluster != null && ComponentData.isTied(draft, component.name())) {
             return ComponentData.choiceReasons(component.name(), cluster);
@@ -187,18 +180,16 @@ final class ClusterChoiceRecorder {
         }
         passed.putAll(draft.failures.messagesOf(component.name()));
         return ClusterChoiceExplainer.of(
-                scores, pick, passed, other -> !slow.contains(other) && isAlternative(other, component, pick));
+                open.scores(),
+                pick,
+                Departure.of(draft, open, pick),
+                passed,
+                other -> !slow.contains(other) && isAlternative(other, component));
     }
 
-    /**
-     * Whether the given cluster could have been chosen instead. In a move to a better-scoring cluster, the component's
-     * present cluster always counts, even if it is full.
-     */
-    private boolean isAlternative(String other, ComponentSpec component, SelectionResult pick) {
-        CopyDraft target = draft.targetCopy(component.name());
-        boolean left = pick.kind() == SelectionResult.Kind.Offer && target != null && target.cluster.equals(other);
-        return left
-                || (!draft.failures.hasFailed(component.name(), other)
-                        && remainingCapacity.refuses(other, component) == null);
+    /** Whether the given cluster could have been chosen instead. */
+    private boolean isAlternative(String other, ComponentSpec component) {
+        return !draft.failures.hasFailed(component.name(), other)
+                && remainingCapacity.refuses(other, component) == null;
     }
 }

@@ -50,7 +50,10 @@ public final class ClusterChoiceRule {
                 CopyDraft fallback = CurrentCopyFinder.fallback(draft, component.name(), target);
                 if (fallback != null) {
                     draft.chooseCluster(
-                            component.name(), fallback.cluster, 0, List.of(CurrentCopyFinder.stillRuns(fallback)));
+                            component.name(),
+                            fallback.cluster,
+                            0,
+                            List.of(CurrentCopyFinder.stillRuns(draft, fallback)));
                 }
             }
         }

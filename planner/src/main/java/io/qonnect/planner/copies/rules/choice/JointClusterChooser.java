@@ -295,6 +295,7 @@ final class JointClusterChooser {
         }
         boolean fallsBack = present != null && pick.kind() == SelectionResult.Kind.Stay && !draft.isTarget(present);
         boolean chosen = pick.kind() != SelectionResult.Kind.Stay || input.newGeneration() || fallsBack;
+        Optional<Departure> departure = Departure.of(draft, open, pick);
         recorder.record(open, pick);
         ClusterChoice choice = draft.choice(name);
         if (choice == null || !chosen) {
@@ -303,7 +304,7 @@ final class JointClusterChooser {
         List<String> why = fallsBack || ComponentData.isTied(draft, name)
                 ? choice.why()
                 : ClusterChoiceExplainer.jointReasons(
-                        choice, placement.reasons(name, choice.cluster(), pick.refused()));
+                        choice, pick, departure, placement.reasons(name, choice.cluster(), pick.refused()));
         draft.setChoice(new ClusterChoice(
                 name, choice.cluster(), choice.previous(), choice.total(), why, choice.done(), table.isWeighed()));
     }

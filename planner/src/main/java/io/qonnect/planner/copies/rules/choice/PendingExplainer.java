@@ -131,7 +131,7 @@ final class PendingExplainer {
                 .map(LeaveReason::text)
                 .or(() -> state.receivesHeartbeats()
                         ? ClusterSelector.exclusion(scores, home).map(LeaveReason::text)
-                        : Optional.of(home + " is " + state))
+                        : Optional.of(state.describe(home)))
                 .orElseGet(() -> pick.refused().getOrDefault(home, home + " cannot run it now"));
     }
 

@@ -117,7 +117,7 @@ public final class ObjectHandoverRule {
             copy.transitionTo(CopyState.Retired, retired);
         } else if (before.state() != CopyState.Draining
                 && draft.input.lostFor(copy.cluster, draft.input.toleration())) {
-            copy.transitionTo(CopyState.Stranded, copy.cluster + " is Lost");
+            copy.transitionTo(CopyState.Stranded, copy.cluster + " is lost");
         }
     }
 

@@ -140,7 +140,7 @@ public final class EntryPlacementRule {
         }
         boolean lost = copy.is(CopyState.Stranded);
         Optional<String> cause = lost
-                ? Optional.of(copy.cluster + " is Lost")
+                ? Optional.of(copy.cluster + " is lost")
                 : draft.input.facts().leaving(copy.cluster).map(LeaveReason::text);
         if (cause.isPresent()) {
             draft.allowStay(name);

@@ -12,6 +12,7 @@ import io.qonnect.planner.copies.facts.Entries;
 import io.qonnect.planner.copies.facts.Fences;
 import io.qonnect.planner.copies.facts.TakeoverReadiness;
 import io.qonnect.planner.copies.input.ObservedCopy;
+import io.qonnect.qos.explain.PlacementExplainer;
 import java.util.List;
 
 /** Changes the state of copies according to reports and to the liveness of clusters. */
@@ -41,13 +42,13 @@ public final class CopyStateUpdateRule {
     private static void updatePreparing(DecisionDraft draft, CopyDraft copy) {
         if (draft.input.lostFor(copy.cluster, 0)) {
             if (draft.isIndispensable(copy)) {
-                copy.transitionTo(CopyState.Stranded, copy.cluster + " is Lost");
+                copy.transitionTo(CopyState.Stranded, copy.cluster + " is lost");
             } else {
                 copy.transitionTo(CopyState.Retired, copy.cluster + " was lost before it was Available");
             }
-            draft.addCause(DecisionCause.ClusterLost, copy.cluster + " is Lost");
+            draft.addCause(DecisionCause.ClusterLost, copy.cluster + " is lost");
         } else if (draft.isConfirmed(copy) && TakeoverReadiness.isDue(draft, copy)) {
-            copy.transitionTo(CopyState.Serving, "Available in " + copy.cluster);
+            copy.transitionTo(CopyState.Serving, "it has become available");
             draft.addCause(DecisionCause.CopyReported, copy.component + " is Available in " + copy.cluster);
         } else if (copy.claims()
                 && draft.input.newGeneration()
@@ -62,8 +63,8 @@ public final class CopyStateUpdateRule {
     private static void updateServing(DecisionDraft draft, CopyDraft copy) {
         long toleration = draft.input.toleration();
         if (draft.input.lostFor(copy.cluster, toleration)) {
-            copy.transitionTo(CopyState.Stranded, copy.cluster + " is Lost");
-            draft.addCause(DecisionCause.ClusterLost, copy.cluster + " is Lost");
+            copy.transitionTo(CopyState.Stranded, copy.cluster + " is lost");
+            draft.addCause(DecisionCause.ClusterLost, copy.cluster + " is lost");
         } else if (draft.input.lostFor(copy.cluster, 0)) {
             draft.triggers.wakeAt(draft.input.facts().stateSince(copy.cluster) + toleration);
         }
@@ -79,7 +80,11 @@ public final class CopyStateUpdateRule {
             String why = copy.cluster + " returned before a replacement was Available";
             copy.transitionTo(CopyState.Serving, why);
             draft.chooseCluster(
-                    copy.component, copy.cluster, 0, List.of(copy.component + " -> " + copy.cluster + ": " + why));
+                    copy.component,
+                    copy.cluster,
+                    0,
+                    List.of(PlacementExplainer.head(copy.component, copy.cluster) + "it goes back because " + why
+                            + "."));
             draft.addCause(
                     DecisionCause.ClusterReturned, copy.cluster + " returned with " + copy.component + " Available");
         } else if (draft.input.spec().isExclusive()) {
@@ -137,7 +142,7 @@ public final class CopyStateUpdateRule {
         } else if (Fences.isCertainlyStopped(draft, copy)) {
             String why = "the watchdog of " + copy.cluster + " has surely stopped it";
             copy.transitionTo(CopyState.Retired, why);
-            draft.addCause(DecisionCause.ClusterLost, copy.cluster + " is Lost, and " + why);
+            draft.addCause(DecisionCause.ClusterLost, copy.cluster + " is lost, and " + why);
         }
     }
 

@@ -1,0 +1,167 @@
+package io.qonnect.client.view;
+
+import io.qonnect.client.SuggestedCommandFormatter;
+import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.ClusterAffinity;
+import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.Constraint;
+import io.qonnect.kb.application.Objective;
+import io.qonnect.kb.application.QosSpec;
+import io.qonnect.kb.cluster.ClusterProfile;
+import io.qonnect.kb.cluster.ClusterRegistration;
+import io.qonnect.kb.cluster.Fact;
+import io.qonnect.kb.cluster.Metric;
+import io.qonnect.kb.cluster.reading.FactConverter;
+import io.qonnect.kb.reader.DidYouMean;
+import io.qonnect.kb.reader.SafeText;
+import io.qonnect.qos.explain.IdleWeightFinder;
+import io.qonnect.qos.explain.MetricNames;
+import io.qonnect.qos.objective.ObjectiveCalculators;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** Says which valid input has no effect in a federation as it is now, a sentence each, with what would give it one. */
+public final class IgnoredInput {
+    private static final int MAX_NAMED = 5;
+    private static final Set<Objective> DEFAULT_OBJECTIVES =
+            Set.of(Objective.energy, Objective.cost, Objective.performance);
+
+    private IgnoredInput() {}
+
+    /**
+     * Returns the weights, limits and cluster names of an application that have no effect.
+     *
+     * @param view has the clusters and their profiles; without them nothing is said
+     */
+    public static List<String> ofApplication(ApplicationSpec spec, FederationView view) {
+        List<String> sentences = new ArrayList<>();
+        if (!hasDefaultWeights(spec.qos())) {
+            IdleWeightFinder.find(spec, view.profiles().values()).forEach(idle -> sentences.add(idle.sentence()));
+        }
+        sentences.addAll(idleLimits(spec.qos(), view));
+        Set<String> named = new TreeSet<>();
+        for (ComponentSpec component : spec.components()) {
+            ClusterAffinity written = component.affinity().asWritten();
+            named.addAll(written.clusterNames());
+            named.addAll(written.exclude());
+        }
+        sentences.addAll(unknownClusters("clusterAffinity", named, view));
+        return sentences;
+    }
+
+    /** Whether the weights are those of a document that names none, so that its author has asked for nothing. */
+    private static boolean hasDefaultWeights(QosSpec qos) {
+        List<Objective> weighted = ObjectiveCalculators.weighted(qos);
+        return Set.copyOf(weighted).equals(DEFAULT_OBJECTIVES)
+                && weighted.stream().map(qos::weight).distinct().count() == 1;
+    }
+
+    /** Returns the Preferred limits that every cluster breaks alike, because none has the value. */
+    private static List<String> idleLimits(QosSpec qos, FederationView view) {
+        List<ClusterProfile> ready =
+                view.profiles().values().stream().filter(ClusterProfile::ready).toList();
+        return qos.constraints().stream()
+                .filter(Constraint::preferred)
+                .map(Constraint::metric)
+                .distinct()
+                .filter(metric -> !ready.isEmpty() && ready.stream().noneMatch(cluster -> has(cluster, metric)))
+                .map(metric -> "The preferred limit on " + metric
+                        + " has no effect, because no cluster has that value. Publish or declare it.")
+                .toList();
+    }
+
+    private static boolean has(ClusterProfile cluster, String metric) {
+        return cluster.fact(metric).value() != null
+                || cluster.pools().stream().anyMatch(pool -> pool.facts().containsKey(metric));
+    }
+
+    /**
+     * Returns what a change of a cluster's declaration ignores or hides.
+     *
+     * @param view has the clusters and their profiles
+     */
+    public static List<String> ofDeclaration(
+            ClusterRegistration before, ClusterRegistration after, FederationView view) {
+        List<String> sentences = new ArrayList<>();
+        Set<String> distant =
+                new TreeSet<>(after.connectivityOrNone().distances().keySet());
+        distant.removeAll(before.connectivityOrNone().distances().keySet());
+        sentences.addAll(unknownClusters("A distance", distant, view));
+        ClusterProfile profile = view.profiles().get(after.name());
+        new TreeMap<>(after.facts()).forEach((metric, value) -> {
+            if (value.equals(before.facts().get(metric))) {
+                return;
+            }
+            sentences.addAll(ofMetric(metric, view));
+            Stream.ofNullable(profile)
+                    .map(known -> known.fact(metric))
+                    .flatMap(fact -> Stream.concat(Stream.of(fact), Stream.ofNullable(fact.hidden())))
+                    .filter(Fact::isReading)
+                    .forEach(reading -> sentences.add(hiddenReadings(reading.source(), metric, List.of(after.name()))));
+        });
+        return sentences;
+    }
+
+    /** Says that a metric is the price of traffic to a place that does not exist; empty = it is not. */
+    public static List<String> ofMetric(String metric, FederationView view) {
+        String prefix = Metric.EGRESS.id() + ".";
+        if (!metric.startsWith(prefix)) {
+            return List.of();
+        }
+        String place = metric.substring(prefix.length());
+        boolean exists = view.clusters().containsKey(place)
+                || view.profiles().values().stream().anyMatch(cluster -> place.equalsIgnoreCase(cluster.region()));
+        return exists || view.clusters().isEmpty()
+                ? List.of()
+                : List.of(metric + " has no effect, because no cluster or region is named " + place + ".");
+    }
+
+    /** Returns the readings of a cluster that its declared values hide. */
+    public static List<String> ofValues(String cluster, Map<String, Fact> facts) {
+        List<String> sentences = new ArrayList<>();
+        new TreeMap<>(facts)
+                .forEach((metric, fact) -> hiddenReading(fact)
+                        .ifPresent(
+                                reading -> sentences.add(hiddenReadings(reading.source(), metric, List.of(cluster)))));
+        return sentences;
+    }
+
+    /** Returns the reading that a declared value hides; empty = there is none, or the value is not declared. */
+    public static Optional<Fact> hiddenReading(Fact fact) {
+        return Optional.ofNullable(fact.hidden())
+                .filter(reading -> fact.source().equals(FactConverter.DECLARED));
+    }
+
+    /** Says that a source's readings of a metric are ignored in some clusters, and how to have them used. */
+    public static String hiddenReadings(String source, String metric, List<String> clusters) {
+        boolean one = clusters.size() == 1;
+        return "The " + MetricNames.of(metric) + " from source " + source + " is ignored in " + some(clusters)
+                + ", because a declared value wins over readings. To use the readings: `"
+                + SuggestedCommandFormatter.PROGRAM + " set cluster " + (one ? clusters.get(0) : "NAME") + " " + metric
+                + "=`.";
+    }
+
+    private static List<String> unknownClusters(String where, Collection<String> names, FederationView view) {
+        Set<String> joined = view.clusters().keySet();
+        return names.stream()
+                .filter(name -> !joined.isEmpty() && !joined.contains(name))
+                .limit(MAX_NAMED)
+                .map(name -> where + " names " + SafeText.plain(name) + ", but no cluster of that name has joined."
+                        + DidYouMean.nearest(name, joined)
+                                .map(near -> " Did you mean " + near + "?")
+                                .orElse(""))
+                .toList();
+    }
+
+    private static String some(List<String> names) {
+        return String.join(", ", names.subList(0, Math.min(MAX_NAMED, names.size())))
+                + (names.size() > MAX_NAMED ? " and " + (names.size() - MAX_NAMED) + " more" : "");
+    }
+}
