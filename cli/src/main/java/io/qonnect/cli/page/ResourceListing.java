@@ -125,17 +125,4 @@ public record ResourceListing<T>(
         return new ResourceListing<>(
                 items, name, Stream.concat(columns.stream(), more.stream()).toList(), reasons, stable);
     }
-
-    /** Returns this listing with other cells in the column of a title. */
-    ResourceListing<T> withCells(String title, Function<T, List<String>> cells) {
-        return new ResourceListing<>(
-                items,
-                name,
-                columns.stream()
-                        .map(column ->
-                                column.title().equals(title) ? new Column<>(title, column.wide(), cells) : column)
-                        .toList(),
-                reasons,
-                stable);
-    }
 }

@@ -21,14 +21,12 @@ import io.qonnect.kb.cluster.ElasticCapacity;
 import io.qonnect.kb.cluster.Fact;
 import io.qonnect.kb.cluster.FactState;
 import io.qonnect.kb.cluster.Metric;
-import io.qonnect.kb.decision.ClusterChoice;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.report.ObjectNote;
 import io.qonnect.kb.tenant.Tenant;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -152,30 +150,6 @@ public final class ResourceListings {
                             c -> orDash(c.expires() == null ? null : c.expires().truncatedTo(ChronoUnit.SECONDS)))));
 
     private ResourceListings() {}
-
-    /** Returns {@link #COMPONENTS}, in which a copy without a problem has the lead's reason for its cluster in the column {@code WHY}. */
-    public static ResourceListing<ComponentStatus> componentsWithChoices(FederationView view) {
-        return COMPONENTS.withCells("WHY", component -> {
-            Optional<ClusterChoice> choice = view.decisionState()
-                    .decision(component.application())
-                    .map(decision -> decision.choice(component.component()));
-            List<String> lines = new ArrayList<>(reasonLines(component));
-            for (int i = 0; i < component.copies().size(); i++) {
-                CopyStatus copy = component.copies().get(i);
-                if (copy.state() == CopyState.Serving
-                        && component.pending() == null
-                        && problems(copy).isEmpty()) {
-                    lines.set(
-                            i,
-                            choice.filter(chosen -> chosen.cluster().equals(copy.cluster()))
-                                    .flatMap(chosen -> chosen.why().stream().findFirst())
-                                    .map(DisplayFormatter::plain)
-                                    .orElse(lines.get(i)));
-                }
-            }
-            return lines;
-        });
-    }
 
     /** Returns the table of claims for a page of {@code describe}; empty = there are no claims. */
     static List<String> claimLines(List<ClaimStatus> claims) {

@@ -2,8 +2,8 @@ package io.qonnect.client.view;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.qonnect.client.health.Silence;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.qonnect.client.health.Silence;
 import io.qonnect.kb.cluster.Capacity;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.ClusterRegistration;

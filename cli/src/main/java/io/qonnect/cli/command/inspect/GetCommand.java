@@ -122,7 +122,7 @@ public final class GetCommand extends ListingCommand {
                                         + app(list(
                                                 ListedKind.ofApplications(
                                                         "component",
-                                                        ResourceListings.componentsWithChoices(view),
+                                                        ResourceListings.COMPONENTS,
                                                         ComponentStatus::application,
                                                         ComponentStatus::component),
                                                 names));
