@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +44,10 @@ public final class Federation implements AutoCloseable {
     private final Map<String, String> externalKafka;
 
     private final List<TestbedClusterSpec> clusters;
+
+    /** The clusters to start, unless their nodes are real: the paper's, or those that the caller describes. */
+    private final List<MemberSpec> specs;
+
     private final Map<String, MemberCluster> members = new ConcurrentHashMap<>();
     private final Map<String, ProductProcess> products = new ConcurrentHashMap<>();
     private final ConcurrentLinkedDeque<AutoCloseable> started = new ConcurrentLinkedDeque<>();
@@ -53,6 +58,14 @@ public final class Federation implements AutoCloseable {
     private @Nullable RealMemberClusters real;
     private @Nullable LocalGateway gateway;
     private @Nullable LocalHubCluster hub;
+    private Consumer<String> beforeStreams = servers -> {};
+
+    private Federation(FederationOptions options, List<MemberSpec> specs) {
+        this.options = options;
+        this.externalKafka = Map.of();
+        this.clusters = List.of();
+        this.specs = specs;
+    }
 
     private Federation(FederationOptions options, Map<String, String> externalKafka) {
         this.options = options;
@@ -60,6 +73,9 @@ public final class Federation implements AutoCloseable {
         this.clusters = options.clusterKind() == ClusterKind.real
                 ? TestbedClusterSpec.spread(options.members())
                 : TestbedClusterSpec.first(options.members());
+        this.specs = clusters.stream()
+                .map(cluster -> new MemberSpec(cluster.registration(), List.of(cluster.node())))
+                .toList();
     }
 
     /**
@@ -82,12 +98,32 @@ public final class Federation implements AutoCloseable {
             Map<String, String> kafka,
             Distribution distribution,
             ProgressListener progress) {
-        Federation federation = new Federation(options, kafka);
+        return new Federation(options, kafka).startOrClose(distribution, progress);
+    }
+
+    /**
+     * Starts a federation of the given simulated clusters, but no lead: see {@link #launchLeads}.
+     *
+     * @param beforeStreams gets Kafka's address when the topics exist and no Streams instance has read them yet
+     */
+    public static Federation startWithoutLeads(
+            FederationOptions options,
+            List<MemberSpec> specs,
+            Consumer<String> beforeStreams,
+            Distribution distribution,
+            ProgressListener progress) {
+        Federation federation =
+                new Federation(options.withClusterKind(ClusterKind.sim).withLeads(0), specs);
+        federation.beforeStreams = beforeStreams;
+        return federation.startOrClose(distribution, progress);
+    }
+
+    private Federation startOrClose(Distribution distribution, ProgressListener progress) {
         try {
-            federation.startAll(distribution, progress);
-            return federation;
+            startAll(distribution, progress);
+            return this;
         } catch (RuntimeException failed) {
-            federation.close();
+            close();
             throw failed;
         }
     }
@@ -110,7 +146,7 @@ public final class Federation implements AutoCloseable {
         if (real != null) {
             servers.addAll(real.startTasks(clusters, members::put, progress));
         } else if (options.clusterKind() == ClusterKind.sim) {
-            progress.step("starting Kafka, etcd and " + clusters.size() + " simulated clusters");
+            progress.step("starting Kafka, etcd and " + specs.size() + " simulated clusters");
             servers.add(() -> startSimulated(progress));
         } else {
             servers.addAll(controlPlanes(tools, progress));
@@ -119,9 +155,9 @@ public final class Federation implements AutoCloseable {
         progress.step("creating topics and registering the clusters");
         FederationTopicInitializer.prepare(
                 kafkaAccess(),
-                clusters.stream()
-                        .map(real == null ? TestbedClusterSpec::registration : real::registration)
-                        .toList());
+                real == null
+                        ? specs.stream().map(MemberSpec::registration).toList()
+                        : clusters.stream().map(real::registration).toList());
         if (real != null) {
             closeAtEnd(real.followPlacements(bootstrapServers()));
             real.install(clusters, bootstrapServers(), etcdEndpoints(), progress);
@@ -147,17 +183,17 @@ public final class Federation implements AutoCloseable {
     private void startSimulated(ProgressListener progress) {
         long startedAtNanos = System.nanoTime();
         SimClusterProcess process = closeAtEnd(SimClusterProcess.start(
-                clusters.stream().map(TestbedClusterSpec::name).toList(),
+                clusterNames(),
                 options.folder().resolve("members"),
                 options.kube().pods(),
                 options.kube().audit()));
         simulated = process;
-        for (TestbedClusterSpec cluster : clusters) {
+        for (MemberSpec cluster : specs) {
             SimCluster member = process.cluster(cluster.name());
-            member.setNode(cluster.node());
+            cluster.nodes().forEach(member::setNode);
             members.put(cluster.name(), member);
         }
-        progress.step(clusters.size() + " clusters answer after " + seconds(startedAtNanos));
+        progress.step(specs.size() + " clusters answer after " + seconds(startedAtNanos));
     }
 
     static String seconds(long startNanos) {
@@ -184,16 +220,16 @@ public final class Federation implements AutoCloseable {
     private void startProducts(ProductLauncher launcher, ProgressListener progress) {
         long startedAtNanos = System.nanoTime();
         this.launcher = launcher;
-        progress.step("starting " + DisplayFormatter.count(options.leads(), "lead") + ", " + options.streams()
-                + " Streams instances and " + (options.agents() ? clusters.size() : 0) + " agents");
-        for (int i = 1; i <= options.streams(); i++) {
-            add(launcher.streams("streams-" + i));
-        }
-        for (int i = 1; i <= options.leads(); i++) {
-            add(launcher.lead("lead-" + i));
-        }
+        progress.step("starting " + (options.leads() == 0 ? "" : DisplayFormatter.count(options.leads(), "lead") + ", ")
+                + DisplayFormatter.count(options.streams(), "Streams instance") + " and "
+                + DisplayFormatter.count(options.agents() ? specs.size() : 0, "agent"));
+        launchLeads(options.leads());
         if (options.agents()) {
             members.forEach((name, member) -> add(launcher.agent(name, member.agentKubeconfig())));
+        }
+        beforeStreams.accept(bootstrapServers());
+        for (int i = 1; i <= options.streams(); i++) {
+            add(launcher.streams("streams-" + i));
         }
         for (String name : productNames()) {
             product(name).awaitReady();
@@ -201,11 +237,19 @@ public final class Federation implements AutoCloseable {
         }
     }
 
+    /** Starts the leads of a federation that has none yet, and returns without waiting for them. */
+    public void launchLeads(int count) {
+        for (int i = 1; i <= count; i++) {
+            add(requireStarted(launcher, "the federation").lead("lead-" + i));
+        }
+    }
+
     private void add(ProductProcess product) {
         products.put(product.name(), closeAtEnd(product));
     }
 
-    private <T extends AutoCloseable> T closeAtEnd(T part) {
+    /** Makes a part end with the federation. */
+    public <T extends AutoCloseable> T closeAtEnd(T part) {
         started.push(part);
         return part;
     }
@@ -263,7 +307,12 @@ public final class Federation implements AutoCloseable {
         return part;
     }
 
-    /** Returns the member clusters in a fixed order. */
+    /** Returns the names of the member clusters in a fixed order. */
+    public List<String> clusterNames() {
+        return specs.stream().map(MemberSpec::name).toList();
+    }
+
+    /** Returns the paper's clusters in a fixed order; empty after {@link #startWithoutLeads}. */
     public List<TestbedClusterSpec> clusters() {
         return clusters;
     }

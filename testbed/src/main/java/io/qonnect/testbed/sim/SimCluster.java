@@ -10,7 +10,8 @@ import io.qonnect.testbed.kubernetes.NodeObjectWriter;
 import io.qonnect.testbed.process.ChildProcess;
 import java.nio.file.Path;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * A simulated cluster that runs in another process. Killing the cluster keeps its stored objects, and the process keeps
@@ -24,7 +25,7 @@ public final class SimCluster implements MemberCluster {
     private final Credentials credentials;
     private final ClusterApiClient view;
     private volatile boolean killed;
-    private volatile @Nullable NodeSpec node;
+    private final Map<String, NodeSpec> nodes = new ConcurrentHashMap<>();
 
     private SimCluster(
             SimClusterProcess process,
@@ -128,16 +129,13 @@ public final class SimCluster implements MemberCluster {
     @Override
     public void setNode(NodeSpec spec) {
         NodeObjectWriter.put(view, spec);
-        node = spec;
+        nodes.put(spec.name(), spec);
     }
 
-    /** Creates the cluster's Node object again, because a restart of the process loses all objects. */
+    /** Creates the cluster's Node objects again, because a restart of the process loses all objects. */
     void processRestarted() {
         killed = false;
-        NodeSpec known = node;
-        if (known != null) {
-            NodeObjectWriter.put(view, known);
-        }
+        nodes.values().forEach(node -> NodeObjectWriter.put(view, node));
     }
 
     /**

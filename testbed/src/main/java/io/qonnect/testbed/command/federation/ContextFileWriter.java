@@ -27,15 +27,16 @@ final class ContextFileWriter {
         content.put("etcdEndpoints", federation.etcdEndpoints());
         Map<String, String> kubeconfigs = new LinkedHashMap<>();
         federation
-                .clusters()
-                .forEach(c -> kubeconfigs.put(
-                        c.name(), federation.member(c.name()).kubeconfig().toString()));
+                .clusterNames()
+                .forEach(cluster -> kubeconfigs.put(
+                        cluster, federation.member(cluster).kubeconfig().toString()));
         content.put("kubeconfigs", kubeconfigs);
         content.put("rung", federation.clusterKind().name());
         if (federation.clusterKind() == ClusterKind.real) {
             content.put("network", federation.real().namespace());
         }
         content.put("profile", options.profile());
+        ExampleMark.read(options.folder()).ifPresent(example -> content.put("example", example));
         if (options.cloudEstimates()) {
             content.put("cloudEstimates", true);
         }

@@ -2,6 +2,7 @@ package io.qonnect.testbed.command.federation;
 
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.kafka.RequiredTopicCreator;
+import io.qonnect.testbed.example.ExampleWorld;
 import io.qonnect.testbed.federation.ClusterKind;
 import io.qonnect.testbed.federation.FederationOptions;
 import io.qonnect.testbed.tools.ExternalToolProvider;
@@ -43,7 +44,7 @@ public final class FederationFlags {
             names = "--profile",
             paramLabel = "NAME",
             description = "Time limits: fast (one site) or default (wide areas). Without it: fast, or default for real "
-                    + "clusters.")
+                    + "clusters and examples.")
     @Nullable
     String profile;
 
@@ -190,5 +191,17 @@ public final class FederationFlags {
     String profile() {
         String optionValue = profile;
         return optionValue != null ? optionValue : hasRealClusters() ? "default" : "fast";
+    }
+
+    /** Selects the simulated clusters of an example, and by default the time limits for wide areas. */
+    void useExample(ExampleWorld world) {
+        if ((clusters != null && clusters != ClusterKind.sim)
+                || (members != null && members != world.clusters().size())) {
+            throw RequestFailed.usage("--example " + world.name() + " has its own "
+                    + world.clusters().size() + " simulated clusters. Leave out --clusters and --members.");
+        }
+        clusters = ClusterKind.sim;
+        members = world.clusters().size();
+        profile = Objects.requireNonNullElse(profile, "default");
     }
 }

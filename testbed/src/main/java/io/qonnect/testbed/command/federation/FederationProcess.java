@@ -2,13 +2,13 @@ package io.qonnect.testbed.command.federation;
 
 import io.qonnect.cli.console.LocalErrorHints;
 import io.qonnect.testbed.TestbedException;
+import io.qonnect.testbed.example.ExampleWorld;
 import io.qonnect.testbed.federation.ClusterKind;
 import io.qonnect.testbed.federation.Distribution;
 import io.qonnect.testbed.federation.Federation;
 import io.qonnect.testbed.federation.FederationOptions;
 import io.qonnect.testbed.federation.LocalHubCluster;
 import io.qonnect.testbed.federation.ProcessSupervisor;
-import io.qonnect.testbed.federation.TestbedClusterSpec;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -17,8 +17,10 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The arguments are, in order: context name, folder, members, leads, profile, cluster kind, whether to start the
  * watchdog, whether to serve metrics, the file of sources or an empty text, whether to add Camel K, whether to start
- * the gateway, whether to start a hub, Streams instances, servers, whether to estimate clouds.
+ * the gateway, whether to start a hub, Streams instances, servers, whether to estimate clouds. The folder says which example to start, if any: see {@link ExampleMark}.
  */
 public final class FederationProcess {
     static final String LOCK_FILE = "keeper.lock";
@@ -42,6 +44,7 @@ public final class FederationProcess {
     private final boolean camelK;
     private final boolean gateway;
     private final boolean hub;
+    private final Optional<ExampleWorld> example;
     private final CountDownLatch ending = new CountDownLatch(1);
     private volatile boolean running;
 
@@ -67,6 +70,7 @@ public final class FederationProcess {
         this.camelK = camelK;
         this.gateway = gateway;
         this.hub = hub;
+        this.example = ExampleMark.read(options.folder()).map(ExampleWorld::named);
     }
 
     public static void main(String[] args) throws InterruptedException {
@@ -102,7 +106,13 @@ public final class FederationProcess {
                 printLine("failed: another process already starts or runs this federation in the same folder");
                 System.exit(3);
             }
-            federation = Federation.start(options, Distribution.find(), FederationProcess::printLine);
+            federation = example.isPresent()
+                    ? ExampleStarter.start(
+                            example.get(),
+                            options,
+                            !UnfinishedStart.isMarked(options.folder()),
+                            FederationProcess::printLine)
+                    : Federation.start(options, Distribution.find(), FederationProcess::printLine);
             startOptionalParts(federation);
         } catch (TestbedException | UncheckedIOException e) {
             LocalErrorHints.of(e)
@@ -150,9 +160,12 @@ public final class FederationProcess {
             }
             if (gateway) {
                 printLine("starting the gateway");
-                federation.startGateway(
-                        Distribution.find(),
+                Map<String, String> settings = new HashMap<>(
                         federation.hub().map(LocalHubCluster::environment).orElse(Map.of()));
+                settings.put(
+                        "QONNECT_GATEWAY_EXAMPLE",
+                        example.map(ExampleWorld::notice).orElse(""));
+                federation.startGateway(Distribution.find(), settings);
             }
             if (!sources.isEmpty()) {
                 printLine("starting the sources of " + sources);
@@ -164,9 +177,10 @@ public final class FederationProcess {
             if (watchdog && options.clusterKind() == ClusterKind.real) {
                 federation.real().installWatchdogs(federation.bootstrapServers());
             } else if (watchdog) {
-                federation.startWatchdog(federation.clusters().stream()
-                        .map(TestbedClusterSpec::name)
-                        .toList());
+                federation.startWatchdog(federation.clusterNames());
+            }
+            if (example.isPresent()) {
+                ExampleStarter.awaitServing(federation, FederationProcess::printLine);
             }
         } catch (RuntimeException failed) {
             federation.close();

@@ -26,14 +26,15 @@ public record RunningFederationOptions(FederationContext context) {
                 boolean flag = requested instanceof Boolean || is.isEmpty();
                 throw RequestFailed.usage("The federation \"" + context.name() + "\" runs "
                         + (flag ? "without " + name : "with " + name + " " + is + ", not " + requested)
-                        + ". Leave that out to take it as it is, or end it first: `" + down() + "`.");
+                        + ". Leave that out to take it as it is, or end it first: `" + downCommand(context.name())
+                        + "`.");
             }
         });
     }
 
-    private String down() {
+    static String downCommand(String name) {
         return SuggestedCommandFormatter.PROGRAM + " down"
-                + (context.name().equals(FederationContext.DEFAULT_NAME) ? "" : " --context " + context.name());
+                + (name.equals(FederationContext.DEFAULT_NAME) ? "" : " --context " + name);
     }
 
     /** Returns the options that would start the same federation. */
@@ -46,6 +47,7 @@ public record RunningFederationOptions(FederationContext context) {
         options.put("--leads", Long.toString(parts("lead-")));
         options.put("--streams", Long.toString(parts("streams-")));
         options.put("--servers", Long.toString(parts("broker")));
+        options.put("--example", context.content().path("example").asText());
         options.put("--profile", context.text("profile"));
         options.put("--signals", context.content().path("signals").asText());
         options.put(

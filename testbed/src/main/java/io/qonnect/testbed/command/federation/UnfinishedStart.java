@@ -39,6 +39,11 @@ final class UnfinishedStart {
         }
     }
 
+    /** Whether the folder has no data of a federation that ran. Call this after {@link #begin}. */
+    static boolean isMarked(Path folder) {
+        return Files.exists(folder.resolve(MARK));
+    }
+
     static void finish(Path folder) {
         Folders.delete(folder.resolve(MARK));
     }

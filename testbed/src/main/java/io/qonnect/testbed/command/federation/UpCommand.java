@@ -14,8 +14,10 @@ import io.qonnect.client.SuggestedCommandFormatter;
 import io.qonnect.client.context.FederationContext;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.kb.name.DnsLabel;
+import io.qonnect.kb.reader.SafeText;
 import io.qonnect.signals.config.MetricSourceFileReader;
 import io.qonnect.testbed.TestbedException;
+import io.qonnect.testbed.example.ExampleWorld;
 import io.qonnect.testbed.federation.ClusterKind;
 import io.qonnect.testbed.federation.Distribution;
 import io.qonnect.testbed.federation.FederationOptions;
@@ -41,7 +43,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Starts a federation and leaves it running. */
-@Command(footer = {"", "Example:", "  qonnect up --members 3 --leads 1"})
+@Command(footer = {"", "Examples:", "  qonnect up --example regions", "  qonnect up --members 3 --leads 1"})
 public final class UpCommand extends TestbedCommand.Up {
     /** How long the background process may report no further step. Each of its steps has a time limit of its own. */
     private static final Duration TIMEOUT = Duration.ofMinutes(45);
@@ -65,6 +67,13 @@ public final class UpCommand extends TestbedCommand.Up {
 
     @Option(names = "--no-gateway", description = "Do not serve the console and the HTTP API.")
     boolean noGateway;
+
+    @Option(
+            names = "--example",
+            paramLabel = "NAME",
+            description = "Start a made-up world with applications, prices and a past week: regions.")
+    @Nullable
+    String example;
 
     @Option(names = "--hub", description = "Also start a real control plane that takes applications by kubectl apply.")
     boolean hub;
@@ -105,6 +114,13 @@ public final class UpCommand extends TestbedCommand.Up {
         if (!DnsLabel.is(name)) {
             throw RequestFailed.usage("--context is \"" + name + "\"; it must be a DNS label.");
         }
+        if (example != null) {
+            if (!ExampleWorld.NAMES.contains(example)) {
+                throw RequestFailed.usage("--example is " + SafeText.quoted(example) + "; it must be "
+                        + String.join(" or ", ExampleWorld.NAMES) + ".");
+            }
+            flags.useExample(ExampleWorld.named(example));
+        }
         if (signals != null) {
             List<String> problems = MetricSourceFileReader.read(signals).sentences();
             if (!problems.isEmpty()) {
@@ -135,6 +151,10 @@ public final class UpCommand extends TestbedCommand.Up {
                         + "\". Try again when it has finished.");
             }
             UnfinishedStart.begin(folder, options.clusterKind());
+            ExampleMark.rejectOtherData(folder, example);
+            if (example != null) {
+                ExampleMark.write(folder, example);
+            }
             Files.deleteIfExists(file);
             build(options, camelK.isSet(flags), console);
             Files.deleteIfExists(log);
@@ -155,7 +175,13 @@ public final class UpCommand extends TestbedCommand.Up {
         if (options.clusterKind() == ClusterKind.real) {
             console.message(PodAccessHint.hint(running.text("network")));
         }
-        console.suggestNext("publish -f " + ExampleApplication.bookinfo() + " --wait");
+        console.message(
+                example != null
+                        ? ExampleWorld.named(example).notice()
+                        : "These are the clusters of the paper's testbed. Their carbon and latency are declared, so readings of them are ignored until you run: "
+                                + console.commands().of("set cluster NAME carbon= latency="));
+        console.suggestNext(
+                example != null ? "report --since 7d" : "publish -f " + ExampleApplication.bookinfo() + " --wait");
         return ExitCode.OK;
     }
 

@@ -43,6 +43,7 @@ public final class ControllerManager {
         reconcilers.put("Namespace", new NamespaceController(client, kinds, work));
         reconcilers.put("CustomResourceDefinition", definitions);
         reconcilers.put("PersistentVolumeClaim", new VolumeProvisioner(client));
+        reconcilers.put("Ingress", new IngressController(client, kinds));
         reconcilers.put("Pod", kubelets);
         writes.store().addListener(this::onChange);
     }

@@ -47,11 +47,17 @@ public final class ModelledControlPlane {
 
         default void placement(Placement placement) {}
 
+        /** Takes the value of each record that Streams or the lead writes, except commands and the events of Streams. */
+        default void written(Object record) {}
+
         /** Takes an event of Streams or of the lead. */
         void event(String reason, String message);
     }
 
+    private static final LeadCoreSettings LEAD = LeadCoreSettings.defaults("qonnect", "lead-1");
+
     private final Duration tick;
+    private final Duration silentAfter;
     private final Listener listener;
     private final StoredState state;
 
@@ -64,17 +70,43 @@ public final class ModelledControlPlane {
     private boolean requireDeclaredLabels;
 
     public ModelledControlPlane(Instant start, Duration tick, StoredState state, Listener listener) {
+        this(
+                start,
+                tick,
+                LivenessTimeouts.of(
+                        tick.multipliedBy(2),
+                        tick.multipliedBy(3),
+                        tick,
+                        LEAD.liveness().massShare()),
+                tick.multipliedBy(3),
+                state,
+                listener);
+    }
+
+    /** Creates a control plane with the timeouts of production, for a caller that chooses each step of the clock. */
+    public static ModelledControlPlane withDefaultTimeouts(Instant start, StoredState state, Listener listener) {
+        return new ModelledControlPlane(
+                start,
+                Duration.ofSeconds(1),
+                LEAD.liveness(),
+                AssessSettings.defaults().silentAfter(),
+                state,
+                listener);
+    }
+
+    private ModelledControlPlane(
+            Instant start,
+            Duration tick,
+            LivenessTimeouts liveness,
+            Duration silentAfter,
+            StoredState state,
+            Listener listener) {
         this.tick = tick;
+        this.silentAfter = silentAfter;
         this.listener = listener;
         this.state = state;
         this.now = new InputArrival(0, start);
-        LeadCoreSettings settings = LeadCoreSettings.defaults("qonnect", "lead-1");
-        LivenessTimeouts liveness = LivenessTimeouts.of(
-                tick.multipliedBy(2),
-                tick.multipliedBy(3),
-                tick,
-                settings.liveness().massShare());
-        lead = new ModelledLead(settings.withLiveness(liveness), () -> now, this::observe);
+        lead = new ModelledLead(LEAD.withLiveness(liveness), () -> now, this::observe);
         streams = startStreams();
     }
 
@@ -126,7 +158,7 @@ public final class ModelledControlPlane {
     private ModelledStreams startStreams() {
         AssessSettings defaults = AssessSettings.defaults();
         return new ModelledStreams(
-                new AssessSettings(tick.multipliedBy(3), defaults.staleAfter(), defaults.band())
+                new AssessSettings(silentAfter, defaults.staleAfter(), defaults.band())
                         .withRequireDeclaredLabels(requireDeclaredLabels),
                 state,
                 () -> now,
@@ -141,6 +173,11 @@ public final class ModelledControlPlane {
 
     public void publish(AppKey application, byte[] document) {
         streams.spec(application.toString(), document);
+    }
+
+    /** Publishes an application at a given offset of {@code specs}. */
+    public void publish(AppKey application, byte[] document, long offset) {
+        streams.spec(application.toString(), document, offset);
     }
 
     public void publishTenant(String namespace, byte[] document) {
@@ -158,7 +195,11 @@ public final class ModelledControlPlane {
 
     /** Advances the clock by one tick. */
     public void advance() {
-        now = new InputArrival(now.nanos() + tick.toNanos(), now.at().plus(tick));
+        advance(tick);
+    }
+
+    public void advance(Duration step) {
+        now = new InputArrival(now.nanos() + step.toNanos(), now.at().plus(step));
         streams.sample();
     }
 
@@ -192,6 +233,7 @@ public final class ModelledControlPlane {
                 history.add(new TopicRecord(
                         Topics.HISTORY, 0, history.size(), now().toEpochMilli(), null, Json.bytes(record)));
             }
+            listener.written(record);
             streams.score(record);
         }
     }
@@ -216,6 +258,9 @@ public final class ModelledControlPlane {
             published.add(request.rescore());
         } else if (effect instanceof LeadEffect.EmitEvent emitted) {
             listener.event(emitted.event().reason(), emitted.event().message());
+            listener.written(emitted.event());
+        } else if (effect instanceof LeadEffect.Append append) {
+            listener.written(append.decision());
         } else if (effect instanceof LeadEffect.EndTerm end) {
             throw new IllegalStateException("the only lead has ended its term: " + end.detail());
         }

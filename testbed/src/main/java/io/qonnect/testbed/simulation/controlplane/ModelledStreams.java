@@ -3,6 +3,7 @@ package io.qonnect.testbed.simulation.controlplane;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.placement.Placement;
+import io.qonnect.kb.record.ChangeHeaders;
 import io.qonnect.kb.score.RescoreRequest;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.planner.lead.InputArrival;
@@ -64,7 +65,21 @@ public final class ModelledStreams {
     }
 
     void spec(String key, byte[] document) {
-        execute(new StoredState.Store(), intake.spec(incoming(Topics.SPECS, key, document)));
+        execute(state.intake, intake.spec(incoming(Topics.SPECS, key, document)));
+    }
+
+    /** Passes a record of {@code specs} with its time, and with the offset that becomes its generation. */
+    void spec(String key, byte[] document, long specOffset) {
+        execute(
+                state.intake,
+                intake.spec(new IncomingRecord(
+                        Topics.SPECS,
+                        0,
+                        specOffset,
+                        key.getBytes(StandardCharsets.UTF_8),
+                        document,
+                        ChangeHeaders.NONE,
+                        now())));
     }
 
     void registration(String cluster, byte[] document) {

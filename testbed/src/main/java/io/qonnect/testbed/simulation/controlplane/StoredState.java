@@ -6,10 +6,11 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** What Assess and Score have stored in their changelog topics, from which they start again. */
+/** What the stages have stored in their changelog topics. Assess and Score start again from it. */
 public final class StoredState {
     final Store assess = new Store();
     final Store score = new Store();
+    final Store intake = new Store();
 
     /** Takes a stored value back into a stage. */
     interface Restorer {
@@ -47,5 +48,21 @@ public final class StoredState {
     /** Adds a record of the changelog of Score; null = a tombstone. */
     public void putScore(String key, byte @Nullable [] json) {
         score.put(key, json);
+    }
+
+    /** Returns what Intake has stored, as JSON by key. */
+    public Map<String, byte[]> intakeValues() {
+        return values(intake);
+    }
+
+    /** Returns what Score has stored, as JSON by key. */
+    public Map<String, byte[]> scoreValues() {
+        return values(score);
+    }
+
+    private static Map<String, byte[]> values(Store store) {
+        Map<String, byte[]> values = new TreeMap<>();
+        store.restoreInto(values::put);
+        return values;
     }
 }
