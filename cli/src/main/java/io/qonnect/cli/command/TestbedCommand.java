@@ -19,9 +19,9 @@ public abstract class TestbedCommand extends BaseCommand {
     @Command(
             name = "demo",
             description = {
-                "Runs a tour: Bookinfo is placed by energy, cost, then performance; a cluster is killed and "
-                        + "returns; the lead is killed; the sun rises over a cluster, and a report shows the carbon "
-                        + "saved. Exit code 0 only if the clusters' API servers confirm every step."
+                "Runs a tour on the clusters of the paper: Bookinfo is placed by energy, cost, then performance; a cluster is killed and "
+                        + "returns; the lead is killed; the sun rises over a cluster, and the carbon per hour "
+                        + "falls. Exit code 0 only if the clusters' API servers confirm every step."
             })
     public static class Demo extends TestbedCommand {}
 

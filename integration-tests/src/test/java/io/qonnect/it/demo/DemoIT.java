@@ -101,6 +101,7 @@ class DemoIT {
 
     private List<JsonNode> runDemo(String clusterKind) throws Exception {
         List<JsonNode> steps = stepsOf("--clusters", clusterKind);
+        assertThat(out.toString().replaceAll("\\s+", " ")).containsPattern("g per hour after it, 9\\d % less");
         assertThat(steps).hasSize(7).allSatisfy(step -> {
             assertThat(step.path("ok").asBoolean()).isTrue();
             assertThat(step.path("millis").asLong()).isPositive();
@@ -125,7 +126,7 @@ class DemoIT {
         assertThat((out + "\n" + err).lines())
                 .allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(100));
         assertThat(steps.get(6).at("/placements/reviews").asText()).isEqualTo("fog-cost");
-        assertThat(out.toString()).contains("Estimates from").containsPattern("reviews +fog-energy +-> fog-cost");
+        assertThat(out.toString()).containsPattern("reviews +fog-energy +-> fog-cost");
         assertThat(err.toString()).contains("Next: ");
     }
 }

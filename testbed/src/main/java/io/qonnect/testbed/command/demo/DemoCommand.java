@@ -2,9 +2,7 @@ package io.qonnect.testbed.command.demo;
 
 import io.qonnect.cli.command.TestbedCommand;
 import io.qonnect.cli.console.Console;
-import io.qonnect.cli.console.ExampleApplication;
 import io.qonnect.cli.console.ExitCode;
-import io.qonnect.cli.page.SavingsReportFormatter;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.SuggestedCommandFormatter;
 import io.qonnect.client.publish.ApplicationFileReader;
@@ -107,7 +105,9 @@ public final class DemoCommand extends TestbedCommand.Demo {
         long startNanos = System.nanoTime();
         DemoNarrator narrator = new DemoNarrator(console, verbose);
         console.message(
-                "Starting " + flags.members() + " clusters in cloud, fog and edge, with Kafka, etcd and QONNECT ...");
+                DemoOutputFormatter.fit(
+                        "Starting " + flags.members()
+                                + " clusters in cloud, fog and edge, with Kafka, etcd and QONNECT. Their watts and prices are those of the testbed in the QONNECT paper ..."));
         try (TemporaryFederation temporary = TemporaryFederation.start(
                         "demo", flags, console, options -> options.withMetrics(keep), verbose);
                 DemoScenario scenario = new DemoScenario(
@@ -124,10 +124,7 @@ public final class DemoCommand extends TestbedCommand.Demo {
             if (verbose) {
                 console.data(DemoOutputFormatter.table(results));
             }
-            scenario.savings()
-                    .ifPresent(savings -> console.data(
-                            DemoOutputFormatter.fit("What `qonnect report` says of the seconds since the sun rose:\n"
-                                    + SavingsReportFormatter.usage(savings, verbose, DemoOutputFormatter.WIDTH))));
+            scenario.carbonRates().map(DemoOutputFormatter::carbon).ifPresent(console::data);
             Map<String, Object> conditions = conditions();
             String memory = "";
             if (flags.hasRealClusters()) {
@@ -192,8 +189,6 @@ public final class DemoCommand extends TestbedCommand.Demo {
         if (!ok) {
             throw RequestFailed.notAccepted("Some steps failed; see the lines with \"wrong\" above.");
         }
-        console.suggestNext("up");
-        console.suggestNext("publish -f " + ExampleApplication.bookinfo() + " --wait");
-        console.suggestNext("explain bookinfo reviews");
+        console.suggestNext("up --example regions");
     }
 }

@@ -1,7 +1,6 @@
 package io.qonnect.testbed.command.demo;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.qonnect.client.history.Savings;
 import io.qonnect.client.history.SavingsAggregator;
 import io.qonnect.client.kafka.RecordSender;
 import io.qonnect.client.kafka.TopicFollower;
@@ -93,20 +92,17 @@ final class DemoKafkaClient implements AutoCloseable {
         sender.send(Topics.READINGS, Reading.TYPE, "demo", Json.bytes(reading));
     }
 
-    /**
-     * Reads the {@code history} topic, starting at the time {@code since}, until the savings meet the condition or the
-     * timeout expires. Returns the savings computed last.
-     */
-    Savings awaitSavings(Instant since, Duration atMost, Predicate<Savings> condition) {
+    /** Waits until the {@code history} topic has a move after the time {@code since}; returns false on timeout. */
+    boolean awaitRecordedMove(Instant since, Duration atMost) {
         long end = System.nanoTime() + atMost.toNanos();
         SavingsAggregator aggregator = new SavingsAggregator(since, application.key()::equals);
         try (TopicFollower history = new TopicFollower(kafka, Topics.HISTORY::equals, aggregator::accept)) {
             history.readToEnd();
-            while (!condition.test(aggregator.savings()) && System.nanoTime() - end < 0) {
+            while (aggregator.savings().moves().isEmpty() && System.nanoTime() - end < 0) {
                 history.pollMore(Duration.ofMillis(200));
             }
         }
-        return aggregator.savings();
+        return !aggregator.savings().moves().isEmpty();
     }
 
     /** Reads all topics to their end and returns their state. */

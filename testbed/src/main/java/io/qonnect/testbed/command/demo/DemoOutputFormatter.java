@@ -124,4 +124,17 @@ final class DemoOutputFormatter {
         report.put("conditions", conditions);
         return report;
     }
+
+    /** Formats the carbon per hour before and after the last move. */
+    static String carbon(CarbonRates rates) {
+        double change = 100 * (rates.after() / rates.before() - 1);
+        return fit(String.format(
+                Locale.ROOT,
+                "Estimated carbon of %s under the risen sun: %.3g g per hour before the move, and %.3g g per hour after it, %.0f %% %s.",
+                String.join(", ", rates.components()),
+                rates.before(),
+                rates.after(),
+                Math.abs(change),
+                change > 0 ? "more" : "less"));
+    }
 }

@@ -1,6 +1,5 @@
 package io.qonnect.testbed.command.demo;
 
-import io.qonnect.client.history.Savings;
 import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.Objective;
@@ -17,7 +16,6 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +34,7 @@ final class DemoScenario implements AutoCloseable {
     /** Time for which a returned cluster must not change, to prove that deleted objects do not come back. */
     private static final Duration STABLE_TIME = Duration.ofSeconds(2);
 
-    /** How long to wait until the savings report shows a net carbon saving after the moves. */
+    /** How long to wait until the history has the last move. */
     private static final Duration REPORT_TIME = Duration.ofSeconds(12);
 
     private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(5);
@@ -55,7 +53,7 @@ final class DemoScenario implements AutoCloseable {
     private final Set<String> lost = new HashSet<>();
     private final List<StepResult> results = new ArrayList<>();
     private Map<String, String> places = Map.of();
-    private @Nullable Savings savings;
+    private Optional<CarbonRates> carbonRates = Optional.empty();
 
     /**
      * The conditions that a step of the demonstration must meet to pass.
@@ -126,7 +124,7 @@ final class DemoScenario implements AutoCloseable {
                 Requirements.placed(Objective.energy),
                 () -> client.wish(Objective.energy));
         client.removeDeclaredCarbon();
-        night(); // publish carbon readings now, so that the final report has values for the whole period that it covers
+        night(); // publish carbon readings now, so that `report` has values for the whole demonstration
         users.begin();
         step("the wish changes to cost", Requirements.moved(Objective.cost), () -> client.wish(Objective.cost));
         step(
@@ -222,22 +220,19 @@ final class DemoScenario implements AutoCloseable {
                     client.publishReading(SimulatedCarbonCurves.sunrise(sunny.get(), dawn));
                     client.publishWithCarbonObjective();
                 });
-        savings = client.awaitSavings(
-                dawn,
-                REPORT_TIME,
-                report -> Objects.requireNonNullElse(report.total().saved().grams(), 0.0) > 0
-                        && report.total().moves() > 0);
-        if (savings.total().moves() == 0) {
+        carbonRates = CarbonRates.of(
+                application.spec(),
+                results.get(results.size() - 1),
+                client.now().profiles(),
+                SimulatedCarbonCurves.fullSun(dawn));
+        if (!client.awaitRecordedMove(dawn, REPORT_TIME)) {
             failLastStep("the history has no move");
         }
     }
 
-    /**
-     * Returns the savings that QONNECT reported for the last step, in which components move to a low-carbon cluster.
-     * Empty if that step was skipped.
-     */
-    Optional<Savings> savings() {
-        return Optional.ofNullable(savings);
+    /** Returns what the last step, in which components move to a low-carbon cluster, has changed. Empty if that step was skipped. */
+    Optional<CarbonRates> carbonRates() {
+        return carbonRates;
     }
 
     private void failLastStep(String problem) {

@@ -44,6 +44,11 @@ final class SimulatedCarbonCurves {
         return calendar(cluster, SUNRISE, from);
     }
 
+    /** Returns when a sunrise has reached its last value. */
+    static Instant fullSun(Instant dawn) {
+        return dawn.plus(STEP.multipliedBy(SUNRISE.size() - 1));
+    }
+
     private static Map<String, Object> calendar(String cluster, List<Double> curve, Instant from) {
         List<Map<String, Object>> values = new ArrayList<>();
         for (int i = 0; i < curve.size(); i++) {

@@ -122,4 +122,11 @@ class DemoOutputGoldenTest {
                 null,
                 problems);
     }
+
+    @Test
+    void endsWithTheRateBeforeAndAfterTheMove() {
+        assertThat(DemoOutputFormatter.carbon(new CarbonRates(List.of("details", "reviews"), 0.032, 0.0016)))
+                .isEqualToNormalizingWhitespace(
+                        "Estimated carbon of details, reviews under the risen sun: 0.0320 g per hour before the move, and 0.00160 g per hour after it, 95 % less.");
+    }
 }
