@@ -74,7 +74,7 @@ class ExampleIT {
             }
 
             // the live lead and Score carry out and count a move of a component that the past lead has placed
-            run(0, "drain", "dc-munich");
+            run(0, "drain", "dc-munich", "--wait");
             await().atMost(Duration.ofMinutes(2)).pollInSameThread().untilAsserted(() -> {
                 topics.readToEnd();
                 assertThat(week.savings().moves()).anySatisfy(move -> {
