@@ -385,7 +385,7 @@ paths:
     get:
       operationId: getPath
       tags: [applications]
-      description: "Returns the cost, carbon or a metric of the clusters that may run a component, its path through them, and its next move. The period is 24 hours unless told, 10 minutes to 7 days, and half as long again into the future, up to 12 hours."
+      description: "Returns the cost, energy, carbon or a metric of the clusters that may run a component, its path through them, and its next move. The period is 24 hours unless told, 10 minutes to 7 days, and half as long again into the future, up to 12 hours."
       parameters:
       - $ref: "#/components/parameters/inNamespace"
       - $ref: "#/components/parameters/name"
@@ -749,7 +749,7 @@ components:
     measure:
       name: measure
       in: query
-      description: "`cost` or `carbon` of the component, or the id of a metric; absent = what the application weighs most"
+      description: "`cost`, `energy` or `carbon` of the component, or the id of a metric; absent = what the application weighs most"
       schema: {type: string, examples: [cost, carbon, energy.price]}
     comparedMetric:
       name: measure
@@ -1059,6 +1059,20 @@ components:
         values: {type: object, additionalProperties: {$ref: "#/components/schemas/ShownValue"}, description: "the known ones of price, power and carbon, by metric"}
         label: {type: string, description: "the word to show: `Lost`, `Silent`, or else the state"}
         silentSince: {type: string, format: date-time, description: "when a silent cluster last showed that it works; absent = it is not silent"}
+        applications: {type: integer, description: "only in the overview: the number of applications with a copy in it"}
+        down: {type: integer, description: "only in the overview: the number of components in it that have stopped serving"}
+        degraded: {type: integer, description: "only in the overview: the number of other components in it whose health needs attention"}
+        guests: {type: array, items: {$ref: "#/components/schemas/Guest"}, description: "only in the overview: the first few applications, those that suffer and then the largest"}
+    Guest:
+      description: What one application has in a cluster.
+      type: object
+      required: [application, components, names]
+      properties:
+        application: {type: string}
+        components: {type: integer}
+        names: {type: array, items: {type: string}, description: "the names of these components; empty = they are too many to name"}
+        down: {type: integer, description: "absent = 0"}
+        degraded: {type: integer, description: "absent = 0"}
     ClusterCardPage:
       type: object
       required: [items, total]
@@ -1378,10 +1392,10 @@ components:
       properties:
         application: {type: string}
         component: {type: string}
-        measure: {type: string, description: "`cost` or `carbon` of the component, or the id of a metric"}
+        measure: {type: string, description: "`cost`, `energy` or `carbon` of the component, or the id of a metric"}
         measures: {type: array, items: {type: string}, description: "those of which some cluster has a value, the weighed ones first"}
         unit: {type: string}
-        perNode: {type: boolean, description: "whether a cost or carbon is that of one whole node, by which the application's algorithm compares clusters"}
+        perNode: {type: boolean, description: "whether a cost, energy or carbon is that of one whole node, by which the application's algorithm compares clusters"}
         now: {type: integer, description: "the present among `times`"}
         times: {type: array, items: {type: integer}, description: "seconds since 1970; a value holds until the next time"}
         lines: {type: array, items: {$ref: "#/components/schemas/PathLine"}, description: "up to 9: the clusters of the path and the best of the others"}

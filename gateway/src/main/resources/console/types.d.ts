@@ -157,7 +157,7 @@ interface Overview {
   needAttention: number;
   applications: number;
   findings: FindingGroup[];
-  clusters: ClusterCard[];
+  clusters: MappedCluster[];
   moves: MoveGroup[];
   moving: Transfer[];
   savings: Sums;
@@ -174,6 +174,19 @@ interface ClusterCard {
   components: number;
   reserved: { cpu: number; memory: number };
   values: Record<string, { value?: number; unit: string; state: string; estimate?: boolean }>;
+}
+interface MappedCluster extends ClusterCard {
+  applications: number;
+  down: number;
+  degraded: number;
+  guests: Guest[];
+}
+interface Guest {
+  application: string;
+  components: number;
+  names: string[];
+  down?: number;
+  degraded?: number;
 }
 interface Fact {
   hidden?: Fact;

@@ -9,6 +9,7 @@ import { ofApplication, useResource } from '../lib/resource.js';
 import { Sentence } from '../parts/code.js';
 import { Facts, Loaded, Notice, PageHead, Tabs } from '../parts/layout.js';
 import { Age, NamespaceLink, NONE } from '../parts/links.js';
+import { PathChart } from '../parts/path-chart.js';
 import { ApplicationState } from '../parts/status.js';
 import { Labels } from '../parts/table.js';
 import { Placement } from './placement.js';
@@ -40,7 +41,7 @@ export function ApplicationPage({ application, tab = '', component }) {
       ${(/** @type {AppDetail} */ detail) => html`
         <${Summary} detail=${detail} />
         <${Tabs} label="Views of the application" items=${tabs} />
-        ${tab === '' && html`<${Placement} detail=${detail} />`}
+        ${tab === '' && html`<${Places} detail=${detail} />`}
         ${tab === 'why' && html`<${Why} detail=${detail} component=${component} />`}
         ${tab === 'versions' && html`<${Versions} status=${detail.status} />`}
         ${tab === 'events' && html`<div class="card"><${EventTable} query=${{ application }} /></div>`}`}
@@ -84,3 +85,18 @@ const Warnings = ({ texts }) =>
   texts.length
     ? html`<${Notice} tone="warning">${texts.map((text) => html`<p><${Sentence} text=${text} /></p>`)}<//>`
     : null;
+
+/**
+ * Where the components run and ran. Harm comes before the path, which starts with the component that moves most.
+ * @param {{detail: AppDetail}} props
+ */
+function Places({ detail }) {
+  const { application, health } = detail.status;
+  const [liveliest] = [...detail.timeline].sort((a, b) => b.stays.length - a.stays.length);
+  const names = detail.components.map(({ component }) => component);
+  const parts = [
+    html`<${PathChart} key="path" application=${application} component=${liveliest?.component} components=${names} />`,
+    html`<${Placement} key="placement" detail=${detail} />`,
+  ];
+  return health.status === 'Up' ? parts : parts.reverse();
+}

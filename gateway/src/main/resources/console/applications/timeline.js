@@ -2,12 +2,13 @@ import { setParameters, useParameter } from '../lib/address.js';
 import { causeName, moment, reasonAfter, span } from '../lib/format.js';
 import { html } from '../lib/html.js';
 import { useNow } from '../lib/resource.js';
+import { useClusterColour } from '../parts/cluster-colour.js';
 import { Sentence } from '../parts/code.js';
 import { Card, Empty } from '../parts/layout.js';
 import { ClusterLink } from '../parts/links.js';
+import { outagesOf } from '../parts/outages.js';
 
 const STAYS_PER_LANE = 8;
-const COLOURS = 6;
 /** The least distance between two labels of the axis, in percent. */
 const LABEL_ROOM = 13;
 
@@ -38,11 +39,13 @@ function labelsOf(scale) {
 
 /**
  * One lane for each component, with a bar for each stay in a cluster. Bars overlap while both copies exist.
+ * The bar of a lost cluster ends when the cluster fell silent, and an outage follows until the component serves again.
  * @param {{lanes: Lane[]}} props
  */
 export function Timeline({ lanes }) {
   const clock = useNow(2000);
   const chosen = useParameter('stay');
+  const colour = useClusterColour();
   const stays = lanes.flatMap(({ component, stays: all }) =>
     all
       .map((stay, index) => ({ ...stay, component, row: index % 2, id: `${component}@${stay.from ?? ''}` }))
@@ -50,24 +53,41 @@ export function Timeline({ lanes }) {
   );
   if (!stays.length)
     return html`<${Card} title="Timeline"><${Empty} icon="moves" title="Nothing has been placed yet" /><//>`;
-  const times = stays.flatMap(({ from, until }) => [from, until].flatMap((time) => (time ? Date.parse(time) : [])));
+  const outages = lanes.flatMap(({ component }) => {
+    const own = stays.filter((stay) => stay.component === component);
+    return outagesOf(own).map((outage) => ({
+      ...outage,
+      component,
+      row: own.find(({ until, lost }) => lost && until === outage.from)?.row,
+    }));
+  });
+  const times = [...stays, ...outages].flatMap(({ from, until }) =>
+    [from, until].flatMap((time) => (time ? Date.parse(time) : [])),
+  );
   const now = Math.max(clock, Math.max(...times) + 2000);
   // A stay without a start is older than the records, and begins at the left edge.
   const edge = stays.some(({ from }) => !from) ? [Math.min(now, ...times) - 60_000] : [];
   const scale = foldedScale([...edge, ...times, now]);
-  const clusters = [...new Set(stays.map(({ cluster }) => cluster))];
   const selected = stays.find(({ id }) => id === chosen);
-  /** @param {(typeof stays)[number]} stay */
-  const bar = ({ id, component, cluster, from, until, row }) => {
+  /** @type {(from?: string, until?: string) => {left: string, width: string}} */
+  const extent = (from, until) => {
     const left = from ? (scale.get(Date.parse(from)) ?? 0) : 0;
     const right = scale.get(until ? Date.parse(until) : now) ?? 100;
-    return html`
-      <button type="button" key=${id} class="stay series-${clusters.indexOf(cluster) % COLOURS} row-${row} ${until ? '' : 'present'}"
-        style=${{ left: `${left}%`, width: `${right - left}%` }} aria-pressed=${id === chosen} title=${cluster}
+    return { left: `${left}%`, width: `${Math.max(0, right - left)}%` };
+  };
+  /** @param {(typeof outages)[number]} outage */
+  const gap = ({ component, cluster, from, until, row }) => {
+    const length = span(((until ? Date.parse(until) : now) - Date.parse(from)) / 1000);
+    const text = `${component} ${until ? 'was' : 'has been'} down for ${length}: ${cluster} fell silent at ${moment(from)}`;
+    return html`<div class="outage row-${row}" role="img" style=${extent(from, until)} aria-label=${text} title=${text}><span>Down ${length}</span></div>`;
+  };
+  /** @param {(typeof stays)[number]} stay */
+  const bar = ({ id, component, cluster, from, until, row }) => html`
+      <button type="button" key=${id} class="stay ${colour(cluster)} row-${row} ${until ? '' : 'present'}"
+        style=${extent(from, until)} aria-pressed=${id === chosen} title=${cluster}
         aria-label="${component} on ${cluster} ${from ? `from ${moment(from)}` : 'at first'}" onClick=${() => setParameters({ stay: id === chosen ? null : id })}>
         <span>${cluster}</span>
       </button>`;
-  };
   const labels = labelsOf(scale).filter(([time]) => !edge.includes(time));
   return html`
     <${Card} title="Timeline" note="Quiet times are shortened. Select a bar for the reason of that decision.">
@@ -78,6 +98,7 @@ export function Timeline({ lanes }) {
             <div class="lane">
               ${labels.map(([, left]) => html`<i style=${{ left: `${left}%` }} />`)}
               ${stays.filter((stay) => stay.component === component).map(bar)}
+              ${outages.filter((outage) => outage.component === component).map(gap)}
             </div>`,
         )}
         <div class="axis">${labels.map(([time, left]) => html`<span style=${{ left: `${left}%` }}>${moment(time)}</span>`)}<span>now</span></div>
@@ -87,11 +108,12 @@ export function Timeline({ lanes }) {
 }
 
 /** @param {{stay: Stay & {component: string}, now: number}} props */
-const Reason = ({ stay: { component, cluster, from, until, cause, why }, now }) => html`
+const Reason = ({ stay: { component, cluster, from, until, cause, why, lost }, now }) => html`
   <footer role="status">
     <p>
       <strong>${component} on <${ClusterLink} name=${cluster} /></strong>
       ${from && html`<span class="muted"> from ${moment(from)}, for ${span(((until ? Date.parse(until) : now) - Date.parse(from)) / 1000)}</span>`}
+      ${lost && html`<span class="muted">, until the cluster fell silent</span>`}
       ${cause && html` <span class="chip">${causeName(cause)}</span>`}
     </p>
     <p><${Sentence} text=${reasonAfter(why ?? '', cause ?? '') || 'The reason is no longer known.'} /></p>

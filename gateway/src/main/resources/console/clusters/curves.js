@@ -1,4 +1,4 @@
-import { MAIN_METRICS, metricName, quantity, unitName } from '../lib/format.js';
+import { metricName, quantity, unitName } from '../lib/format.js';
 import { html } from '../lib/html.js';
 import { ofCluster, useResource } from '../lib/resource.js';
 import { Chart } from '../parts/chart.js';
@@ -7,19 +7,27 @@ import { Card, Loaded } from '../parts/layout.js';
 /** @type {Record<string, string>} */
 const OUTLOOKS = { Calendar: 'Published ahead', PastWeek: 'Forecast from last week' };
 
+const ORDER = ['carbon.intensity', 'energy.price', 'cost.node', 'power.node'];
+
 /**
- * The past and the forecast of price, power, carbon, and every other metric that has changed.
+ * Returns the curves that are worth a chart, carbon and prices first. A constant value is only in the table of values.
+ * @param {Curve[]} curves
+ */
+export function changingCurves(curves) {
+  const rank = (/** @type {Curve} */ { metric }) => (ORDER.includes(metric) ? ORDER.indexOf(metric) : ORDER.length);
+  return curves
+    .filter(({ past, forecast }) => new Set([...past, ...forecast].map(([, value]) => value)).size > 1)
+    .sort((a, b) => rank(a) - rank(b));
+}
+
+/**
+ * The past and the forecast of every metric that has changed or will change.
  * @param {{cluster: string, facts: Record<string, Fact>}} props
  */
 export function Curves({ cluster, facts }) {
   /** @param {{curves: Curve[]}} reply */
   const show = ({ curves }) => {
-    const changing = (/** @type {Curve} */ { past, forecast }) =>
-      new Set([...past, ...forecast].map(([, value]) => value)).size > 1;
-    const shown = [
-      ...MAIN_METRICS.flatMap((metric) => curves.filter((curve) => curve.metric === metric && curve.past.length)),
-      ...curves.filter((curve) => !MAIN_METRICS.includes(curve.metric) && changing(curve)),
-    ];
+    const shown = changingCurves(curves);
     return (
       shown.length > 0 &&
       html`<div class="curves">${shown.map((curve) => html`<${CurveCard} key=${curve.metric} ...${curve} fact=${facts[curve.metric]} />`)}</div>`

@@ -1,72 +1,109 @@
-// The clusters in three fixed bands. Positions follow from tier and name alone, so nothing drifts.
-import { useState } from 'preact/hooks';
-import { setParameters, useParameter } from '../lib/address.js';
-import { applicationName, count } from '../lib/format.js';
+// The clusters by region or by tier, with the applications that they run.
+import { here, setParameters, useParameter } from '../lib/address.js';
+import { applicationName, count, number, words } from '../lib/format.js';
 import { html } from '../lib/html.js';
 import { ofApplication, useResource } from '../lib/resource.js';
 import { useStore } from '../lib/store.js';
-import { Card, Empty } from '../parts/layout.js';
+import { Card, Empty, Tabs } from '../parts/layout.js';
 import { Tier } from '../parts/status.js';
 import { supposed, useClauses } from '../whatif/question.js';
 import { Arrows } from './arrows.js';
-import { ClusterTile } from './tile.js';
+import { useColouring } from './map-colours.js';
+import { groupsOf, hasRegions, sizesOf } from './map-layout.js';
+import { ClusterCell, ClusterDot, ClusterTile } from './tile.js';
 
-export const TIERS = ['cloud', 'fog', 'edge'];
-/** A band with more clusters names only those that matter now, and counts the others. */
-const NAMED_CLUSTERS = 6;
-/** Up to this many components, the tiles name them. */
-const NAMED_COMPONENTS = 60;
-const LISTED_APPLICATIONS = 200;
+export { TIERS } from './map-layout.js';
+
+/** With more applications, the map offers only those that it names, and fetches no list. */
+const LISTED_APPLICATIONS = 50;
 
 /** @param {{overview: Overview}} props */
 export function ClusterMap({ overview }) {
+  const { clusters } = overview;
   const chosen = useParameter('application');
   const path = `/applications?limit=${LISTED_APPLICATIONS}`;
-  /** @type {AppStatus[]} */
-  const applications = useResource(overview.applications <= LISTED_APPLICATIONS ? path : null).data?.items ?? [];
-  const selected = chosen || (applications.length === 1 ? applications[0].application : '');
+  const list = useResource(overview.applications <= LISTED_APPLICATIONS ? path : null);
+  /** @type {{application: string}[]} */
+  const applications = list.data?.items ?? clusters.flatMap(({ guests }) => guests);
+  const keys = [...new Set([...applications.map(({ application }) => application), chosen].filter(Boolean))].sort();
+  const selected = chosen || (overview.applications === 1 ? (keys[0] ?? '') : '');
   /** @type {AppDetail | undefined} */
   const detail = useResource(
     /^[\w-]+\/[\w-]+$/.test(selected) ? `/applications/${selected}` : null,
     ofApplication(selected),
   ).data;
-  const answer = useStore(supposed);
-  const shown = overview.components <= NAMED_COMPONENTS ? applications : [];
-  const guests = detail
-    ? copiesOf(detail)
-    : shown.flatMap(({ application, clusters }) =>
-        Object.entries(clusters).map(([component, cluster]) => ({ application, component, cluster })),
-      );
-  // During a move, the calls of old and new copies would hide the move.
-  const calls = overview.moving.some(({ application }) => application === selected) ? [] : (detail?.calls ?? []);
-  const arrows = answer
-    ? answer.moves.map(({ from, to }) => ({ kind: 'supposed', from, to }))
-    : [
-        ...calls.map((call) => ({ kind: 'call', from: call.fromCluster, to: call.toCluster })),
-        ...overview.moving.map(({ from, to }) => ({ kind: 'moving', from, to })),
-      ];
-  const involved = new Set([...guests.map(({ cluster }) => cluster), ...arrows.flatMap(({ from, to }) => [from, to])]);
-  const keys = [...new Set([...applications.map(({ application }) => application), chosen].filter(Boolean))];
-  if (!overview.clusters.length) {
+  const arrows = arrowsOf(overview, useStore(supposed), detail);
+  const suppositions = useClauses().filter(({ kind }) => ['lost', 'drained', 'cordoned'].includes(kind));
+  const { colouring, controls } = useColouring(clusters);
+  const asked = useParameter('group');
+  const by = asked === 'region' || (asked !== 'tier' && hasRegions(clusters)) ? 'region' : 'tier';
+  if (!clusters.length) {
     return html`<${Card} title="What runs where"><${Empty} icon="cluster" title="No cluster has joined">Add one with <code>qonnect join</code>.<//><//>`;
   }
+  const own = detail && guestsOf(detail);
+  const touched = [
+    ...arrows.flatMap(({ from = '', to = '' }) => [from, to]),
+    ...suppositions.map(({ subject }) => subject),
+  ];
+  const sizes = sizesOf(clusters, new Set(own?.keys()), new Set(touched));
+  /** @param {MappedCluster} card */
+  const show = (card) => {
+    const { cluster } = card;
+    const shown = { card, colouring, supposition: suppositions.find(({ subject }) => subject === cluster)?.kind };
+    const guests = own ? [own.get(cluster) ?? []].flat() : card.guests;
+    const aside = by === 'region' ? words(card.tier) : hasRegions(clusters) ? card.region : '';
+    const Size = { tile: ClusterTile, cell: ClusterCell, dot: ClusterDot }[sizes.get(cluster) ?? 'cell'];
+    return html`<${Size} key=${cluster} ...${shown} guests=${guests} aside=${aside} />`;
+  };
+  const groupings = ['region', 'tier'].map((group) => ({
+    name: words(group),
+    href: here({ group }),
+    current: group === by,
+  }));
+  const choices = html`
+    <div class="row">
+      <${Legend} arrows=${arrows} />
+      <${Choice} keys=${keys} chosen=${chosen} />
+      ${(by === 'region' || hasRegions(clusters)) && html`<${Tabs} label="Grouping of the map" kind="segments" items=${groupings} />`}
+    </div>`;
   return html`
-    <${Card} title="What runs where" aside=${html`<div class="row"><${Legend} arrows=${arrows} /><${Choice} keys=${keys} chosen=${chosen} /></div>`}>
+    <${Card} title="What runs where" aside=${choices}>
+      ${controls}
       <div class="map">
-        ${TIERS.map((tier) => {
-          const clusters = overview.clusters.filter((cluster) => cluster.tier === tier);
-          return html`<${Band} tier=${tier} clusters=${clusters} involved=${involved} guests=${guests} />`;
-        })}
+        ${groupsOf(clusters, by).map((group) => html`<${Band} key=${group.name} by=${by} ...${group} sizes=${sizes} show=${show} />`)}
         <${Arrows} arrows=${arrows} />
       </div>
     <//>`;
 }
 
-/** @param {AppDetail} detail */
-const copiesOf = ({ components }) =>
-  components.flatMap(({ application, component, copies }) =>
-    copies.filter(({ state }) => state !== 'Retired').map(({ cluster }) => ({ application, component, cluster })),
-  );
+/** @type {(overview: Overview, answer?: Answer | null, detail?: AppDetail) => import('./arrows.js').Arrow[]} */
+function arrowsOf({ moving }, answer, detail) {
+  if (answer) return answer.moves.map(({ from, to }) => ({ kind: 'supposed', from, to }));
+  // During a move, the calls of old and new copies would hide the move.
+  const calls = moving.some(({ application }) => application === detail?.status.application)
+    ? []
+    : (detail?.calls ?? []);
+  return [
+    ...calls.map((call) => ({ kind: 'call', from: call.fromCluster, to: call.toCluster })),
+    ...moving.map(({ from, to }) => ({ kind: 'moving', from, to })),
+  ];
+}
+
+/**
+ * Returns what one application has in each cluster, with all components named.
+ * @param {AppDetail} detail
+ */
+function guestsOf({ components }) {
+  /** @type {Map<string, Guest>} */
+  const guests = new Map();
+  for (const { application, component, copies } of components) {
+    for (const { cluster } of copies.filter(({ state }) => state !== 'Retired')) {
+      const names = [...(guests.get(cluster)?.names ?? []), component];
+      guests.set(cluster, { application, names, components: names.length });
+    }
+  }
+  return guests;
+}
 
 /** @param {{keys: string[], chosen: string}} props */
 const Choice = ({ keys, chosen }) =>
@@ -84,30 +121,28 @@ const Legend = ({ arrows }) =>
     .filter(([kind]) => arrows.some((arrow) => arrow.kind === kind && arrow.from !== arrow.to))
     .map(([kind, name]) => html`<span class="key small ${kind === 'call' ? 'muted' : 'dashed'}">${name}</span>`);
 
-/** @param {{tier: string, clusters: ClusterCard[], involved: Set<string>, guests: import('./tile.js').Guest[]}} props */
-function Band({ tier, clusters, involved, guests }) {
-  const [unfolded, setUnfolded] = useState(false);
-  const suppositions = useClauses().filter(({ kind }) => ['lost', 'drained', 'cordoned'].includes(kind));
-  const matters = clusters.filter(({ cluster, state }) => state !== 'Ready' || involved.has(cluster));
-  const busiest = clusters.filter((one) => !matters.includes(one)).sort((a, b) => b.components - a.components);
-  const folded = busiest.slice(Math.max(0, NAMED_CLUSTERS - matters.length));
-  const named = clusters.filter((one) => unfolded || !folded.includes(one));
-  const hidden = folded.reduce((sum, { components }) => sum + components, 0);
+/**
+ * The clusters of a region or a tier, the largest first.
+ * @param {import('./map-layout.js').Group & {by: string, sizes: Map<string, string>, show: (card: MappedCluster) => Children}} props
+ */
+function Band({ by, name, clusters, sizes, show }) {
+  const [tiles, cells, dots] = ['tile', 'cell', 'dot'].map((size) =>
+    clusters.filter(({ cluster }) => sizes.get(cluster) === size),
+  );
+  const components = clusters.reduce((sum, one) => sum + one.components, 0);
+  const closed = [...new Set(dots.map(({ label }) => label))]
+    .filter((label) => label !== 'Ready')
+    .map((label) => `, ${number(dots.filter((one) => one.label === label).length)} ${words(label).toLowerCase()}`);
+  // The band asks for the room of its clusters in one row, counted in tiles, so that small groups share a row.
+  const width = Math.max(1, tiles.length + cells.length * 0.6);
   return html`
-    <section class="band ${tier}" aria-label="Tier ${tier}">
-      <h3><${Tier} tier=${tier} /></h3>
-      <div class="tiles">
-        ${named.map(
-          (card) =>
-            html`<${ClusterTile} key=${card.cluster} card=${card} supposition=${suppositions.find(({ subject }) => subject === card.cluster)?.kind} guests=${guests.filter(({ cluster }) => cluster === card.cluster)} />`,
-        )}
-        ${!clusters.length && html`<p class="muted">No clusters</p>`}
-        ${
-          folded.length > 0 &&
-          html`<button type="button" class="quiet fold" aria-expanded=${unfolded} onClick=${() => setUnfolded(!unfolded)}>
-          ${unfolded ? 'Show fewer' : `${folded.length} more, all ready, with ${count(hidden, 'component')}`}
-        </button>`
-        }
-      </div>
+    <section class="band" style=${{ '--tiles': width }} aria-label=${name ? `${words(by)} ${name}` : 'No region'}>
+      <header>
+        <h3>${by === 'tier' ? html`<${Tier} tier=${name} />` : name || 'No region'}</h3>
+        <span class="muted small">${clusters.length > 3 && `${count(clusters.length, 'cluster')} · `}${count(components, 'component')}</span>
+      </header>
+      ${tiles.map(show)}
+      ${cells.length > 0 && html`<div class="cells" style=${{ '--cells': cells.length }}>${cells.map(show)}</div>`}
+      ${dots.length > 0 && html`<div class="dots">${dots.map(show)}<span class="muted small">${number(dots.length)} empty${closed}</span></div>`}
     </section>`;
 }

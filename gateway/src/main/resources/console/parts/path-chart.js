@@ -37,11 +37,7 @@ function PathCard({ application, component, components = [], featured }) {
   const path = resource.data;
   const untouched = !measure && !asked;
   if (featured && untouched && !(path && varies(path))) return null;
-  const measures = (path?.measures ?? []).map((one) => ({
-    name: measureName(one),
-    href: here({ measure: one }),
-    current: one === path?.measure,
-  }));
+  const measures = [...new Set(path ? [...path.measures, path.measure] : [])];
   const periods = Object.entries(PERIODS).map(([period, name]) => ({
     name,
     href: here({ period }),
@@ -49,23 +45,25 @@ function PathCard({ application, component, components = [], featured }) {
   }));
   const choices = html`
     <div class="row">
-      ${components.length > 1 && html`<${ComponentChoice} components=${components} chosen=${component} />`}
-      ${measures.length > 1 && html`<${Tabs} label="Value of the lines" kind="segments" items=${measures} />`}
+      <${Choice} label="Component whose path is drawn" parameter="path" options=${components} chosen=${component} />
+      <${Choice} label="Value of the lines" parameter="measure" options=${measures} chosen=${path?.measure} nameOf=${measureName} />
       <${Tabs} label="Period of the path" kind="segments" items=${periods} />
     </div>`;
   const name = featured ? `${applicationName(application)} / ${component}` : component;
   return html`
-    <${Card} title="Where ${name} runs, and why" note=${path?.lines.length ? captionOf(path) : null} aside=${choices}>
+    <${Card} title="Where ${name} runs, and why" aside=${choices}>
       <${Loaded} resource=${resource}>${(/** @type {ComponentPath} */ data) => html`<${Path} path=${data} />`}<//>
     <//>`;
 }
 
-/** @param {{components: string[], chosen: string}} props */
-const ComponentChoice = ({ components, chosen }) => html`
-  <select aria-label="Component whose path is drawn" value=${chosen}
-    onChange=${(/** @type {InputOf} */ event) => setParameters({ path: event.currentTarget.value })}>
-    ${components.map((name) => html`<option value=${name}>${name}</option>`)}
-  </select>`;
+/** @param {{label: string, parameter: string, options: string[], chosen?: string, nameOf?: (option: string) => string}} props */
+const Choice = ({ label, parameter, options, chosen, nameOf = String }) =>
+  options.length > 1 &&
+  html`
+    <select aria-label=${label} value=${chosen}
+      onChange=${(/** @type {InputOf} */ event) => setParameters({ [parameter]: event.currentTarget.value })}>
+      ${options.map((option) => html`<option value=${option}>${nameOf(option)}</option>`)}
+    </select>`;
 
 /** @param {{path: ComponentPath}} props */
 function Path({ path }) {
@@ -78,9 +76,10 @@ function Path({ path }) {
   const before = told && path.legs[path.legs.indexOf(told) - 1];
   const title = told !== latest ? 'Selected' : before ? 'Last move' : latest?.lost ? 'Last place' : 'Now';
   const select = (/** @type {PathLeg} */ leg) => choose(leg === selected ? '' : legId(leg));
-  const label = `${captionOf(path)} The tables below have the values and the moves.`;
+  const label = `Chart of the path of ${path.component}. The tables below it have its values and moves.`;
   return html`
-    <div class="path">
+    <div class="path ${varies(path) ? '' : 'constant'}">
+      ${path.lines.length > 0 && html`<p class="caption muted small">${captionOf(path)}</p>`}
       ${
         path.lines.length
           ? html`<${Plot} path=${path} label=${label} colour=${colour} selected=${selected} select=${select} />`

@@ -1,6 +1,7 @@
 // The arithmetic of the path chart: scales, ticks, outlines and the places of labels. Times are Unix seconds.
 
 /** @typedef {(value: number) => number} Scale */
+/** @typedef {[time: number, value: number | null]} Point */
 
 const TIME_STEPS = [60, 120, 300, 600, 900, 1800, 3600, 7200, 10_800, 21_600, 43_200, 86_400, 172_800];
 
@@ -48,33 +49,50 @@ export function timeTicks(from, until, most) {
 }
 
 /**
- * Returns the outline of values that each hold until the next. A value that is not known leaves a gap.
- * @type {(points: [number, number | null][], end: number, x: Scale, y: Scale) => string}
+ * Returns the corners of a line whose values each hold until the next. A change is drawn as a slope around its time,
+ * at most `slope` seconds wide, because the eye cannot follow lines through each other's vertical steps. A value
+ * that is not known leaves a gap.
+ * @type {(points: Point[], end: number, slope: number) => Point[]}
  */
-export function steps(points, end, x, y) {
-  return points
-    .map(([time, value], index) => {
-      if (value == null) return '';
-      const start = points[index - 1]?.[1] == null ? `M${x(time)} ${y(value)}` : `V${y(value)}`;
-      return `${start}H${x(points[index + 1]?.[0] ?? end)}`;
-    })
-    .join('');
+export function corners(points, end, slope) {
+  const runs = points.filter(([time, value], index) => !index || (value !== points[index - 1][1] && time < end));
+  // The first and the last value are cut short by the period, which must not steepen their slopes.
+  const length = (/** @type {number} */ index) =>
+    index && runs[index + 1] ? runs[index + 1][0] - runs[index][0] : slope;
+  /** @param {number} index the run after the change */
+  const half = (index) =>
+    runs[index]?.[1] == null || runs[index - 1]?.[1] == null
+      ? 0
+      : Math.min(slope, length(index), length(index - 1)) / 2;
+  const line = runs.flatMap(([time, value], index) => [
+    /** @type {Point} */ ([index ? time + half(index) : time - slope, value]),
+    /** @type {Point} */ ([runs[index + 1] ? runs[index + 1][0] - half(index + 1) : end + slope, value]),
+  ]);
+  return runs.length ? cut(line, runs[0][0], end) : [];
 }
 
 /**
- * Returns the area between two series of steps.
- * @type {(times: number[], band: {low: SampledValues, high: SampledValues}, x: Scale, y: Scale) => string}
+ * Returns the part of a line between two times.
+ * @type {(line: Point[], from: number, until: number) => Point[]}
  */
-export function area(times, { low, high }, x, y) {
-  return times
-    .slice(0, -1)
-    .map((time, index) => {
-      const [bottom, top] = [low[index], high[index]];
-      if (bottom == null || top == null) return '';
-      return `M${x(time)} ${y(top) - 1}H${x(times[index + 1])}V${y(bottom) + 1}H${x(time)}z`;
-    })
-    .join('');
+export function cut(line, from, until) {
+  /** @type {(time: number) => Point} */
+  const at = (time) => {
+    const next = line.findIndex(([one]) => one > time);
+    if (next < 1) return [time, next < 0 ? (line.at(-1)?.[1] ?? null) : null];
+    const [[start, first], [end, second]] = [line[next - 1], line[next]];
+    return [time, first == null || second == null ? null : first + ((second - first) * (time - start)) / (end - start)];
+  };
+  return from > until ? [] : [at(from), ...line.filter(([time]) => time > from && time < until), at(until)];
 }
+
+/** @type {(line: Point[], x: Scale, y: Scale) => string} */
+export const outline = (line, x, y) =>
+  line
+    .map(([time, value], index) =>
+      value == null ? '' : `${line[index - 1]?.[1] == null ? 'M' : 'L'}${x(time)} ${y(value)}`,
+    )
+    .join('');
 
 /**
  * Moves labels apart until each has its room, and keeps their order and their bounds.

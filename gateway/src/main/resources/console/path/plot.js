@@ -3,10 +3,23 @@ import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { causeName, moment, number, quantity, unitName } from '../lib/format.js';
 import { html } from '../lib/html.js';
 import { outagesOf } from '../parts/outages.js';
-import { area, firstKnown, known, scale, seconds, spread, steps, timeTicks, valueTicks, varies } from './geometry.js';
+import {
+  corners,
+  cut,
+  firstKnown,
+  known,
+  outline,
+  scale,
+  seconds,
+  spread,
+  timeTicks,
+  valueTicks,
+  varies,
+} from './geometry.js';
+import { reasonOf } from './words.js';
 
 /** @typedef {import('./geometry.js').Scale} Scale */
-/** @typedef {{path: ComponentPath, x: Scale, y: Scale, colour: (cluster: string) => string}} Drawing */
+/** @typedef {{path: ComponentPath, x: Scale, y: Scale, colour: (cluster: string) => string, slope: number}} Drawing */
 
 const TOP = 26;
 const LABEL_HEIGHT = 15;
@@ -46,6 +59,7 @@ export function Plot({ path, label, colour, selected, select }) {
   const drawing = {
     path,
     colour,
+    slope: Math.min(3600, (end - start) / 30),
     x: (time) => toX(Math.min(end, Math.max(start, time))),
     y: scale([ticks[0], ticks[ticks.length - 1]], [bottom, TOP]),
   };
@@ -67,7 +81,7 @@ export function Plot({ path, label, colour, selected, select }) {
             <text x=${left - 8} y=${y(tick) + 4} text-anchor="end">${number(tick)}</text>`,
         )}
         ${hours.map((time) => html`<text x=${x(time)} y=${bottom + 17} text-anchor="middle">${timeLabel(time)}</text>`)}
-        ${others && html`<path class="others" d=${area(times, others, x, y)} />`}
+        ${others && html`<${Others} ...${drawing} low=${others.low} high=${others.high} />`}
         <${Lines} ...${drawing} />
         <path class="now" d="M${x(now)} ${TOP - 6}V${bottom}" />
         <text class="strong" x=${x(now)} y=${TOP - 12} text-anchor="middle">now</text>
@@ -88,44 +102,90 @@ function timeLabel(time) {
   return clock === '00:00' ? date.toLocaleDateString('en-GB', { weekday: 'short', day: 'numeric' }) : clock;
 }
 
-/** @param {Drawing} props */
-const Lines = ({ path: { lines, times }, x, y, colour }) =>
-  lines.map(({ cluster, values, available }) => {
-    const points = times.map((time, index) => /** @type {[number, number | null]} */ ([time, values[index]]));
-    const outline = steps(points, times[times.length - 1], x, y);
-    return html`<path class="thin ${colour(cluster)} ${available ? '' : 'closed'}" d=${outline} />`;
-  });
+/** @type {(values: SampledValues, drawing: Drawing) => import('./geometry.js').Point[]} */
+const lineOf = (values, { path: { times }, slope }) =>
+  corners(
+    times.map((time, index) => [time, values[index]]),
+    times[times.length - 1],
+    slope,
+  );
+
+/** @param {Drawing} drawing */
+function Lines(drawing) {
+  const { path, x, y, colour } = drawing;
+  return path.lines.map(
+    ({ cluster, values, available }) =>
+      html`<path class="thin ${colour(cluster)} ${available ? '' : 'closed'}" d=${outline(lineOf(values, drawing), x, y)} />`,
+  );
+}
+
+/** @param {Drawing & {low: SampledValues, high: SampledValues}} props */
+function Others({ low, high, ...drawing }) {
+  const around = [...lineOf(low, drawing), ...lineOf(high, drawing).reverse()].filter(([, value]) => value != null);
+  return html`<path class="others" d=${outline(around, drawing.x, drawing.y)} />`;
+}
 
 /** @type {(leg: PathLeg, path: ComponentPath) => number[]} */
 const extentOf = ({ from, until }, { times }) => [
-  from ? seconds(from) : times[0],
-  until ? seconds(until) : times[times.length - 1],
+  Math.max(times[0], from ? seconds(from) : 0),
+  Math.min(times[times.length - 1], until ? seconds(until) : Infinity),
 ];
+
+/**
+ * Returns the words beside the marks, by the index of the stay. Where words would overlap, the next move goes first,
+ * then the moves that were forced, then the newest.
+ * @param {Drawing} drawing
+ */
+function notesOf({ path: { legs, times }, x }) {
+  const next = legs.findIndex(({ foreseen }) => foreseen);
+  const notes = legs.flatMap(({ from, cause, foreseen }, index) => {
+    if (!from || !cause || !index || (foreseen && index !== next)) return [];
+    const text = index === next ? 'Next move' : causeName(cause);
+    const [at, half] = [x(seconds(from)), (text.length * LETTER_WIDTH) / 2];
+    const rank = index === next ? 0 : cause === 'BetterOffer' ? 2 : 1;
+    return at - half < x(times[0]) ? [] : { index, text, at, half, rank };
+  });
+  /** @type {typeof notes} */
+  const placed = [];
+  for (const note of notes.sort((a, b) => a.rank - b.rank || b.index - a.index)) {
+    const repeats = note.rank === 2 && placed.some(({ rank }) => rank === 2);
+    if (!repeats && placed.every(({ at, half }) => Math.abs(at - note.at) > half + note.half)) placed.push(note);
+  }
+  return new Map(placed.map(({ index, text }) => [index, text]));
+}
 
 /**
  * The bold line, solid up to now and dashed after it, with a mark where each move arrives.
  * @param {Drawing & {selected?: PathLeg, select: (leg: PathLeg) => void, bottom: number}} props
  */
-function Legs({ path, x, y, colour, selected, select, bottom }) {
+function Legs({ selected, select, bottom, ...drawing }) {
+  const { path, x, y, colour, slope } = drawing;
   const { legs, now } = path;
-  const lines = legs.map((leg) => {
-    const [, until] = extentOf(leg, path);
-    const past = leg.points.filter(([time]) => time <= now);
-    const coming = until > now ? leg.points.filter(([time]) => time >= now) : [];
-    return html`
-      <path class="bold ${colour(leg.cluster)}" d=${steps(past, Math.min(until, now), x, y)} />
-      <path class="bold coming ${colour(leg.cluster)}" d=${steps(coming, until, x, y)} />`;
+  // A stay follows the thin line of its cluster. A cluster without such a line has only the values of the stay.
+  const parts = legs.map((leg) => {
+    const [from, until] = extentOf(leg, path);
+    const thin = path.lines.find(({ cluster }) => cluster === leg.cluster);
+    const line = thin ? lineOf(thin.values, drawing) : corners(leg.points, until, slope);
+    return { from, until, line, whole: cut(line, from, until) };
   });
+  const lines = parts.map(
+    ({ from, until, line }, index) => html`
+      <path class="bold ${colour(legs[index].cluster)}" d=${outline(cut(line, from, Math.min(until, now)), x, y)} />
+      <path class="bold coming ${colour(legs[index].cluster)}" d=${outline(cut(line, Math.max(from, now), until), x, y)} />`,
+  );
+  const notes = notesOf(drawing);
   const moves = legs.flatMap((leg, index) => {
-    const [arrival, departure] = [leg.points[0], legs[index - 1]?.points.at(-1)];
-    if (!leg.from || arrival?.[0] !== seconds(leg.from)) return [];
-    const [across, down] = [x(arrival[0]), y(arrival[1])];
+    const [arrival, departure] = [parts[index].whole[0]?.[1], parts[index - 1]?.whole.at(-1)?.[1]];
+    if (!leg.from || arrival == null || seconds(leg.from) < path.times[0]) return [];
+    const [across, down] = [x(parts[index].from), y(arrival)];
+    const note = notes.get(index);
     return html`
       <g class="mark ${colour(leg.cluster)} ${leg.foreseen ? 'coming' : ''}" onClick=${() => select(leg)}>
-        <title>${moment(leg.from)}: to ${leg.cluster}. ${leg.cause ? causeName(leg.cause) : ''}</title>
-        ${departure && html`<path d="M${across} ${y(departure[1])}V${down}" />`}
+        <title>${moment(leg.from)}, to ${leg.cluster}. ${reasonOf(leg)}</title>
+        ${departure != null && html`<path d="M${across} ${y(departure)}V${down}" />`}
         ${leg === selected && html`<circle class="halo" cx=${across} cy=${down} r="10" />`}
         <circle cx=${across} cy=${down} r="4.5" />
+        ${note && html`<text x=${across} y=${down + 19 < bottom ? down + 19 : down - 11} text-anchor="middle">${note}</text>`}
       </g>`;
   });
   const outages = outagesOf(legs.filter(({ foreseen }) => !foreseen)).map(({ from, until }) => {
@@ -136,8 +196,10 @@ function Legs({ path, x, y, colour, selected, select, bottom }) {
 }
 
 /** @param {Drawing & {letters: number, bottom: number}} props */
-function Labels({ path: { lines, others, times, legs }, x, y, colour, letters, bottom }) {
-  const last = (/** @type {SampledValues} */ values) => y(known(values.slice(0, -1)).at(-1) ?? known(values)[0]);
+function Labels({ letters, bottom, ...drawing }) {
+  const { path, x, y, colour } = drawing;
+  const { lines, others, times, legs } = path;
+  const last = (/** @type {SampledValues} */ values) => y(lineOf(values, drawing).at(-1)?.[1] ?? 0);
   const here = legs.filter(({ foreseen, lost }) => !foreseen && !lost).at(-1)?.cluster;
   const labels = [
     ...lines.map(({ cluster, values }) => ({ name: cluster, tone: colour(cluster), at: last(values) })),

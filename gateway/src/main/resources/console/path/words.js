@@ -1,5 +1,5 @@
 // What the path chart says in words: its title, its moves, and all its values for readers who cannot see it.
-import { causeName, count, metricName, moment, quantity, reasonAfter, span } from '../lib/format.js';
+import { causeName, count, metricName, moment, quantity, reasonAfter } from '../lib/format.js';
 import { html } from '../lib/html.js';
 import { Sentence } from '../parts/code.js';
 import { ClusterLink } from '../parts/links.js';
@@ -8,6 +8,7 @@ import { known, seconds } from './geometry.js';
 
 const MEASURES = new Map([
   ['cost', 'Cost'],
+  ['energy', 'Power'],
   ['carbon', 'Emissions'],
   ['carbon.intensity', 'Grid carbon'],
 ]);
@@ -19,11 +20,12 @@ export const measureName = (measure) => MEASURES.get(measure) ?? metricName(meas
  * Says what the lines are.
  * @param {ComponentPath} path
  */
-export function captionOf({ measure, component, perNode, withoutValue, outlook }) {
+export function captionOf({ measure, component, perNode, withoutValue, outlook, lines }) {
   const subject = measure.includes('.') ? '' : perNode ? ' of one node' : ` of ${component}`;
   return [
     `${measureName(measure)}${subject} in each cluster that may run ${subject && !perNode ? 'it' : component}.`,
     'The bold line is where it runs.',
+    lines.some(({ available }) => !available) && 'A dotted cluster cannot take it now.',
     outlook === 'PastWeek' && 'The forecast follows last week.',
     withoutValue > 0 && `${count(withoutValue, 'cluster has', 'clusters have')} no such value.`,
   ]
@@ -43,14 +45,16 @@ export function foreseenTime(at, now) {
 }
 
 /** @param {{why?: string, cause?: string}} move */
-const reasonOf = ({ why = '', cause = '' }) => reasonAfter(why, cause) || 'The reason is no longer known.';
+export const reasonOf = ({ why = '', cause = '' }) => reasonAfter(why, cause) || 'The reason is no longer known.';
 
 /**
  * Says where the component goes next, or that it stays.
  * @param {{path: ComponentPath}} props
  */
 export function NextMove({ path: { nextMove, foreseenUntil, remark, now } }) {
-  const none = foreseenUntil ? `None is foreseen in the next ${span(seconds(foreseenUntil) - now)}` : 'Not known';
+  const none = foreseenUntil
+    ? `None is foreseen in the next ${Math.round((seconds(foreseenUntil) - now) / 3600)} hours`
+    : 'Not known';
   const why = nextMove ? nextMove.why : remark;
   return html`
     <div class="next-move">

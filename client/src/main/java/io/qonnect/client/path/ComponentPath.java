@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The clusters that may run a component, with one value of each over time, and the component's path through them.
  *
- * @param measure what the values are: {@code cost} or {@code carbon} of the component, or the id of a metric
+ * @param measure what the values are: {@code cost}, {@code energy} or {@code carbon} of the component, or the id of a metric
  * @param measures the measures of which some cluster has a value, those that the application weighs first
- * @param perNode whether a cost or carbon is that of one whole node, by which the application's algorithm compares clusters
+ * @param perNode whether a cost, energy or carbon is that of one whole node, by which the application's algorithm compares clusters
  * @param now the present among {@code times}
  * @param times Unix times in seconds; a value holds until the next time
  * @param lines the clusters of the path and the best of the others

@@ -31,7 +31,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -85,7 +84,7 @@ public final class ComponentPathBuilder {
 
     /** Whether a name can be the measure of a path. */
     public static boolean isMeasure(String name) {
-        return USUAL_MEASURES.contains(name) || Metric.isId(name);
+        return USUAL_MEASURES.contains(name) || name.equals(Objective.energy.name()) || Metric.isId(name);
     }
 
     /**
@@ -113,10 +112,12 @@ public final class ComponentPathBuilder {
         List<String> measures = measures();
         String measure = wanted != null ? wanted : measures.stream().findFirst().orElse(Objective.cost.name());
         Set<String> clusters = new LinkedHashSet<>();
-        // the present cluster and the newest stays get a line first, then the clusters that rank best now
+        // the present cluster and the stays nearest to now get a line first, then the clusters that rank best now
         Optional.ofNullable(ranking.cluster()).ifPresent(clusters::add);
-        IntStream.range(0, path.size())
-                .forEach(i -> clusters.add(path.get(path.size() - 1 - i).cluster()));
+        path.stream()
+                .sorted(Comparator.comparingLong(
+                        visit -> Math.abs(seconds(visit.from(), grid.first()) - now.getEpochSecond())))
+                .forEach(visit -> clusters.add(visit.cluster()));
         clusters.addAll(candidates.keySet());
         Map<String, ValueCurve> curves = curves(measure, clusters, past);
         List<String> known = clusters.stream().filter(curves::containsKey).toList();
@@ -188,15 +189,18 @@ public final class ComponentPathBuilder {
         if (Metric.isId(measure)) {
             return ValueCurve.ofMetric(cluster, measure, values, now);
         }
-        ChargeFormula charge =
-                measure.equals(Objective.cost.name()) ? charges.money(demand, cluster) : charges.grams(demand, cluster);
+        ChargeFormula charge = measure.equals(Objective.cost.name())
+                ? charges.money(demand, cluster)
+                : measure.equals(Objective.carbon.name())
+                        ? charges.grams(demand, cluster)
+                        : charges.watts(charges.forComparingPower(demand), cluster);
         return ValueCurve.ofCharge(cluster, charge, values, now);
     }
 
     /** Returns the past and foreseen stays that reach into the grid. Each ends where the next begins, so that they form one line. */
     private static List<ComponentPath.Visit> within(
             TimeGrid grid, List<ComponentPath.Visit> visits, List<MoveForecast.ForeseenMove> coming) {
-        List<ComponentPath.Visit> all = new ArrayList<>(visits);
+        List<ComponentPath.Visit> all = merged(visits);
         coming.forEach(move -> all.add(
                 new ComponentPath.Visit(move.to(), move.at(), null, move.cause(), move.why(), false, null, true)));
         for (int i = 1; i < all.size(); i++) {
@@ -217,6 +221,30 @@ public final class ComponentPathBuilder {
             }
         }
         return shown.subList(Math.max(0, shown.size() - MAX_LEGS), shown.size());
+    }
+
+    /** Joins neighbouring stays in one cluster, as when the history ends where the oldest decision begins. An outage keeps them apart. */
+    private static List<ComponentPath.Visit> merged(List<ComponentPath.Visit> visits) {
+        List<ComponentPath.Visit> merged = new ArrayList<>();
+        for (ComponentPath.Visit visit : visits) {
+            ComponentPath.Visit last = merged.isEmpty() ? null : merged.get(merged.size() - 1);
+            if (last != null && !last.lost() && last.cluster().equals(visit.cluster())) {
+                merged.set(
+                        merged.size() - 1,
+                        new ComponentPath.Visit(
+                                last.cluster(),
+                                last.from(),
+                                visit.until(),
+                                last.cause(),
+                                last.why(),
+                                visit.lost(),
+                                last.served(),
+                                false));
+            } else {
+                merged.add(visit);
+            }
+        }
+        return merged;
     }
 
     private static long seconds(@Nullable Instant time, long otherwise) {

@@ -8,6 +8,7 @@ import io.qonnect.qos.charge.ChargeFormula;
 import io.qonnect.qos.charge.Formula;
 import java.math.BigDecimal;
 import java.math.MathContext;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -28,6 +29,9 @@ public final class ValueCurve {
 
     private static final MathContext PRECISION = new MathContext(4);
 
+    /** How long after its first record a value is taken as typical of the time before. A cluster that joins often has other values at first, until they are declared. */
+    private static final Duration SETTLING = Duration.ofHours(1);
+
     private final String unit;
     private final Formula formula;
     private final Collection<Fact> inputs;
@@ -37,7 +41,7 @@ public final class ValueCurve {
     /**
      * The earlier values of one input.
      *
-     * @param reachesBack whether the oldest known value is taken for all time before it. That suits a declared price or a power, but would invent the past of a market or a grid
+     * @param reachesBack whether a value is assumed for the time before the first record. That suits a declared price or a power, but would invent the past of a market or a grid
      */
     private record Input(NavigableMap<Long, Double> past, boolean reachesBack) {}
 
@@ -134,6 +138,7 @@ public final class ValueCurve {
         if (!input.reachesBack()) {
             return Double.NaN;
         }
-        return input.past().isEmpty() ? present : input.past().firstEntry().getValue();
+        long settled = input.past().isEmpty() ? now : input.past().firstKey() + SETTLING.toSeconds();
+        return settled >= now ? present : valueOf(fact, settled);
     }
 }

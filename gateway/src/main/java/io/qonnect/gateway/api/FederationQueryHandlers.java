@@ -50,7 +50,7 @@ final class FederationQueryHandlers {
             int serving,
             int needAttention,
             List<FindingGrouper.FindingGroup> findings,
-            List<ClusterQueryHandlers.ClusterCard> clusters,
+            List<ClusterMapBuilder.MappedCluster> clusters,
             List<MoveTimelineBuilder.MoveGroup> moves,
             List<RunningMove> moving,
             Savings.Line savings,
@@ -88,9 +88,7 @@ final class FederationQueryHandlers {
                             .mapToInt(FederationQueryHandlers::countNeedingAttention)
                             .sum(),
                     FindingGrouper.of(state, models.checkup(), request),
-                    ClusterQueryHandlers.all(state, request.rights()).stream()
-                            .map(ClusterQueryHandlers::card)
-                            .toList(),
+                    ClusterMapBuilder.of(ClusterQueryHandlers.all(state, request.rights()), shown),
                     MoveTimelineBuilder.groups(moves(state, request, since)).stream()
                             .limit(MAX_LISTED)
                             .toList(),

@@ -4,10 +4,10 @@ import io.qonnect.client.dryrun.DryRunSnapshot;
 import io.qonnect.client.path.ComponentPath;
 import io.qonnect.client.path.ComponentPathBuilder;
 import io.qonnect.client.view.ComponentStatus;
-import io.qonnect.client.whatif.MoveForecast;
 import io.qonnect.gateway.model.ClusterMetricHistory;
 import io.qonnect.gateway.model.CurrentFederationState;
 import io.qonnect.gateway.model.GatewayModels;
+import io.qonnect.gateway.model.MoveForecastCache;
 import io.qonnect.gateway.model.VisibleApplication;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.cluster.Fact;
@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 final class PathQueryHandlers {
 
     private final GatewayModels models;
+    private final MoveForecastCache forecasts = new MoveForecastCache();
 
     /**
      * The component whose path the overview shows.
@@ -44,7 +45,8 @@ final class PathQueryHandlers {
         ComponentKey key = application.component(request.name("component"));
         Optional<String> measure = request.text("measure");
         if (!measure.map(ComponentPathBuilder::isMeasure).orElse(true)) {
-            throw request.invalidParameter("measure", "cost, carbon, or the id of a metric, such as energy.price");
+            throw request.invalidParameter(
+                    "measure", "cost, energy, carbon, or the id of a metric, such as energy.price");
         }
         Instant since = ClusterQueryHandlers.startOfCurves(request);
         Sources sources = models.present().read(state -> {
@@ -67,7 +69,7 @@ final class PathQueryHandlers {
                         measure.orElse(null),
                         since,
                         sources.visits(),
-                        () -> MoveForecast.of(sources.federation(), application, now)));
+                        () -> forecasts.of(sources.federation(), application, now)));
     }
 
     private static boolean isWanted(CurrentFederationState state, ComponentStatus component) {
@@ -79,7 +81,7 @@ final class PathQueryHandlers {
 
     private static ComponentPath.Visit visit(MoveTimelineBuilder.Stay stay) {
         return new ComponentPath.Visit(
-                stay.cluster(), stay.from(), stay.until(), stay.cause(), stay.why(), false, null, false);
+                stay.cluster(), stay.from(), stay.until(), stay.cause(), stay.why(), stay.lost(), stay.served(), false);
     }
 
     /** Names the component that has moved for a gain most often in the period of the curves. Of equals, the first by name is taken. */

@@ -35,7 +35,7 @@ class ConsoleLimitsIT {
             logIn();
             times.firstPage(address(gateway));
             browser.awaitText("h1", "5,000 components");
-            browser.awaitText(".fold", "more, all ready");
+            browser.awaitText(".dots", "17 empty, 17 cordoned");
             browser.assertAccessible();
 
             times.changes(

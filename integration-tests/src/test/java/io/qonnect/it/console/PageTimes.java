@@ -41,6 +41,11 @@ public final class PageTimes {
 
     /** Loads the first page with an empty cache, several times. */
     public void firstPage(String address) {
+        firstPage(address, ".tile");
+    }
+
+    /** Loads the first page in the same way, and counts its bytes once the element that comes last is there. */
+    public void firstPage(String address, String lastElement) {
         List<Double> millis = new ArrayList<>();
         double bytes = 0;
         for (int i = 0; i < LOADS; i++) {
@@ -49,6 +54,7 @@ public final class PageTimes {
             browser.open(address);
             millis.add(browser.number("return usable.then((at) => at - performance.timeOrigin)"));
             browser.awaitText(".freshness", "Live");
+            browser.element(lastElement);
             bytes = Math.max(
                     bytes,
                     browser.number(
