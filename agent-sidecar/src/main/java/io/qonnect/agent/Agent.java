@@ -29,6 +29,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
@@ -92,6 +93,9 @@ final class Agent implements AutoCloseable {
     private final CommandReader commands;
     private final ActiveAgentMonitor monitor;
     private boolean active = true;
+
+    /** When a heartbeat last said that the API server answers; null = none did. */
+    private volatile @Nullable Instant lastAnswered;
 
     /**
      * Whether this agent has taken over from the cluster's previous agent. Before that it reports nothing and changes
@@ -354,14 +358,19 @@ final class Agent implements AutoCloseable {
      * @param isLast whether the heartbeat announces that this agent is shutting down
      */
     private Heartbeat heartbeat(boolean isLast) {
+        boolean answers = monitor.isApiServerReachable();
+        if (answers) {
+            lastAnswered = Instant.now();
+        }
         return new Heartbeat(
                 settings.heartbeat().toMillis(),
-                monitor.isApiServerReachable(),
+                answers,
                 isLast,
                 fencing.fenceMillis(),
                 api.missingKinds(),
                 true,
-                ProductVersion.CURRENT);
+                ProductVersion.CURRENT,
+                answers ? null : lastAnswered);
     }
 
     @Override

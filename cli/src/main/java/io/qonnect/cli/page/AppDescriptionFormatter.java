@@ -121,7 +121,8 @@ public final class AppDescriptionFormatter {
     }
 
     private List<String> placementTable() {
-        Table table = new Table(List.of("COMPONENT", "TIER", "STATE", "CLUSTER", "COPY", "READY", "GENERATION"));
+        Table table = new Table(
+                List.of("COMPONENT", "TIER", "STATE", "CLUSTER", "COPY", "READY", "GENERATION", "HEALTH", "ACTIVITY"));
         for (ComponentStatus component : ComponentStatus.of(view, key)) {
             String tiers = spec.flatMap(s -> s.component(component.component()))
                     .map(AppDescriptionFormatter::tiers)
@@ -195,7 +196,7 @@ public final class AppDescriptionFormatter {
                     Objects.requireNonNullElse(move.from(), "-"),
                     move.to(),
                     move.duration().map(DisplayFormatter::span).orElse("-"),
-                    DisplayFormatter.plain(move.why())));
+                    HealthFormatter.waitOf(move) + DisplayFormatter.plain(move.why())));
         }
         return all.isEmpty() ? List.of() : table.text().lines().toList();
     }

@@ -4,9 +4,13 @@ import io.qonnect.client.health.Activity;
 import io.qonnect.client.health.Health;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.AppStatus;
+import io.qonnect.client.view.ClusterStatus;
 import io.qonnect.client.view.ComponentStatus;
+import io.qonnect.client.view.MoveCollector;
+import io.qonnect.kb.decision.Outage;
 import io.qonnect.planner.status.HealthCause;
 import io.qonnect.planner.status.HealthStatus;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
@@ -45,6 +49,22 @@ final class HealthFormatter {
         return health.label()
                 + (since == null ? "" : " since " + since.truncatedTo(ChronoUnit.SECONDS))
                 + (activity == Activity.None ? "" : " (" + activity + ")");
+    }
+
+    /** Returns whether a cluster works, whatever an operator has ordered for it: Up, Down, Silent or Lost. */
+    static String cell(ClusterStatus cluster) {
+        if (cluster.label().equals(ClusterStatus.LOST) || cluster.label().equals(ClusterStatus.State.Silent.name())) {
+            return cluster.label();
+        }
+        return (cluster.state() == ClusterStatus.State.NotReady ? HealthStatus.Down : HealthStatus.Up).name();
+    }
+
+    /** Returns a sentence and a space on how long users waited during a move; empty = they did not, or still do. */
+    static String waitOf(MoveCollector.Move move) {
+        Outage outage = move.outage();
+        return outage == null || outage.until() == null
+                ? ""
+                : "Users waited " + DisplayFormatter.span(Duration.between(outage.since(), outage.until())) + ". ";
     }
 
     /** Returns an activity as a cell of a table. */

@@ -55,6 +55,8 @@ public final class ResourceListings {
                     wide("DECISION", a -> orDash(a.stamp())),
                     wide("DECIDED", a -> orDash(a.decidedAt())),
                     wide("CLUSTERS", a -> String.join(",", a.clusters().values())),
+                    column("HEALTH", a -> a.health().label()),
+                    column("ACTIVITY", a -> HealthFormatter.cell(a.activity())),
                     wide("WHY", a -> orDash(String.join("; ", a.reasons())))),
             a -> List.of(orDash(String.join("; ", a.reasons()))),
             UnaryOperator.identity());
@@ -73,6 +75,8 @@ public final class ResourceListings {
                     copies("READY", false, CopyStatus::pods),
                     copies("GENERATION", false, c -> Long.toString(c.generation())),
                     copies("STAMP", true, CopyStatus::stamp),
+                    column("HEALTH", c -> c.health().label()),
+                    column("ACTIVITY", c -> HealthFormatter.cell(c.activity())),
                     new ResourceListing.Column<>("WHY", true, ResourceListings::reasonLines)),
             ResourceListings::reasons,
             UnaryOperator.identity());
@@ -106,6 +110,7 @@ public final class ResourceListings {
                     wide("REGION", c -> orDash(c.region())),
                     wide("GATEWAY", c -> orDash(c.gatewayAddress())),
                     wide("LAST REPORT", c -> orDash(c.lastReport())),
+                    column("HEALTH", HealthFormatter::cell),
                     wide("WHY", c -> orDash(c.reason()))),
             c -> List.of(orDash(c.reason())),
             ClusterStatus::withoutLastReport);

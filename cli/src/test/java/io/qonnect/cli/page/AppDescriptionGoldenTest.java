@@ -75,14 +75,17 @@ class AppDescriptionGoldenTest {
         assertThat(AppDescriptionFormatter.text(view, Bookinfo.KEY, COMMANDS)).isEqualTo("""
                 bookinfo: Moving, 1 of 1 components serve. Generation 7.
 
+                Health
+                  Up (Moving).
+
                 Wish
                   Wants the least power (70 %), then the lowest price (30 %); ranked by Borda.
                   Moves for a gain of at least 5 %, not within 60 s of its last move.
 
                 Places
-                  COMPONENT   TIER   STATE    CLUSTER      COPY        READY   GENERATION
-                  details     fog    Moving   fog-cost     Serving     1/1     7
-                  details     fog    Moving   fog-energy   Preparing   -       7
+                  COMPONENT   TIER   STATE    CLUSTER      COPY        READY   GENERATION   HEALTH   ACTIVITY
+                  details     fog    Moving   fog-cost     Serving     1/1     7            Up       Moving
+                  details     fog    Moving   fog-energy   Preparing   -       7            Up       Moving
 
                 Why there
                   details -> fog-energy: it is best.

@@ -72,12 +72,12 @@ class ViewGoldenTest {
         available("fog-cost", "details", 1);
         available("edge-cost", "ratings", 1);
         assertThat(table(ResourceListings.COMPONENTS, false)).isEqualTo("""
-                        APPLICATION   COMPONENT     STATE     CLUSTER      COPY        READY   GENERATION   REASON
-                        bookinfo      productpage   Pending   -            -           -       -            No cluster is ready.
-                        bookinfo      details       Serving   fog-cost     Serving     1/1     7            -
-                        bookinfo      reviews       Moving    fog-cost     Preparing   -       7            -
-                        bookinfo      reviews       Moving    fog-energy   Serving     -       3            -
-                        bookinfo      ratings       Serving   edge-cost    Serving     1/1     7            -
+                        APPLICATION   COMPONENT     STATE     CLUSTER      COPY        READY   GENERATION   HEALTH     ACTIVITY   REASON
+                        bookinfo      productpage   Pending   -            -           -       -            NeverRan   Waiting    No cluster is ready.
+                        bookinfo      details       Serving   fog-cost     Serving     1/1     7            Up         -          -
+                        bookinfo      reviews       Moving    fog-cost     Preparing   -       7            Up         Moving     -
+                        bookinfo      reviews       Moving    fog-energy   Serving     -       3            Up         Moving     -
+                        bookinfo      ratings       Serving   edge-cost    Serving     1/1     7            Up         -          -
                         """);
         assertThat(table(ResourceListings.APPS, false)).isEqualTo("""
                         APPLICATION   GENERATION   STATE     SERVING   WISH     REASON
@@ -104,8 +104,8 @@ class ViewGoldenTest {
         decide(1, List.of(serving), List.of());
         report("fog-cost", "details", 1, CopyCondition.Failed, 0);
         assertThat(table(ResourceListings.APPS, false)).isEqualTo("""
-                        APPLICATION   GENERATION   STATE          SERVING   WISH     REASON
-                        bookinfo      1            NotAvailable   0/1       cost 1   details in fog-cost: Failed: as decided
+                        APPLICATION   GENERATION   STATE          SERVING   WISH     HEALTH   ACTIVITY   REASON
+                        bookinfo      1            NotAvailable   0/1       cost 1   Down     -          details in fog-cost: Failed: as decided
                         """);
         assertThat(component("details").state()).isEqualTo(AppState.NotAvailable);
 
@@ -165,8 +165,8 @@ class ViewGoldenTest {
         decide(1, List.of(copy("details", "fog-cost", CopyState.Serving, 1, 1)), List.of());
         reports("fog-cost", CopyCondition.Progressing, 0, 1, "web: exit code 3, started again 4 times");
         assertThat(table(ResourceListings.APPS, false)).isEqualTo("""
-                        APPLICATION   GENERATION   STATE          SERVING   WISH     REASON
-                        bookinfo      1            NotAvailable   0/1       cost 1   details in fog-cost: web: exit code 3, started again 4 times
+                        APPLICATION   GENERATION   STATE          SERVING   WISH     HEALTH   ACTIVITY   REASON
+                        bookinfo      1            NotAvailable   0/1       cost 1   Down     -          details in fog-cost: web: exit code 3, started again 4 times
                         """);
         assertThat(table(ResourceListings.COMPONENTS, false)).isEqualTo("""
                         APPLICATION   COMPONENT   STATE          CLUSTER    COPY      READY   GENERATION   REASON
@@ -186,8 +186,8 @@ class ViewGoldenTest {
         decide(1, List.of(copy("details", "fog-cost", CopyState.Serving, 1, 1)), List.of());
         reports("fog-cost", CopyCondition.Progressing, 1, 3, null);
         assertThat(table(ResourceListings.APPS, false)).isEqualTo("""
-                        APPLICATION   GENERATION   STATE    SERVING   WISH     REASON
-                        bookinfo      1            Moving   1/1       cost 1   details in fog-cost: 1/3 ready
+                        APPLICATION   GENERATION   STATE    SERVING   WISH     HEALTH     ACTIVITY     REASON
+                        bookinfo      1            Moving   1/1       cost 1   Degraded   RollingOut   details in fog-cost: 1/3 ready
                         """);
         assertThat(AppDescriptionFormatter.text(view, Bookinfo.KEY, new SuggestedCommandFormatter("./qonnect", "")))
                 .startsWith("bookinfo: Moving, 1 of 1 components serve, 1 with fewer pods than wanted. Generation 1.");
@@ -270,10 +270,10 @@ class ViewGoldenTest {
                 .filter(p -> p.cluster().equals("fog-cost"))
                 .forEach(p -> put(Topics.CLUSTER_PROFILES, p.cluster(), p));
         assertThat(table(ResourceListings.CLUSTERS, false)).isEqualTo("""
-                        CLUSTER           TIER   STATE    COPIES   FREE CPU   POWER     PRICE          REASON
-                        fog-cost          fog    Ready    0        6 of 6     2.57 W    0.0042 EUR/h   -
-                        fog-energy        fog    Silent   0        0 of 0     unknown   unknown        Its agent has reported nothing yet.
-                        fog-performance   fog    Silent   0        0 of 0     unknown   unknown        Its agent has reported nothing yet.
+                        CLUSTER           TIER   STATE    COPIES   FREE CPU   POWER     PRICE          HEALTH   REASON
+                        fog-cost          fog    Ready    0        6 of 6     2.57 W    0.0042 EUR/h   Up       -
+                        fog-energy        fog    Silent   0        0 of 0     unknown   unknown        Silent   Its agent has reported nothing yet.
+                        fog-performance   fog    Silent   0        0 of 0     unknown   unknown        Silent   Its agent has reported nothing yet.
                         """);
     }
 

@@ -59,7 +59,10 @@ public final class SilenceCollector {
         signs.heardAt = at;
         signs.allowedMillis = Math.max(SHORTEST_MILLIS, MISSED_HEARTBEATS * heartbeat.intervalMillis());
         signs.answers = heartbeat.apiServerReachable();
-        if (signs.answers || signs.answeredAt == 0) {
+        Instant told = heartbeat.unansweredSince();
+        if (told != null) {
+            signs.answeredAt = Math.min(at, told.toEpochMilli());
+        } else if (signs.answers || signs.answeredAt == 0) {
             signs.answeredAt = at;
         }
         newest = Math.max(newest, at);
@@ -120,9 +123,10 @@ public final class SilenceCollector {
         if (signs == null || signs.heardAt == 0) {
             return false;
         }
-        // a cluster without a ready node is lost although its heartbeats go on
+        // The times come from two clocks, hence the allowance. A cluster without a ready node is lost although its
+        // heartbeats go on
         return of(cluster).isPresent()
-                ? Math.max(signs.lostAt, signs.outageSince) >= signs.answeredAt
+                ? Math.max(signs.lostAt, signs.outageSince) + signs.allowedMillis >= signs.answeredAt
                 : signs.lostAt != 0 && signs.unreadyAt != 0 && !signs.hasNodes;
     }
 

@@ -36,6 +36,7 @@ import org.apache.kafka.common.errors.TimeoutException;
  * assigned manually: there is no consumer group and nothing is committed. Not thread safe.
  */
 public final class TopicFollower implements AutoCloseable {
+    private static final Duration LONG_READ = Duration.ofSeconds(2);
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     /** Interval between searches for new topics, such as those of a cluster that has just joined. */
@@ -162,7 +163,12 @@ public final class TopicFollower implements AutoCloseable {
         CompactingRecordSink compaction = new CompactingRecordSink(direct);
         sink = compaction;
         try {
+            long startNanos = System.nanoTime();
             readToEnd();
+            // a long read leaves some topics seconds behind others, which would make their clusters look silent
+            if (System.nanoTime() - startNanos > LONG_READ.toNanos()) {
+                readToEnd();
+            }
         } finally {
             sink = direct;
             compaction.finish();

@@ -150,10 +150,12 @@ public record AppStatus(
         return parts.isEmpty() ? "-" : String.join(" ", parts);
     }
 
-    /** Returns the pause, the troubles and the undone work in words. */
+    /** Returns the pause, the troubles and the undone work in words, or else the reason of a bad health. */
     public List<String> reasons() {
         return Stream.of(
                         Stream.ofNullable(pause).map(PauseProgress::describe),
+                        Stream.ofNullable(health.reason())
+                                .filter(any -> troubles.isEmpty() && undoneWork.isEmpty() && health.needsAttention()),
                         troubles.stream(),
                         undoneWork.stream().map(UndoneWork::sentence))
                 .flatMap(sentences -> sentences)

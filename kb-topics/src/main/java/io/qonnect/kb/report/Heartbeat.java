@@ -1,6 +1,7 @@
 package io.qonnect.kb.report;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param takesLinks whether the agent reads cross-cluster routes and probe targets from its command topic; false for
  *     agents of earlier releases, which are not sent such records
  * @param version version of the agent; null = too old to report it
+ * @param unansweredSince when the last heartbeat with an answering API server was made, by the agent's clock, because compaction removes that heartbeat; null = the API server answers, never did, or the agent is too old to say
  */
 public record Heartbeat(
         long intervalMillis,
@@ -27,7 +29,20 @@ public record Heartbeat(
         @Nullable Long fenceMillis,
         @Nullable List<String> missingKinds,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean takesLinks,
-        @Nullable String version) {
+        @Nullable String version,
+        @Nullable Instant unansweredSince) {
+    /** Creates a heartbeat that does not say since when the API server has not answered. */
+    public Heartbeat(
+            long intervalMillis,
+            boolean apiServerReachable,
+            boolean stopping,
+            @Nullable Long fenceMillis,
+            @Nullable List<String> missingKinds,
+            boolean takesLinks,
+            @Nullable String version) {
+        this(intervalMillis, apiServerReachable, stopping, fenceMillis, missingKinds, takesLinks, version, null);
+    }
+
     /** Creates a heartbeat of an agent that does not support routing calls between clusters. */
     public Heartbeat(
             long intervalMillis,

@@ -85,10 +85,24 @@ public final class GetCommand extends ListingCommand {
             return switch (this) {
                 // whether the calls of an application arrive depends on the networks of the clusters
                 case apps ->
-                    List.of(ViewTopic.Applications, ViewTopic.Decisions, ViewTopic.Reports, ViewTopic.Clusters);
-                case components, claims -> List.of(ViewTopic.Applications, ViewTopic.Decisions, ViewTopic.Reports);
+                    List.of(
+                            ViewTopic.Applications,
+                            ViewTopic.Decisions,
+                            ViewTopic.Reports,
+                            ViewTopic.Clusters,
+                            ViewTopic.Profiles);
+                // only its profile shows that a cluster is silent when no other is heard either
+                case components ->
+                    List.of(ViewTopic.Applications, ViewTopic.Decisions, ViewTopic.Reports, ViewTopic.Profiles);
+                case claims -> List.of(ViewTopic.Applications, ViewTopic.Decisions, ViewTopic.Reports);
+                // only an event tells that a cluster without components is lost
                 case clusters ->
-                    List.of(ViewTopic.Clusters, ViewTopic.Profiles, ViewTopic.Decisions, ViewTopic.Reports);
+                    List.of(
+                            ViewTopic.Clusters,
+                            ViewTopic.Profiles,
+                            ViewTopic.Decisions,
+                            ViewTopic.Reports,
+                            ViewTopic.Events);
                 case pods ->
                     List.of(ViewTopic.Applications, ViewTopic.Decisions, ViewTopic.Reports, ViewTopic.Profiles);
                 case leads -> List.of(ViewTopic.Decisions);

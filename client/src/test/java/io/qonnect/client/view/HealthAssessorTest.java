@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.client.health.Activity;
 import io.qonnect.client.health.Health;
+import io.qonnect.client.health.Silence;
 import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.decision.Copy;
@@ -37,7 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class HealthTest {
+class HealthAssessorTest {
     private static final Instant START = Instant.parse("2026-01-02T03:04:05Z");
     private static final Stamp STAMP = new Stamp(5, 1);
     private static final ComponentKey WEB = Bookinfo.KEY.component("web");
@@ -147,6 +148,20 @@ class HealthTest {
 
         assertThat(component().health().since()).isEqualTo(START);
         assertThat(component().health().reason()).startsWith("the API server of fog does not answer");
+    }
+
+    @Test
+    void knowsFromTheNewestHeartbeatAloneSinceWhenTheApiServerIsAway() {
+        decide(with -> with.copies(List.of(copy("web", "fog", CopyState.Stranded)))
+                .outages(List.of(new Outage("web", "fog", true, START, null, null))));
+        now = now.plusSeconds(3600);
+        put(
+                Topics.reports("fog"),
+                Report.HEARTBEAT_KEY,
+                Report.of("agent", 1, new Heartbeat(1000, false, false, null, null, true, null, START)));
+
+        assertThat(view().silences().of("fog")).contains(new Silence(START, true));
+        assertThat(component().health().reason()).startsWith("fog is lost");
     }
 
     @Test
