@@ -80,8 +80,8 @@ class ViewGoldenTest {
                         bookinfo      ratings       Serving   edge-cost    Serving     1/1     7            Up         -          -
                         """);
         assertThat(table(ResourceListings.APPS, false)).isEqualTo("""
-                        APPLICATION   GENERATION   STATE     SERVING   WISH     REASON
-                        bookinfo      7            Pending   3/4       cost 1   productpage is Pending: No cluster is ready.
+                        APPLICATION   GENERATION   STATE     SERVING   WISH     HEALTH     ACTIVITY   REASON
+                        bookinfo      7            Pending   3/4       cost 1   Degraded   Moving     productpage is Pending: No cluster is ready.
                         """);
     }
 
@@ -169,8 +169,8 @@ class ViewGoldenTest {
                         bookinfo      1            NotAvailable   0/1       cost 1   Down     -          details in fog-cost: web: exit code 3, started again 4 times
                         """);
         assertThat(table(ResourceListings.COMPONENTS, false)).isEqualTo("""
-                        APPLICATION   COMPONENT   STATE          CLUSTER    COPY      READY   GENERATION   REASON
-                        bookinfo      details     NotAvailable   fog-cost   Serving   0/1     1            web: exit code 3, started again 4 times
+                        APPLICATION   COMPONENT   STATE          CLUSTER    COPY      READY   GENERATION   HEALTH   ACTIVITY   REASON
+                        bookinfo      details     NotAvailable   fog-cost   Serving   0/1     1            Down     -          web: exit code 3, started again 4 times
                         """);
         assertThat(PlacementExplanationFormatter.text(AppExplanation.of(view, Bookinfo.KEY, Optional.of("details"))))
                 .isEqualTo("""

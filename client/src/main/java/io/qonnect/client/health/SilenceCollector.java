@@ -30,6 +30,9 @@ public final class SilenceCollector {
     /** The time of the newest heartbeat of any cluster, or of the lead's newest event about silence. */
     private long newest;
 
+    /** Whether any event was read. Commands that only list do not read the events, which are many. */
+    private boolean readsEvents;
+
     /** What the topics say of one cluster. Times are the broker's, in ms since 1970; 0 = never. */
     private static final class Signs {
         long heardAt;
@@ -79,6 +82,7 @@ public final class SilenceCollector {
     }
 
     public void acceptEvent(Event event, long at) {
+        readsEvents = true;
         String cluster = event.cluster();
         if (Set.of(EventReasons.CLUSTER_SUSPECTED, EventReasons.CLUSTER_LOST, EventReasons.MASS_FAILURE)
                 .contains(event.reason())) {
@@ -127,7 +131,17 @@ public final class SilenceCollector {
         // heartbeats go on
         return of(cluster).isPresent()
                 ? Math.max(signs.lostAt, signs.outageSince) + signs.allowedMillis >= signs.answeredAt
+                        || (!readsEvents && seemsLost(signs))
                 : signs.lostAt != 0 && signs.unreadyAt != 0 && !signs.hasNodes;
+    }
+
+    /**
+     * Whether the lead must have declared a silent cluster lost, although no decision shows it, as for a cluster without
+     * components. Assess waits longer for heartbeats than the lead, and the lead declares no loss while most clusters are silent.
+     */
+    private boolean seemsLost(Signs signs) {
+        int silent = all().size();
+        return signs.unreadyAt - signs.heardAt > signs.allowedMillis && (silent == 1 || 2 * silent <= clusters.size());
     }
 
     /** Returns the silent clusters. */

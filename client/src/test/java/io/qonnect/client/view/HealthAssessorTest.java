@@ -6,6 +6,8 @@ import io.qonnect.client.health.Activity;
 import io.qonnect.client.health.Health;
 import io.qonnect.client.health.Silence;
 import io.qonnect.kb.application.Objective;
+import io.qonnect.kb.cluster.Capacity;
+import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
@@ -162,6 +164,34 @@ class HealthAssessorTest {
 
         assertThat(view().silences().of("fog")).contains(new Silence(START, true));
         assertThat(component().health().reason()).startsWith("fog is lost");
+    }
+
+    @Test
+    void callsAnEmptyClusterLostWithoutReadingEvents() {
+        beat(true);
+        assertThat(view().silences().isLost("fog")).isFalse();
+
+        now = now.plusSeconds(30);
+        put(
+                Topics.CLUSTER_PROFILES,
+                "fog",
+                new ClusterProfile(
+                        "fog",
+                        true,
+                        Tier.fog,
+                        null,
+                        null,
+                        Map.of(),
+                        false,
+                        false,
+                        ClusterProfile.NO_HEARTBEATS,
+                        Map.of(),
+                        Capacity.NONE,
+                        "agent",
+                        1));
+        assertThat(ClusterStatus.all(view()).get(0))
+                .extracting(ClusterStatus::label, ClusterStatus::silentSince)
+                .containsExactly("Lost", START);
     }
 
     @Test

@@ -95,14 +95,8 @@ public final class GetCommand extends ListingCommand {
                 case components ->
                     List.of(ViewTopic.Applications, ViewTopic.Decisions, ViewTopic.Reports, ViewTopic.Profiles);
                 case claims -> List.of(ViewTopic.Applications, ViewTopic.Decisions, ViewTopic.Reports);
-                // only an event tells that a cluster without components is lost
                 case clusters ->
-                    List.of(
-                            ViewTopic.Clusters,
-                            ViewTopic.Profiles,
-                            ViewTopic.Decisions,
-                            ViewTopic.Reports,
-                            ViewTopic.Events);
+                    List.of(ViewTopic.Clusters, ViewTopic.Profiles, ViewTopic.Decisions, ViewTopic.Reports);
                 case pods ->
                     List.of(ViewTopic.Applications, ViewTopic.Decisions, ViewTopic.Reports, ViewTopic.Profiles);
                 case leads -> List.of(ViewTopic.Decisions);
