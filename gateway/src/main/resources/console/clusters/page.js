@@ -6,7 +6,7 @@ import { html } from '../lib/html.js';
 import { useResource } from '../lib/resource.js';
 import { Ignored } from '../parts/ignored.js';
 import { Card, Empty, Facts, Loaded, Notice, PageHead } from '../parts/layout.js';
-import { Age, ComponentLink, NONE } from '../parts/links.js';
+import { Age, ComponentLink, NONE, Time } from '../parts/links.js';
 import { Meter, Status, Tier } from '../parts/status.js';
 import { PagedTable, Table } from '../parts/table.js';
 import { Curves } from './curves.js';
@@ -40,7 +40,7 @@ export function ClusterPage({ name }) {
   /** @type {ClusterCard | undefined} */
   const card = resource.data?.card;
   return html`
-    <${PageHead} title=${name} parent=${['Clusters', '/clusters']} badge=${card && html`<${Status} state=${card.state} />`}>
+    <${PageHead} title=${name} parent=${['Clusters', '/clusters']} badge=${card && html`<${Status} state=${card.label} />`}>
       ${card && html`<${ClusterButtons} card=${card} />`}
     <//>
     <${Loaded} resource=${resource}>${(/** @type {ClusterDetail} */ detail) => html`<${Content} ...${detail} />`}<//>`;
@@ -50,7 +50,7 @@ export function ClusterPage({ name }) {
 const rank = (metric) => (MAIN_METRICS.includes(metric) ? MAIN_METRICS.indexOf(metric) : MAIN_METRICS.length);
 
 /** @param {ClusterDetail} props */
-function Content({ card: { cluster, tier, region, reason, reserved }, status }) {
+function Content({ card: { cluster, tier, region, reason, reserved, silentSince }, status }) {
   const labels = Object.entries(status.labels).map(([key, value]) => html`<span class="chip">${key}=${value}</span>`);
   const known = Object.entries(status.facts)
     .filter(([, fact]) => fact.value != null || fact.problem)
@@ -68,7 +68,9 @@ function Content({ card: { cluster, tier, region, reason, reserved }, status }) 
         'Reserved',
         html`<div class="meters"><${Meter} label="CPU" share=${reserved.cpu} /><${Meter} label="Memory" share=${reserved.memory} /></div>`,
       ],
-      ['Last report', html`<${Age} at=${status.lastReport} />`],
+      silentSince
+        ? ['Silent since', html`<${Time} at=${silentSince} />`]
+        : ['Last report', html`<${Age} at=${status.lastReport} />`],
     ]} />
     <${Curves} cluster=${cluster} facts=${status.facts} />
     <div class="columns top-aligned">

@@ -1,5 +1,7 @@
 package io.qonnect.cli.page;
 
+import java.util.Locale;
+import java.time.temporal.ChronoUnit;
 import io.qonnect.cli.render.Table;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.ClaimStatus;
@@ -35,8 +37,7 @@ public final class ClusterDescriptionFormatter {
         String reason = cluster.reason();
         ClusterDrainStatus copies = ClusterDrainStatus.of(view, cluster.cluster());
         boolean leaving = cluster.state() == ClusterStatus.State.Draining;
-        return new DescribePageBuilder(cluster.cluster() + ": " + cluster.state()
-                        + (reason == null ? "." : ". " + DisplayFormatter.plain(reason)))
+        return new DescribePageBuilder(cluster.cluster() + ": " + cluster.state() + silence(cluster) + (reason == null ? "." : ". " + DisplayFormatter.plain(reason)))
                 .section("Cluster", overview(cluster))
                 .section("Facts", ClusterMetricsFormatter.lines(cluster, now))
                 .section("Node pools", NodePoolsFormatter.lines(cluster))
@@ -98,4 +99,8 @@ public final class ClusterDescriptionFormatter {
                         + DisplayFormatter.plain(one.peer().way()))));
         return table.rowsOnly().lines().toList();
     }
+
+private static String silence(ClusterStatus cluster) {
+Instant since = cluster.silentSince();
+return since == null ? "" : " (" + cluster.label().toLowerCase(Locale.ROOT) + "; last sign of life at " + since.truncatedTo(ChronoUnit.SECONDS) + ")"; }
 }

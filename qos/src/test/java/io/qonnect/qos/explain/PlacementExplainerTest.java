@@ -1,5 +1,6 @@
 package io.qonnect.qos.explain;
 
+import io.qonnect.kb.score.MoveProposals;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.kb.application.ApplicationSpec;
@@ -220,4 +221,14 @@ class PlacementExplainerTest {
                 .component("reviews")
                 .orElseThrow();
     }
+
+@Test
+void saysThatAMoveIsForAnnouncedValues() {
+ComponentScores now = reviews(Objective.energy);
+MoveProposals ahead = new MoveProposals("fog-energy", List.of(new MoveProposals.Offer("fog-cost", 31)), null);
+MoveProposals present = new MoveProposals("fog-cost", List.of(new MoveProposals.Offer("fog-energy", 6.4)), null);
+
+assertThat(PlacementExplainer.ofMove(now.with(ahead), "fog-cost", "fog-energy", open -> true).get(0))
+.isEqualTo("reviews -> fog-cost: by the announced values, it becomes better than fog-energy within the hour, for a gain of 31.0 %.");
+assertThat(PlacementExplainer.ofMove(now.with(present), "fog-energy", "fog-cost", open -> true).get(0)).contains("energy decides"); }
 }
