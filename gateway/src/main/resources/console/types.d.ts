@@ -254,6 +254,7 @@ interface SourceStatus {
   lastAt?: string;
   lastValue?: string;
   problem?: string;
+  ignored?: string[];
 }
 type SampledValues = (number | null)[];
 interface ComparedCurves {

@@ -28,7 +28,7 @@ export function Versions({ status }) {
                 <li>
                   <a class="version-entry" href=${here({ version: generation })} aria-current=${generation === selected.generation ? 'true' : null}>
                     <span class="row spread">
-                      <strong>${at ? html`${deleted && 'Deleted '}<${Time} at=${at} />` : deleted ? 'Deleted' : 'Earlier version'}</strong>
+                      <strong>${at ? html`${deleted && 'Deleted '}<${Time} at=${at} />` : deleted ? 'Deleted' : 'Time not recorded'}</strong>
                       ${generation === status.generation && html`<span class="status pill good here">in force</span>`}
                     </span>
                     <span class="muted small">${author && `by ${author} · `}generation ${generation}</span>

@@ -95,7 +95,10 @@ function Scores({ ranking: { cluster, candidates, algorithm, gainNeeded } }) {
               </div>
               <strong>${one.total.toFixed(2)}</strong>
               <p class="muted small">${weighted(one)
-                .map(({ objective, value, points }) => `${objective} ${value} (${points.toFixed(2)})`)
+                .map(
+                  ({ objective, value, points }) =>
+                    `${objective} ${value}${legend.length > 1 ? ` (${points.toFixed(2)})` : ''}`,
+                )
                 .join(' · ')}</p>
             </li>`,
         )}

@@ -1,13 +1,13 @@
 import { EventTable } from '../activity/events.js';
 import { ClusterButtons } from '../changes/cluster.js';
 import { withQuery } from '../lib/address.js';
-import { MAIN_METRICS, metricName, quantity } from '../lib/format.js';
+import { capital, MAIN_METRICS, metricName, quantity } from '../lib/format.js';
 import { html } from '../lib/html.js';
 import { useResource } from '../lib/resource.js';
 import { Ignored } from '../parts/ignored.js';
 import { Card, Empty, Facts, Loaded, Notice, PageHead } from '../parts/layout.js';
 import { Age, ComponentLink, NONE, Time } from '../parts/links.js';
-import { Meter, Status, Tier } from '../parts/status.js';
+import { ApplicationState, Meter, Status, Tier } from '../parts/status.js';
 import { PagedTable, Table } from '../parts/table.js';
 import { Curves } from './curves.js';
 import { NodePools } from './pools.js';
@@ -31,7 +31,7 @@ const VALUES = [
 /** @type {import('../parts/table.js').Columns<ComponentStatus>} */
 const COMPONENTS = [
   ['Component', (status) => html`<${ComponentLink} ...${status} />`],
-  ['State', ({ state }) => html`<${Status} state=${state} />`],
+  ['State', (status) => html`<${ApplicationState} status=${status} />`],
 ];
 
 /** @param {{name: string}} props */
@@ -58,7 +58,7 @@ function Content({ card: { cluster, tier, region, reason, reserved, silentSince 
   const suppose = (/** @type {string} */ what) => withQuery(location.pathname, { if: `${what}:${cluster}` });
   const questions = html`<p>What if it is <a href=${suppose('lost')}>lost</a> or <a href=${suppose('drained')}>drained</a>?</p>`;
   return html`
-    ${reason && html`<${Notice} tone="warning">${reason}<//>`}
+    ${reason && html`<${Notice} tone="warning">${capital(reason)}<//>`}
     <${Ignored} sentences=${status.ignored} />
     <${Facts} items=${[
       ['Tier', html`<${Tier} tier=${tier} />`],

@@ -1,5 +1,6 @@
 import { useParameter } from '../lib/address.js';
 import { html } from '../lib/html.js';
+import { Sentence } from '../parts/code.js';
 import { Empty, PageHead } from '../parts/layout.js';
 import { Age, ClusterLink, NONE } from '../parts/links.js';
 import { Status } from '../parts/status.js';
@@ -27,7 +28,12 @@ const COLUMNS = [
   ['Source', ({ source }) => html`<strong>${source}</strong>`],
   ['State', ({ state }) => html`<${Status} state=${state} />`],
   ['Reaches', (source) => html`<${Reach} source=${source} />`, 'wide'],
-  ['Last result', ({ problem, lastValue }) => problem ?? lastValue ?? NONE, 'wide'],
+  [
+    'Last result',
+    ({ problem, lastValue, ignored = [] }) =>
+      html`${problem ?? lastValue ?? NONE}${ignored.map((text) => html`<p class="muted small"><${Sentence} text=${text} /></p>`)}`,
+    'wide',
+  ],
   ['Age', ({ lastAt }) => (lastAt ? html`<${Age} at=${lastAt} />` : NONE)],
 ];
 

@@ -1,7 +1,5 @@
 package io.qonnect.cli.page;
 
-import java.util.Locale;
-import java.time.temporal.ChronoUnit;
 import io.qonnect.cli.render.Table;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.ClaimStatus;
@@ -14,7 +12,9 @@ import io.qonnect.kb.link.LoadBalancerSettings;
 import io.qonnect.kb.report.NetworkReport;
 import io.qonnect.planner.connectivity.driver.ClusterNetwork;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
@@ -37,7 +37,8 @@ public final class ClusterDescriptionFormatter {
         String reason = cluster.reason();
         ClusterDrainStatus copies = ClusterDrainStatus.of(view, cluster.cluster());
         boolean leaving = cluster.state() == ClusterStatus.State.Draining;
-        return new DescribePageBuilder(cluster.cluster() + ": " + cluster.state() + silence(cluster) + (reason == null ? "." : ". " + DisplayFormatter.plain(reason)))
+        return new DescribePageBuilder(cluster.cluster() + ": " + cluster.state() + silence(cluster)
+                        + (reason == null ? "." : ". " + DisplayFormatter.plain(reason)))
                 .section("Cluster", overview(cluster))
                 .section("Facts", ClusterMetricsFormatter.lines(cluster, now))
                 .section("Node pools", NodePoolsFormatter.lines(cluster))
@@ -100,7 +101,11 @@ public final class ClusterDescriptionFormatter {
         return table.rowsOnly().lines().toList();
     }
 
-private static String silence(ClusterStatus cluster) {
-Instant since = cluster.silentSince();
-return since == null ? "" : " (" + cluster.label().toLowerCase(Locale.ROOT) + "; last sign of life at " + since.truncatedTo(ChronoUnit.SECONDS) + ")"; }
+    private static String silence(ClusterStatus cluster) {
+        Instant since = cluster.silentSince();
+        return since == null
+                ? ""
+                : " (" + cluster.label().toLowerCase(Locale.ROOT) + "; last sign of life at "
+                        + since.truncatedTo(ChronoUnit.SECONDS) + ")";
+    }
 }

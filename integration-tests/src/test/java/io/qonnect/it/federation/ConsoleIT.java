@@ -102,6 +102,7 @@ class ConsoleIT {
 
         browser.awaitText(".verdict [role=status]", "tier");
         browser.awaitText(".score", "cloud-energy", "cloud-cost");
+        browser.awaitText(".ruled-out", "in another tier", "edge-cost");
         browser.assertAccessible();
     }
 
@@ -188,6 +189,9 @@ class ConsoleIT {
         marked.withObject("/metadata").put("name", MARKUP);
         browser.paste("textarea", marked.toString());
         browser.awaitText("[role=alert]", "<img src=x");
+        assertThat(browser.element("[role=alert]").getText())
+                .containsOnlyOnce("metadata.name")
+                .containsOnlyOnce("ine 1");
         marked.withObject("/metadata").put("name", shop.name());
         marked.withObject("/spec/components/0/manifests/0/metadata/annotations").put("note", MARKUP);
         browser.paste("textarea", marked.toString());
@@ -240,6 +244,27 @@ class ConsoleIT {
         browser.awaitText(".chips", "note=<img src=x class=injected>");
         assertThat(browser.count(".injected")).isZero();
         fleet.send(Topics.CLUSTERS, cluster, Json.bytes(registration));
+    }
+
+    @Test
+    @Order(7)
+    void saysWhichInputIsIgnored() {
+        Operator operator = new Operator(fleet.federation().bootstrapServers());
+
+        assertThat(operator.attempt("publish-reading", "--cluster", "edge-cost", "carbon.intensity", "90 g/kWh")
+                        .err())
+                .contains("is ignored in edge-cost");
+        assertThat(operator.attempt("set", "cluster", "edge-cost", "distance.nowhere=5 ms")
+                        .err())
+                .contains("names nowhere");
+        operator.run("set", "cluster", "edge-cost", "distance.nowhere=");
+        assertThat(operator.attempt("set", "qos", shop.name(), "water.usage=1", "--dry-run=server")
+                        .err())
+                .contains("The weight of water.usage has no effect");
+        browser.open(gateway.address() + "/clusters/edge-cost");
+
+        browser.awaitText("main", "from source command-line is ignored in edge-cost", "Ignored: 90");
+        browser.assertAccessible();
     }
 
     @Test

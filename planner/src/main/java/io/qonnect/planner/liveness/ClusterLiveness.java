@@ -1,5 +1,6 @@
 package io.qonnect.planner.liveness;
 
+import io.qonnect.qos.objective.AmountFormatter;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -107,6 +108,11 @@ final class ClusterLiveness {
 
     static String text(long nanos) {
         Duration duration = Duration.ofNanos(nanos);
-        return duration.toMillis() < 10_000 ? duration.toMillis() + " ms" : duration.toSeconds() + " s";
+        if (duration.toSeconds() == 0) {
+            return duration.toMillis() + " ms";
+        }
+        return duration.toSeconds() < 10
+                ? AmountFormatter.brief(duration.toMillis() / 100 / 10.0, "s")
+                : duration.toSeconds() + " s";
     }
 }

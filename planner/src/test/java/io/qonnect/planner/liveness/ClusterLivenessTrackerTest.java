@@ -74,7 +74,7 @@ class ClusterLivenessTrackerTest {
         appear("a", "b", "c");
         pass(3, "b", "c");
         assertThat(liveness.state("a")).isEqualTo(ClusterState.Suspected);
-        assertThat(changes.get(0).text()).isEqualTo("a is silent for 3000 ms; nothing new goes there");
+        assertThat(changes.get(0).text()).isEqualTo("a is silent for 3 s; nothing new goes there");
         pass(6, "b", "c");
         assertThat(liveness.state("a")).isEqualTo(ClusterState.Suspected);
         pass(1, "b", "c");
@@ -202,7 +202,7 @@ class ClusterLivenessTrackerTest {
         passWithoutTheApiServerOfA(10);
         assertThat(liveness.state("a")).isEqualTo(ClusterState.Lost);
         assertThat(changes.get(0).text())
-                .isEqualTo("the API server of a has not answered its agent for 3000 ms; nothing new goes there");
+                .isEqualTo("the API server of a has not answered its agent for 3 s; nothing new goes there");
         assertThat(changes.get(1).text())
                 .isEqualTo("the API server of a has not answered its agent for 10 s and counts as lost");
     }

@@ -1,6 +1,5 @@
 package io.qonnect.qos.explain;
 
-import java.util.Objects;
 import io.qonnect.kb.application.RankingAlgorithm;
 import io.qonnect.kb.decision.ClusterChoice;
 import io.qonnect.kb.score.CandidateCluster;
@@ -11,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -26,9 +26,9 @@ public final class PlacementExplainer {
     private static final double LARGE_GAIN = 20;
 
     /** Per cent points by which the gain of an offer may exceed that of the present values and still be the same gain. */
-private static final double ROUNDING = 1;
+    private static final double ROUNDING = 1;
 
-private PlacementExplainer() {}
+    private PlacementExplainer() {}
 
     /** Returns the start of the first sentence, such as {@code "web -> edge-1: "}. Decisions store it in this form. */
     public static String head(String component, String cluster) {
@@ -72,21 +72,30 @@ private PlacementExplainer() {}
         }
         Optional<CandidateCluster> next = nextBest(scores, chosen, open.and(other -> !other.equals(left)));
         Optional<String> ahead = gainBeyondValues(scores, chosen, before.get());
-if (ahead.isEmpty()) { return sentences(scores, chosen, head(scores.component(), chosen), before, next); }
-List<String> sentences = new ArrayList<>(List.of(head(scores.component(), chosen) + ahead.get()));
-sentences.addAll(sentences(scores, chosen, "By the values at that time, ", before, next));
-return sentences; }
+        if (ahead.isEmpty()) {
+            return sentences(scores, chosen, head(scores.component(), chosen), before, next);
+        }
+        List<String> sentences = new ArrayList<>(List.of(head(scores.component(), chosen) + ahead.get()));
+        sentences.addAll(sentences(scores, chosen, "By the values at that time, ", before, next));
+        return sentences;
+    }
 
-/**
- * Returns the gain that Score found for a move, if the present values do not show it. Score also counts values that
- * are announced for the next hour, and a sheet has no values of its lesser candidates.
- */
-private static Optional<String> gainBeyondValues(ComponentScores scores, String chosen, CandidateCluster left) {
-MoveProposals proposals = Objects.requireNonNullElse(scores.offers(), MoveProposals.NONE);
-return candidate(scores, chosen).flatMap(target -> proposals.of(left.cluster()).stream()
-.filter(offer -> offer.cluster().equals(chosen) && offer.percent() > RelativeGainCalculator.percent(target, left) + ROUNDING)
-.findFirst()
-.map(offer -> (target.terms().isEmpty() ? "it is better than " + left.cluster() : "by the announced values, it becomes better than " + left.cluster() + " within the hour") + ", for " + RelativeGainCalculator.text(offer.percent()) + "."));
+    /**
+     * Returns the gain that Score found for a move, if the present values do not show it. Score also counts values that
+     * are announced for the next hour, and a sheet has no values of its lesser candidates.
+     */
+    private static Optional<String> gainBeyondValues(ComponentScores scores, String chosen, CandidateCluster left) {
+        MoveProposals proposals = Objects.requireNonNullElse(scores.offers(), MoveProposals.NONE);
+        return candidate(scores, chosen)
+                .flatMap(target -> proposals.of(left.cluster()).stream()
+                        .filter(offer -> offer.cluster().equals(chosen)
+                                && offer.percent() > RelativeGainCalculator.percent(target, left) + ROUNDING)
+                        .findFirst()
+                        .map(offer -> (target.terms().isEmpty()
+                                        ? "it is better than " + left.cluster()
+                                        : "by the announced values, it becomes better than " + left.cluster()
+                                                + " within the hour")
+                                + ", for " + RelativeGainCalculator.text(offer.percent()) + "."));
     }
 
     /**

@@ -1,6 +1,5 @@
 package io.qonnect.qos.explain;
 
-import io.qonnect.kb.score.MoveProposals;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.kb.application.ApplicationSpec;
@@ -16,6 +15,7 @@ import io.qonnect.kb.fixture.PaperTestbed.Kind;
 import io.qonnect.kb.fixture.SpecBuilder;
 import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.kb.score.ComponentScores;
+import io.qonnect.kb.score.MoveProposals;
 import io.qonnect.qos.ProfileEdit;
 import io.qonnect.qos.sheet.ScoreRequest;
 import io.qonnect.qos.sheet.Scorer;
@@ -222,13 +222,19 @@ class PlacementExplainerTest {
                 .orElseThrow();
     }
 
-@Test
-void saysThatAMoveIsForAnnouncedValues() {
-ComponentScores now = reviews(Objective.energy);
-MoveProposals ahead = new MoveProposals("fog-energy", List.of(new MoveProposals.Offer("fog-cost", 31)), null);
-MoveProposals present = new MoveProposals("fog-cost", List.of(new MoveProposals.Offer("fog-energy", 6.4)), null);
+    @Test
+    void saysThatAMoveIsForAnnouncedValues() {
+        ComponentScores now = reviews(Objective.energy);
+        MoveProposals ahead = new MoveProposals("fog-energy", List.of(new MoveProposals.Offer("fog-cost", 31)), null);
+        MoveProposals present =
+                new MoveProposals("fog-cost", List.of(new MoveProposals.Offer("fog-energy", 6.4)), null);
 
-assertThat(PlacementExplainer.ofMove(now.with(ahead), "fog-cost", "fog-energy", open -> true).get(0))
-.isEqualTo("reviews -> fog-cost: by the announced values, it becomes better than fog-energy within the hour, for a gain of 31.0 %.");
-assertThat(PlacementExplainer.ofMove(now.with(present), "fog-energy", "fog-cost", open -> true).get(0)).contains("energy decides"); }
+        assertThat(PlacementExplainer.ofMove(now.with(ahead), "fog-cost", "fog-energy", open -> true)
+                        .get(0))
+                .isEqualTo(
+                        "reviews -> fog-cost: by the announced values, it becomes better than fog-energy within the hour, for a gain of 31.0 %.");
+        assertThat(PlacementExplainer.ofMove(now.with(present), "fog-energy", "fog-cost", open -> true)
+                        .get(0))
+                .contains("energy decides");
+    }
 }
