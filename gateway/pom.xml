@@ -71,6 +71,11 @@
   </dependencies>
 
   <build>
+    <resources>
+      <resource><directory>src/main/resources</directory></resource>
+      <!-- The console shows the runbook's entries beside the findings. -->
+      <resource><directory>../docs</directory><includes><include>runbook.md</include></includes></resource>
+    </resources>
     <plugins>
       <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId>
         <executions><execution><id>test-jar</id><goals><goal>test-jar</goal></goals></execution></executions><configuration><archive><manifest>

@@ -60,7 +60,7 @@ paths:
     get:
       operationId: listFindings
       tags: [federation]
-      description: "Lists the warnings and problems of `doctor`, grouped by cause. etcd is not checked."
+      description: "Lists all warnings and problems of `doctor`, grouped by cause, the worst harm first. etcd is not checked."
       parameters:
       - $ref: "#/components/parameters/namespace"
       responses:
@@ -80,12 +80,23 @@ paths:
           description: OK
           content: {application/json: {schema: {$ref: "#/components/schemas/IncidentPage"}}}
         default: {$ref: "#/components/responses/Problem"}
+  /runbook:
+    get:
+      operationId: listRunbookEntries
+      tags: [federation]
+      description: "Lists the entries of the runbook as pieces of text. A finding names its entry by the heading."
+      responses:
+        "200":
+          description: OK
+          content: {application/json: {schema: {$ref: "#/components/schemas/RunbookPage"}}}
+        default: {$ref: "#/components/responses/Problem"}
   /events:
     get:
       operationId: listEvents
       tags: [federation]
       description: "Lists events, newest first. The gateway keeps the last 10,000."
       parameters:
+      - {name: q, in: query, description: "words that must all occur in the names or the text, in any case", schema: {type: string}}
       - $ref: "#/components/parameters/namespace"
       - $ref: "#/components/parameters/application"
       - $ref: "#/components/parameters/cluster"
@@ -104,6 +115,7 @@ paths:
       tags: [federation]
       description: "Lists moves, newest first."
       parameters:
+      - {name: q, in: query, description: "words that must all occur in the names or the text, in any case", schema: {type: string}}
       - $ref: "#/components/parameters/namespace"
       - $ref: "#/components/parameters/application"
       - $ref: "#/components/parameters/cluster"
@@ -915,6 +927,7 @@ components:
       type: object
       required: [application, generation, state, components, serving, clusters, weights, health, activity]
       properties:
+        refused: {$ref: "#/components/schemas/RefusedVersion"}
         application: {type: string, description: "`ns/name`"}
         generation: {type: integer, description: generation of the newest accepted wish}
         state: {$ref: "#/components/schemas/AppState", description: the summary}
@@ -1507,11 +1520,121 @@ components:
     FindingArea:
       description: The parts of a federation in the order in which they are shown. A part comes after those that it needs.
       enum: [kafka, log, etcd, lead, scoring, signals, clusters, connections, applications, versions]
+    DoctorFinding:
+      description: A warning or a problem, as `doctor -o json` prints it.
+      type: object
+      required: [area, level, found, harm]
+      properties:
+        area: {$ref: "#/components/schemas/FindingArea"}
+        level: {$ref: "#/components/schemas/FindingLevel"}
+        harm: {$ref: "#/components/schemas/Harm"}
+        found: {type: string}
+        action: {type: string, description: what to do}
+        runbook: {type: string, description: the heading of the entry in the runbook}
+        since: {type: string, format: date-time, description: "absent = not known"}
+        detail: {type: string, description: what an operator needs beyond the sentence}
+        subjects: {type: array, items: {$ref: "#/components/schemas/FindingSubject"}, description: "absent = the federation itself"}
+        remedies: {type: array, items: {$ref: "#/components/schemas/FindingRemedy"}, description: the most useful first}
+        impact: {$ref: "#/components/schemas/FindingImpact"}
+    FindingImpact:
+      description: The parts of a finding about an outage, or about a fault that stops all failovers.
+      type: object
+      required: [title, victims, recovered]
+      properties:
+        title: {type: string}
+        cause: {type: string, description: "why it happened, or what follows from it"}
+        victims:
+          type: array
+          description: all components that are down because of it
+          items:
+            type: object
+            required: [application, component, why]
+            properties:
+              application: {type: string}
+              component: {type: string}
+              since: {type: string, format: date-time}
+              why: {type: string}
+              inDoubt: {type: boolean, description: "the component may still serve, because its cluster is only silent"}
+        recovered: {type: integer, description: how many components serve again in other clusters}
+        longestWaitSeconds: {type: number, description: the longest time for which one of those was down}
+        options: {type: array, items: {type: string}, description: "the ways out, if the action names several"}
+    FindingRemedy:
+      description: A step that helps against a finding.
+      type: object
+      required: [kind]
+      properties:
+        kind: {enum: [uncordon, unpause, retry, edit, rollBack, explain, inspect, resumeFailovers]}
+        subject: {$ref: "#/components/schemas/FindingSubject"}
+    FindingSubject:
+      description: Something that a finding is about.
+      type: object
+      required: [kind, name]
+      properties:
+        kind: {enum: [application, component, cluster, source, tenant]}
+        name: {type: string}
+        application: {type: string, description: "the application, or that of the component"}
+    Harm:
+      description: What the users of applications suffer from a finding, worst first.
+      enum: [down, degraded, atRisk, operator]
+    Headline:
+      description: The state of a federation in one sentence.
+      type: object
+      required: [text, facts]
+      properties:
+        text: {type: string}
+        harm: {$ref: "#/components/schemas/Harm", description: "the harm that the text names; absent = none"}
+        facts: {type: array, items: {type: string}}
+    RefusedVersion:
+      description: A change of an application that was refused, and after which none was accepted.
+      type: object
+      required: [at, problems]
+      properties:
+        at: {type: string, format: date-time}
+        field: {type: string, description: path of the first problem in the document}
+        problems: {type: array, items: {type: string}, description: "the first few, a sentence each"}
+    RunbookPage:
+      type: object
+      required: [items, total]
+      properties:
+        total: {type: integer}
+        items:
+          type: array
+          items:
+            type: object
+            required: [anchor, heading, section, blocks]
+            properties:
+              anchor: {type: string}
+              heading: {type: string}
+              section: {type: string}
+              blocks: {type: array, items: {$ref: "#/components/schemas/RunbookBlock"}}
+    RunbookBlock:
+      description: A paragraph, a list, a table with its head first, or lines of commands. Only the rows of a table have several cells.
+      type: object
+      required: [kind, rows]
+      properties:
+        kind: {enum: [paragraph, list, table, commands]}
+        rows: {type: array, items: {type: array, items: {$ref: "#/components/schemas/RunbookCell"}}}
+    RunbookCell:
+      description: Running text, in pieces of one style.
+      type: object
+      required: [spans]
+      properties:
+        spans:
+          type: array
+          items:
+            type: object
+            required: [style, text]
+            properties:
+              style: {enum: [plain, code, strong, emphasis, entry, manual]}
+              text: {type: string}
+              target: {type: string, description: "the anchor of an entry, or the file of a page of the manual"}
     FindingGroup:
       description: Findings of one cause.
       type: object
-      required: [area, level, cause, count, found, applications]
+      required: [area, level, cause, count, found, applications, harm, findings]
       properties:
+        harm: {$ref: "#/components/schemas/Harm"}
+        findings: {type: array, items: {$ref: "#/components/schemas/DoctorFinding"}, description: "all of them; in the overview the first few. A finding with an impact is a group of its own"}
         area: {$ref: "#/components/schemas/FindingArea"}
         level: {$ref: "#/components/schemas/FindingLevel"}
         cause: {type: string, description: "the heading of the runbook's entry, else the area"}
@@ -1755,6 +1878,7 @@ components:
       type: object
       required: [applications, components, serving, needAttention, findings, clusters, moves, moving, savings, incidents]
       properties:
+        headline: {$ref: "#/components/schemas/Headline"}
         applications: {type: integer}
         components: {type: integer}
         serving: {type: integer, description: the number of components that serve or have finished their work}

@@ -103,15 +103,61 @@ interface Savings {
   notes: UsageNotes;
 }
 
-interface FindingGroup {
-  area: string;
-  level: string;
-  cause: string;
+type Harm = 'down' | 'degraded' | 'atRisk' | 'operator';
+interface Subject {
+  kind: 'application' | 'component' | 'cluster' | 'source' | 'tenant';
+  name: string;
+  application?: string;
+}
+interface Remedy {
+  kind: string;
+  subject?: Subject;
+}
+interface Victim {
+  application: string;
+  component: string;
+  since?: string;
+  why: string;
+  inDoubt?: boolean;
+}
+interface Impact {
+  title: string;
+  cause?: string;
+  victims: Victim[];
+  options?: string[];
+  recovered: number;
+  longestWaitSeconds?: number;
+}
+interface Finding {
+  found: string;
+  harm: Harm;
   action?: string;
   runbook?: string;
+  since?: string;
+  detail?: string;
+  subjects?: Subject[];
+  remedies?: Remedy[];
+  impact?: Impact;
+}
+interface FindingGroup {
+  level: string;
+  harm: Harm;
+  cause: string;
   count: number;
-  found: string[];
-  applications: string[];
+  findings: Finding[];
+}
+interface RunbookCell {
+  spans: { style: string; text: string; target?: string }[];
+}
+interface RunbookBlock {
+  kind: string;
+  rows: RunbookCell[][];
+}
+interface RunbookArticle {
+  anchor: string;
+  heading: string;
+  section: string;
+  blocks: RunbookBlock[];
 }
 interface Move {
   application: string;
@@ -152,6 +198,7 @@ interface FederationEvent {
 }
 interface Overview {
   incidents: Incident[];
+  headline: { text: string; harm?: Harm; facts: string[] };
   components: number;
   serving: number;
   needAttention: number;
@@ -335,6 +382,7 @@ interface Incident {
 interface AppStatus {
   health: Health;
   activity: string;
+  refused?: { at: string; field?: string; problems: string[] };
   application: string;
   generation: number;
   state: string;

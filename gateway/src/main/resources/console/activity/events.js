@@ -4,7 +4,7 @@ import { html } from '../lib/html.js';
 import { Empty, PageHead } from '../parts/layout.js';
 import { ApplicationLink, ClusterLink, Time } from '../parts/links.js';
 import { Status } from '../parts/status.js';
-import { ChoiceFilter, PagedTable, PeriodFilter, usePeriod } from '../parts/table.js';
+import { ChoiceFilter, PagedTable, PeriodFilter, TextFilter, usePeriod } from '../parts/table.js';
 
 /** @type {import('../parts/table.js').Columns<FederationEvent>} */
 const COLUMNS = [
@@ -31,6 +31,6 @@ export const EventTable = ({ query, size, cursor }) =>
 export const EventsPage = () => html`
   <${PageHead} title="Events" />
   <div class="card">
-    <div class="row filters"><${PeriodFilter} /><${ChoiceFilter} name="severity" all="All severities" options=${['Warning', 'Normal']} /></div>
-    <${EventTable} query=${{ since: usePeriod(), severity: useParameter('severity') }} />
+    <div class="row filters"><${TextFilter} label="Filter by text" /><${PeriodFilter} /><${ChoiceFilter} name="severity" all="All severities" options=${['Warning', 'Normal']} /></div>
+    <${EventTable} query=${{ since: usePeriod(), q: useParameter('q'), severity: useParameter('severity') }} />
   </div>`;

@@ -3,6 +3,7 @@ import { DeleteButton, WeightsButton } from '../changes/application.js';
 import { EditButton } from '../changes/edit.js';
 import { OrderButton } from '../changes/orders.js';
 import { weightsText } from '../changes/weights.js';
+import { RefusedNotice } from '../findings/refused.js';
 import { applicationPath } from '../lib/address.js';
 import { html } from '../lib/html.js';
 import { ofApplication, useResource } from '../lib/resource.js';
@@ -66,6 +67,7 @@ const Summary = ({ detail: { status, author, publishedAt, owner } }) => html`
     ['Version', status.generation],
     ['Published', html`<${Age} at=${publishedAt} />${author && ` by ${author}`}`],
   ]} />
+  <${RefusedNotice} status=${status} />
   ${owner && html`<${Notice}><p>This application belongs to its Application resource in ${owner}. Preview changes here, and make them there.</p><//>`}
   ${status.pause && html`<${Pause} ...${status.pause} />`}
   <${Warnings} texts=${[

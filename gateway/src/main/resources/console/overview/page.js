@@ -1,80 +1,88 @@
+import { AdviceCard } from '../advice/card.js';
+import { ChangeDialog } from '../changes/change.js';
 import { PublishButton } from '../changes/publish.js';
+import { Incidents } from '../findings/incident.js';
+import { FindingList } from '../findings/list.js';
+import { HARMS } from '../findings/parts.js';
 import { useParameter, withQuery } from '../lib/address.js';
-import { count, moment, number } from '../lib/format.js';
+import { count, moment } from '../lib/format.js';
 import { html } from '../lib/html.js';
 import { lastVisit } from '../lib/preferences.js';
 import { useResource } from '../lib/resource.js';
-import { Comparison } from '../parts/consumption.js';
 import { Icon } from '../parts/icon.js';
-import { Card, Empty, Loaded, useTitle } from '../parts/layout.js';
-import { Findings } from './findings.js';
+import { Loaded, useTitle } from '../parts/layout.js';
+import { PathChart } from '../parts/path-chart.js';
+import { SavedCard } from '../savings/card.js';
 import { ClusterMap } from './map.js';
 import { RecentMoves } from './recent-moves.js';
 
+/** The first page: what users suffer, then what the federation does and saves, then the notes for its operator. */
 export function OverviewPage() {
   useTitle('Overview');
   const since = useParameter('since') || lastVisit || '24h';
+  const resuming = useParameter('do') === 'failovers';
   const period =
     since === lastVisit
       ? `Since your last visit, ${moment(since)}`
       : since === '24h'
         ? 'In the last 24 hours'
         : `Since ${since}`;
+  const all = html`<a href="/findings">All findings</a>`;
   return html`
     <${Loaded} resource=${useResource(withQuery('/overview', { since }))}>
       ${(/** @type {Overview} */ overview) => html`
         <${Headline} overview=${overview} />
-        <${Findings} groups=${overview.findings} />
+        <${Incidents} groups=${overview.findings} />
+        <${FindingList} title="Needs you" groups=${overview.findings.filter((group) => !isNote(group))} aside=${all} />
+        ${!overview.headline.harm && html`<${Purpose} overview=${overview} />`}
         <div class="overview">
-          <${ClusterMap} overview=${overview} />
+          <div class="stack"><${PathChart} /><${ClusterMap} overview=${overview} /></div>
           <div class="aside">
-            <${RecentMoves} groups=${overview.moves} moving=${overview.moving} period=${period} />
-            <${Saved} sums=${overview.savings} />
+            <${SavedCard} line=${overview.savings} />
+            <${AdviceCard} />
+            <${RecentMoves} groups=${overview.moves} moving=${overview.moving} incidents=${overview.incidents} period=${period} />
           </div>
-        </div>`}
-    <//>`;
+        </div>
+        <${FindingList} title="For the operator" groups=${overview.findings.filter(isNote)} aside=${all} />`}
+    <//>
+    ${resuming && html`<${ResumeDialog} />`}`;
 }
 
-/** @param {Overview} overview */
-function sentence({ components, serving, needAttention, findings }) {
-  if (!components) return 'Nothing runs yet';
-  const serve = components === 1 ? 'serves' : 'serve';
-  const all = serving === components && components > 1 ? 'All' : `${number(serving)} of`;
-  const problems = findings.filter(({ level }) => level === 'problem').length;
-  const needy = needAttention ? number(needAttention) : problems && count(problems, 'problem');
-  const need = needy ? `; ${needy} ${(needAttention || problems) === 1 ? 'needs' : 'need'} you` : '';
-  return `${all} ${count(components, 'component')} ${serve}${need}`;
-}
+/** @param {FindingGroup} group */
+const isNote = ({ harm, level }) => harm === 'operator' && level !== 'problem';
 
 /** @param {{overview: Overview}} props */
-function Headline({ overview }) {
-  const warnings = overview.findings.filter(({ level }) => level === 'warning').length;
-  const problem = overview.findings.some(({ level }) => level === 'problem');
-  const calm = overview.serving < overview.components ? 'busy' : overview.components ? 'good' : 'neutral';
-  const tone = problem ? 'bad' : overview.needAttention ? 'warning' : calm;
-  const ready = overview.clusters.filter(({ state }) => state === 'Ready').length;
-  const facts = [
-    count(overview.applications, 'application'),
-    `${ready} of ${count(overview.clusters.length, 'cluster')} ready`,
-    warnings ? count(warnings, 'warning') : !problem && !overview.needAttention && 'nothing needs you',
-  ];
+function Headline({ overview: { headline, applications, components, clusters, findings } }) {
+  const tone = headline.harm ? HARMS[headline.harm].tone : components ? 'good' : 'neutral';
+  const found = findings.reduce((sum, group) => sum + group.count, 0);
   return html`
     <header class="headline">
       <span class="emblem ${tone}"><${Icon} name=${tone} /></span>
-      <div class="grow"><h1>${sentence(overview)}</h1><p class="muted">${facts.filter(Boolean).join(' · ')}</p></div>
-      <${PublishButton} primary=${!overview.applications} />
+      <div class="grow">
+        <h1>${headline.text}</h1>
+        <p class="muted">
+          ${headline.facts.map((fact) => `${fact} · `)}
+          ${found ? html`<a href="/findings">${count(found, 'finding')}</a>` : 'nothing needs you'}
+        </p>
+      </div>
+      <${PublishButton} primary=${!applications && clusters.length > 0} />
     </header>`;
 }
 
-/** @param {{sums: Sums}} props */
-function Saved({ sums: { used, baseline } }) {
-  const known = used.wattHours != null || used.money;
-  return html`
-    <${Card} title="What moving saved" note="Estimated, for the last 24 hours" aside=${html`<a href="/savings">Details</a>`}>
-      ${
-        known
-          ? html`<div class="body"><${Comparison} amount=${used} reference=${baseline} /></div>`
-          : html`<${Empty} icon="savings" title="Nothing is counted yet">The first sums come some minutes after an application starts.<//>`
-      }
-    <//>`;
-}
+/** Says what the product does, in the numbers of this federation. @param {{overview: Overview}} props */
+const Purpose = ({ overview: { applications, clusters } }) => html`
+  <p class="purpose">
+    <strong>
+      QONNECT runs ${applications ? `your ${count(applications, 'application')}` : 'your applications'} in the best of
+      your ${clusters.length > 1 ? count(clusters.length, 'Kubernetes cluster') : 'Kubernetes clusters'}.
+    </strong>
+    It moves their components when another cluster is cheaper, cleaner or faster, and when one fails.
+  </p>`;
+
+const ResumeDialog = () => html`
+  <${ChangeDialog} title="Resume failovers" verb="Resume failovers" need="operate" request=${{ method: 'POST', path: '/resume' }}>
+    <p class="muted">
+      The silent clusters then count as lost, and their components start elsewhere. If the clusters still run, those
+      components run twice until the clusters report again.
+    </p>
+  <//>`;

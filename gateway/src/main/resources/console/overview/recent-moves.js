@@ -17,14 +17,24 @@ const routes = (moves) =>
     .slice(0, MOVES)
     .map((move) => html`<p class="move small"><${ComponentLink} ...${move} /><${Route} ...${move} /></p>`);
 
-/** @param {MoveGroup} group */
-function outcome({ count: moved, served, longestSeconds }) {
+/**
+ * Says what a group of moves meant for users. After a loss, that is their wait and what is still down.
+ * @param {MoveGroup} group
+ * @param {Incident[]} incidents
+ */
+export function outcome({ cause, cluster = '', count: moved, served, longestSeconds, longestWaitSeconds }, incidents) {
+  const lost = cause === 'ClusterLost';
+  const ongoing = incidents.find((one) => one.state === 'Ongoing' && [one.cluster, ...one.together].includes(cluster));
+  if (lost && ongoing) return `${count(ongoing.downCount, 'component')} still down; ${served} recovered`;
   if (served < moved) return `${moved} moved; ${served} arrived`;
-  return `${moved} moved${longestSeconds == null ? '' : `, ${moved > 1 ? 'all ' : ''}served after ${span(longestSeconds)}`}`;
+  const upTo = moved > 1 ? 'up to ' : '';
+  if (longestWaitSeconds != null) return `${moved} moved; users waited ${upTo}${span(longestWaitSeconds)}`;
+  // The time of a failover counts from the decision, and would understate the wait.
+  return `${moved} moved${lost || longestSeconds == null ? '' : ` in ${upTo}${span(longestSeconds)}`}`;
 }
 
-/** @param {{groups: MoveGroup[], moving: Transfer[], period: string}} props */
-export const RecentMoves = ({ groups, moving, period }) => html`
+/** @param {{groups: MoveGroup[], moving: Transfer[], incidents: Incident[], period: string}} props */
+export const RecentMoves = ({ groups, moving, incidents, period }) => html`
   <${Card} title="What moved" note=${period} aside=${html`<a href="/moves">All moves</a>`}>
     <ul class="list">
       ${
@@ -39,7 +49,7 @@ export const RecentMoves = ({ groups, moving, period }) => html`
           <li key=${group.at + group.cause}>
             <details class="group">
               <summary>
-                <span class="grow"><strong>${causeOf(group)}</strong><br />${outcome(group)}</span>
+                <span class="grow"><strong>${causeOf(group)}</strong><br />${outcome(group, incidents)}</span>
                 <span class="small"><${Time} at=${group.at} /></span>
               </summary>
               <div class="stack tight">${routes(group.moves)}</div>

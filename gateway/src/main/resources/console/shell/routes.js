@@ -6,9 +6,11 @@ import { ApplicationPage } from '../applications/page.js';
 import { ClusterList } from '../clusters/list.js';
 import { ClusterPage } from '../clusters/page.js';
 import { ComponentPage } from '../components/page.js';
+import { FindingsPage } from '../findings/page.js';
 import { html } from '../lib/html.js';
 import { OverviewPage } from '../overview/page.js';
 import { Empty, PageHead } from '../parts/layout.js';
+import { RunbookPage } from '../runbook/page.js';
 import { SavingsPage } from '../savings/page.js';
 import { SourceList } from '../sources/list.js';
 import { TenantList } from '../tenants/list.js';
@@ -16,6 +18,7 @@ import { TenantList } from '../tenants/list.js';
 /** The entries of the navigation. */
 export const SECTIONS = [
   { path: '/', name: 'Overview', icon: 'overview', page: OverviewPage },
+  { path: '/findings', name: 'Findings', icon: 'warning', page: FindingsPage },
   { path: '/applications', name: 'Applications', icon: 'application', page: ApplicationList },
   { path: '/clusters', name: 'Clusters', icon: 'cluster', page: ClusterList },
   { path: '/tenants', name: 'Tenants', icon: 'tenant', page: TenantList },
@@ -37,6 +40,8 @@ export function pageAt(path) {
   }
   const [, owner, name] = path.match(/^\/applications\/([\w-]+\/[\w-]+)\/components\/([\w-]+)\/?$/) ?? [];
   if (name) return html`<${ComponentPage} key=${path} application=${owner} component=${name} />`;
+  const runbook = path.match(/^\/runbook(?:\/([^/]+))?\/?$/);
+  if (runbook) return html`<${RunbookPage} entry=${runbook[1]} />`;
   const [, cluster] = path.match(/^\/clusters\/(\w[\w.-]*)\/?$/) ?? [];
   if (cluster) return html`<${ClusterPage} key=${cluster} name=${cluster} />`;
   return html`

@@ -60,6 +60,7 @@ public final class AppDescriptionFormatter {
         PodSectionFormatter contents = new PodSectionFormatter(CopyContents.of(view, key));
         return new DescribePageBuilder(description.head())
                 .section("Health", HealthFormatter.lines(description.status, ComponentStatus.of(view, key)))
+                .section("Refused", description.refusal())
                 .section("Wish", description.wish())
                 .section("Moved by hand", MoveByHandExplainer.ofAll(view, key))
                 .section("Places", description.placementTable())
@@ -97,6 +98,15 @@ public final class AppDescriptionFormatter {
                 + (status.undoneWork().isEmpty() ? "" : ", but work is not done")
                 + ". Generation " + status.generation() + "."
                 + (pause == null ? "" : " It is " + PauseProgress.describe(pause) + ".");
+    }
+
+    private List<String> refusal() {
+        return Stream.ofNullable(status.refused())
+                .flatMap(refused -> Stream.concat(
+                        Stream.of("The last change was refused at "
+                                + refused.at().truncatedTo(ChronoUnit.SECONDS) + ". The version below stays in force."),
+                        refused.problems().stream().map(DisplayFormatter::plain)))
+                .toList();
     }
 
     private List<String> wish() {

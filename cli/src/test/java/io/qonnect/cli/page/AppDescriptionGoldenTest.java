@@ -33,6 +33,7 @@ import io.qonnect.kb.fixture.PaperTestbed;
 import io.qonnect.kb.fixture.SpecBuilder;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.reading.ServiceReading;
+import io.qonnect.kb.record.DeadLetter;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;
@@ -209,6 +210,18 @@ class AppDescriptionGoldenTest {
         assertThat(OperationProgress.ofSpec(view, Bookinfo.KEY, 7, accepted.hash())
                         .sentences())
                 .containsExactly("details Preparing on fog-cost " + why);
+    }
+
+    @Test
+    void showsARefusedChangeWithItsField() {
+        put(Topics.APPLICATIONS, one().only(Objective.cost));
+        DeadLetter letter =
+                new DeadLetter(Topics.SPECS, 0, 9, "TYPE", List.of("spec.x is not known."), null, 3, "", "");
+        put(Topics.deadLetters(Topics.SPECS), letter.about(Bookinfo.KEY.toString(), "spec.x"));
+
+        assertThat(AppDescriptionFormatter.text(view, Bookinfo.KEY, COMMANDS))
+                .contains("Refused\n  The last change was refused at " + AT, "  spec.x is not known.\n");
+        assertThat(AppStatus.of(view, Bookinfo.KEY).reasons()).startsWith("the last change was refused at spec.x");
     }
 
     @Test

@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.client.doctor.Diagnosis;
 import io.qonnect.client.doctor.Finding;
+import io.qonnect.client.doctor.Harm;
+import io.qonnect.client.doctor.RunbookEntry;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class DiagnosisFormatterTest {
@@ -14,7 +17,7 @@ class DiagnosisFormatterTest {
 
     @Test
     void saysThatAllIsWell() {
-        assertThat(DiagnosisFormatter.text(new Diagnosis(List.of(OK)))).isEqualTo("""
+        assertThat(DiagnosisFormatter.text(new Diagnosis(List.of(OK)), false)).isEqualTo("""
                 kafka          ok        31 topics at kafka:9092.
 
                 All is well.
@@ -22,16 +25,52 @@ class DiagnosisFormatterTest {
     }
 
     @Test
-    void namesAnAreaOnceAndSaysWhatToDo() {
-        Finding problem =
-                new Finding(Finding.Area.kafka, Finding.Level.problem, "A topic is missing.", "Start a lead.", null);
+    void beginsWithTheWorstHarm() {
+        Finding outage = new Finding(
+                        Finding.Area.applications,
+                        Finding.Level.problem,
+                        "till/web is down.",
+                        "Uncordon fog-2.",
+                        RunbookEntry.UNSCHEDULABLE)
+                .withHarm(Harm.down);
 
-        assertThat(DiagnosisFormatter.text(new Diagnosis(List.of(OK, problem)))).isEqualTo("""
+        assertThat(DiagnosisFormatter.text(
+                        new Diagnosis(List.of(OK, note("A setting differs."), note("So does another."), outage)),
+                        false))
+                .isEqualTo("""
+                DOWN
+                applications   problem   till/web is down.
+                                         do: Uncordon fog-2.
+                                         see: docs/runbook.md#unschedulable
+
+                FOR THE OPERATOR
+                kafka          warning   A setting differs.
+                               warning   So does another.
+
+                IN ORDER
                 kafka          ok        31 topics at kafka:9092.
-                               problem   A topic is missing.
-                                         do: Start a lead.
 
-                1 problem, 0 warnings.
+                --details adds what operators need.
+                1 problem, 2 warnings.
                 """);
+    }
+
+    @Test
+    void listsEverythingWithItsDetailsOnlyOnRequest() {
+        Diagnosis many = new Diagnosis(IntStream.range(0, 15)
+                .mapToObj(index -> note("Note " + index + "."))
+                .toList());
+
+        assertThat(DiagnosisFormatter.text(many, false))
+                .contains("Note 11.", "3 more of this kind")
+                .doesNotContain("Note 12.", "offset")
+                .endsWith("15 warnings.\n");
+        assertThat(DiagnosisFormatter.text(many, true))
+                .contains("Note 14.", "detail: At offset 8.")
+                .doesNotContain("more of this kind");
+    }
+
+    private static Finding note(String found) {
+        return new Finding(Finding.Area.kafka, Finding.Level.warning, found, null, null).withDetail("At offset 8.");
     }
 }

@@ -10,38 +10,47 @@ import io.qonnect.client.view.UndoneWork;
 import io.qonnect.kb.decision.Pause;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Reports what the state Serving does not show: undone work, risks to data and protection, and pauses. */
 final class ApplicationStatusChecks {
     private ApplicationStatusChecks() {}
 
-    static List<Finding> of(DiagnosisInput snapshot) {
-        List<Finding> findings = new ArrayList<>();
-        AppStatus.all(snapshot.view()).forEach(status -> findings.addAll(of(status, snapshot)));
+    /** Returns a note on the deleted claims whose data is still kept. */
+    static Optional<Finding> expiringClaims(DiagnosisInput snapshot) {
         int expiring = ClaimStatus.expiring(snapshot.view()).size();
-        if (expiring > 0) {
-            findings.add(Finding.ok(
-                    Area.applications,
-                    "Deleted claims whose data is still kept: " + expiring + "; `"
-                            + snapshot.commands().of("get claims") + "` says until when."));
-        }
-        return findings;
+        return expiring == 0
+                ? Optional.empty()
+                : Optional.of(Finding.ok(
+                        Area.applications,
+                        "Deleted claims whose data is still kept: " + expiring + "; `"
+                                + snapshot.commands().of("get claims") + "` says until when."));
     }
 
     /** Returns all findings about one application. */
     static List<Finding> of(AppStatus status, DiagnosisInput snapshot) {
         String app = DisplayFormatter.app(status.application());
         List<Finding> findings = new ArrayList<>();
-        status.undoneWork().forEach(work -> findings.add(undoneWork(app, work)));
-        status.risks().forEach(risk -> findings.add(risk(app, risk)));
+        status.undoneWork()
+                .forEach(work -> findings.add(undoneWork(app, work)
+                        .withHarm(Harm.degraded)
+                        .withSubjects(
+                                Subject.of(status.application(), work.component()), Subject.cluster(work.cluster()))));
+        status.risks()
+                .forEach(risk -> findings.add(risk(app, risk)
+                        .withHarm(Harm.atRisk)
+                        .withSubjects(Subject.of(status.application(), risk.component()))));
         Pause pause = status.pause();
         if (pause != null) {
             findings.add(Finding.warning(
-                    Area.applications,
-                    app + " is " + PauseProgress.describe(pause)
-                            + ": changes by hand are not reverted, and only a failover moves it.",
-                    "When the repair is done, `" + snapshot.commands().of("unpause " + app) + "`.",
-                    RunbookEntry.PAUSED));
+                            Area.applications,
+                            app + " is " + PauseProgress.describe(pause)
+                                    + ": changes by hand are not reverted, and only a failover moves it.",
+                            "When the repair is done, `" + snapshot.commands().of("unpause " + app) + "`.",
+                            RunbookEntry.PAUSED)
+                    .withSince(pause.since())
+                    .withSubjects(Subject.of(status.application()))
+                    .withRemedies(new Remedy(Remedy.Kind.unpause, Subject.of(status.application()))));
         }
         return findings;
     }
@@ -73,28 +82,31 @@ final class ApplicationStatusChecks {
                 Finding.warning(
                         Area.applications,
                         found,
-                        "Publish it again, so that it waits for its data. If the claim is SameEverywhere or"
-                                + " Disposable, say so under spec.claims.",
+                        "Publish it again, so that it waits for its data. If the claim is `SameEverywhere` or `Disposable`, say so under `spec.claims`.",
                         RunbookEntry.UNLISTED_CLAIM);
             case ClaimElsewhere ->
                 Finding.warning(
                         Area.applications,
                         found,
-                        "Allow both components in one cluster, and publish it again. If the claim is SameEverywhere,"
-                                + " say so under spec.claims.",
+                        "Allow both components in one cluster, and publish it again. If the claim is `SameEverywhere`, say so under `spec.claims`.",
                         RunbookEntry.CLAIM_ELSEWHERE);
             case UndeclaredCopy ->
                 Finding.warning(
-                        Area.applications,
-                        found,
-                        "If the copy is not yours or not needed, exclude that cluster under the component's clusterAffinity. If it has the data, name only that cluster there.",
-                        RunbookEntry.SECRETS_WITHHELD);
+                                Area.applications,
+                                app + "/" + risk.component() + " also runs in "
+                                        + risk.object().substring(risk.object().indexOf('/') + 1)
+                                        + ", which must not get its Secrets.",
+                                "If it is not yours or not needed there, exclude that cluster under the component's `clusterAffinity`. If that cluster has the data, name only that one.",
+                                RunbookEntry.SECRETS_WITHHELD)
+                        .withDetail(found);
             case UndeclaredLabel ->
                 Finding.warning(
-                        Area.applications,
-                        found,
-                        "If the label is true, declare it with `set cluster NAME label.KEY=VALUE`. If not, exclude the cluster and change the Secrets.",
-                        RunbookEntry.UNDECLARED_LABEL);
+                                Area.applications,
+                                app + "/" + risk.component()
+                                        + " has Secrets, and its cluster is allowed only by a label that the cluster claims for itself.",
+                                "If the label is true, declare it with `set cluster NAME label.KEY=VALUE`. If not, exclude the cluster and change the Secrets.",
+                                RunbookEntry.UNDECLARED_LABEL)
+                        .withDetail(found);
             case PolicyElsewhere ->
                 Finding.warning(
                         Area.applications,

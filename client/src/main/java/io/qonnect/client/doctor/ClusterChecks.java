@@ -13,6 +13,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Checks whether the clusters report, and which state the leader has recorded for them. */
 final class ClusterChecks {
@@ -20,25 +22,39 @@ final class ClusterChecks {
      * How long a Ready cluster may go without a report before {@code doctor} shows a problem. Agents normally report
      * about once a second.
      */
-    private static final Duration LATE_AFTER = Duration.ofSeconds(30);
+    static final Duration LATE_AFTER = Duration.ofSeconds(30);
 
     private ClusterChecks() {}
 
-    static List<Finding> of(DiagnosisInput snapshot) {
+    /**
+     * Returns the findings about the clusters.
+     *
+     * @param incidents the findings about lost clusters with their victims, which are not repeated
+     */
+    static List<Finding> of(DiagnosisInput snapshot, List<Finding> incidents) {
+        Set<Subject> named = incidents.stream()
+                .flatMap(incident -> incident.subjects().stream())
+                .collect(Collectors.toSet());
         FederationView view = snapshot.view();
         List<Finding> findings = new ArrayList<>();
         PlacementBlockers.massFailure(view)
+                .filter(any ->
+                        incidents.stream().noneMatch(incident -> incident.runbook() == RunbookEntry.MASS_FAILURE))
                 .ifPresent(message -> findings.add(Finding.problem(
-                        Area.clusters,
-                        "Copies of lost clusters are not replaced: " + message + ".",
-                        "Look for what the silent clusters share. If they are really gone: `"
-                                + snapshot.commands().of("resume") + "`.",
-                        RunbookEntry.MASS_FAILURE)));
+                                Area.clusters,
+                                "Nothing fails over, because too many clusters fell silent at once.",
+                                "Look for what the silent clusters share. If they are really gone: `"
+                                        + snapshot.commands().of("resume") + "`.",
+                                RunbookEntry.MASS_FAILURE)
+                        .withDetail(message + ".")
+                        .withRemedies(new Remedy(Remedy.Kind.resumeFailovers, null))));
         List<ClusterStatus> clusters = ClusterStatus.all(view);
         int healthyCount = 0;
         for (ClusterStatus cluster : clusters) {
             Optional<Finding> finding = finding(cluster, snapshot);
-            finding.ifPresent(findings::add);
+            Subject subject = Subject.cluster(cluster.cluster());
+            finding.filter(any -> !named.contains(subject))
+                    .ifPresent(found -> findings.add(found.withSubjects(subject)));
             healthyCount += finding.isEmpty() ? 1 : 0;
         }
         if (clusters.isEmpty()) {
@@ -73,22 +89,25 @@ final class ClusterChecks {
                 .filter(e -> !hasRecovered(cluster, e, snapshot.view()));
         if (lost.isPresent()) {
             return Optional.of(Finding.problem(
-                    Area.clusters,
-                    cluster.cluster() + " is lost: " + lost.get().message() + ". " + copies(cluster),
-                    "Bring it or its agent back. Gone for good: `"
-                            + snapshot.commands().of("remove " + cluster.cluster() + " --forget") + "`.",
-                    RunbookEntry.CLUSTER_LOST));
+                            Area.clusters,
+                            cluster.cluster() + " is lost. " + components(cluster),
+                            restore(snapshot, cluster.cluster()),
+                            RunbookEntry.CLUSTER_LOST)
+                    .withHarm(harm(cluster))
+                    .withSince(cluster.lastReport())
+                    .withDetail(lost.get().message() + "."));
         }
         return switch (cluster.state()) {
             case Ready -> late(cluster, snapshot);
             case Cordoned, Draining ->
                 Optional.of(Finding.warning(
-                        Area.clusters,
-                        cluster.cluster() + " is "
-                                + (cluster.state() == ClusterStatus.State.Draining ? "drained" : "cordoned")
-                                + ": nothing new is placed there. " + copies(cluster),
-                        "`" + snapshot.commands().of("uncordon " + cluster.cluster()) + "` opens it again.",
-                        null));
+                                Area.clusters,
+                                cluster.cluster() + " is "
+                                        + (cluster.state() == ClusterStatus.State.Draining ? "drained" : "cordoned")
+                                        + ": nothing new is placed there. " + components(cluster),
+                                "`" + snapshot.commands().of("uncordon " + cluster.cluster()) + "` opens it again.",
+                                RunbookEntry.CLUSTER_CLOSED)
+                        .withRemedies(new Remedy(Remedy.Kind.uncordon, Subject.cluster(cluster.cluster()))));
             case Unregistered ->
                 Optional.of(Finding.warning(
                         Area.clusters,
@@ -98,10 +117,11 @@ final class ClusterChecks {
                         RunbookEntry.NOT_REGISTERED));
             case Silent, NotReady ->
                 Optional.of(Finding.problem(
-                        Area.clusters,
-                        cluster.cluster() + " is not ready: " + reason(cluster) + " " + copies(cluster),
-                        "See whether its agent and its API server run.",
-                        RunbookEntry.NOT_READY));
+                                Area.clusters,
+                                cluster.cluster() + " is not ready: " + reason(cluster) + " " + components(cluster),
+                                "See whether its agent and its API server run.",
+                                RunbookEntry.NOT_READY)
+                        .withHarm(harm(cluster)));
         };
     }
 
@@ -126,12 +146,14 @@ final class ClusterChecks {
             return Optional.empty();
         }
         return Optional.of(Finding.problem(
-                Area.clusters,
-                cluster.cluster() + " was last heard "
-                        + DisplayFormatter.span(Duration.between(lastReportAt, snapshot.at())) + " ago. "
-                        + copies(cluster),
-                "See whether its agent runs, and reaches Kafka.",
-                RunbookEntry.CLUSTER_SUSPECTED));
+                        Area.clusters,
+                        cluster.cluster() + " was last heard "
+                                + DisplayFormatter.span(Duration.between(lastReportAt, snapshot.at())) + " ago. "
+                                + components(cluster),
+                        "See whether its agent runs, and reaches Kafka.",
+                        RunbookEntry.CLUSTER_SUSPECTED)
+                .withHarm(harm(cluster))
+                .withSince(lastReportAt));
     }
 
     private static String reason(ClusterStatus cluster) {
@@ -141,9 +163,19 @@ final class ClusterChecks {
                 : DisplayFormatter.plain(reason.endsWith(".") ? reason : reason + ".");
     }
 
-    private static String copies(ClusterStatus cluster) {
+    /** Says what to do about a lost cluster. */
+    static String restore(DiagnosisInput snapshot, String cluster) {
+        return "Bring " + cluster + " or its agent back. If it is gone for good: `"
+                + snapshot.commands().of("remove " + cluster + " --forget") + "`.";
+    }
+
+    private static Harm harm(ClusterStatus cluster) {
+        return cluster.copies() == 0 ? Harm.operator : Harm.atRisk;
+    }
+
+    private static String components(ClusterStatus cluster) {
         return cluster.copies() == 0
                 ? "No component is placed there."
-                : DisplayFormatter.count(cluster.copies(), "component is", "components are") + " placed there.";
+                : "It has " + DisplayFormatter.count(cluster.copies(), "component") + ".";
     }
 }

@@ -42,11 +42,13 @@ final class ComparabilityChecks {
                 .filter(cluster -> !unpriced.isEmpty() && hasNodePrice(cluster))
                 .findFirst()
                 .map(priced -> Finding.warning(
-                        Area.signals,
-                        "There is no node price for " + SourceChecks.some(unpriced) + ", while " + priced.cluster()
-                                + " has one. So the cost there is unknown, and no component moves there for its cost.",
-                        "Publish or declare cost.node. If the nodes are yours and cost only their electricity, say billing=owned in set cluster.",
-                        RunbookEntry.VALUES_NOT_COMPARABLE));
+                                Area.signals,
+                                "There is no node price for " + SourceChecks.some(unpriced) + ", while "
+                                        + priced.cluster()
+                                        + " has one. So the cost there is unknown, and no component moves there for its cost.",
+                                "Publish or declare cost.node. If the nodes are yours and cost only their electricity, say billing=owned in set cluster.",
+                                RunbookEntry.VALUES_NOT_COMPARABLE)
+                        .withSubjects(Subject.clusters(unpriced)));
     }
 
     private static boolean hasNodePrice(ClusterProfile cluster) {
@@ -78,29 +80,35 @@ final class ComparabilityChecks {
         }
         return mixed(currencies)
                 .map(all -> Finding.warning(
-                        Area.signals,
-                        "Prices are in " + all + ", and are not compared with each other.",
-                        "Declare a rate for the clusters with the other currency, such as rate=\"0.92 EUR/USD\" in set cluster.",
-                        RunbookEntry.VALUES_NOT_COMPARABLE));
+                                Area.signals,
+                                "Prices are in " + all + ", and are not compared with each other.",
+                                "Declare a rate for the clusters with the other currency, such as rate=\"0.92 EUR/USD\" in set cluster.",
+                                RunbookEntry.VALUES_NOT_COMPARABLE)
+                        .withSubjects(Subject.clusters(
+                                currencies.values().stream().distinct().toList())));
     }
 
     private static Optional<Finding> carbonKinds(List<ClusterProfile> clusters) {
         Map<String, String> kinds = new TreeMap<>();
+        Map<String, String> examples = new TreeMap<>();
         clusters.stream()
                 .filter(cluster -> cluster.fact(Metric.CARBON).value() != null)
-                .forEach(cluster -> CarbonKind.of(cluster)
-                        .ifPresent(kind -> kinds.putIfAbsent(
-                                kind.id(),
-                                cluster.cluster() + (cluster.fact(Metric.CARBON).isEstimate() ? ", estimated" : ""))));
+                .forEach(cluster -> CarbonKind.of(cluster).ifPresent(kind -> {
+                    examples.putIfAbsent(kind.id(), cluster.cluster());
+                    kinds.putIfAbsent(
+                            kind.id(),
+                            cluster.cluster() + (cluster.fact(Metric.CARBON).isEstimate() ? ", estimated" : ""));
+                }));
         return mixed(kinds)
                 .map(all -> Finding.warning(
-                        Area.signals,
-                        "Carbon intensities are of unlike kinds: " + all + ". "
-                                + (kinds.containsKey(CarbonKind.Marginal.id())
-                                        ? "Marginal values are not compared with averages."
-                                        : "They are compared, but a direct value makes its cluster look cleaner."),
-                        "Take one kind for all clusters, for example with emissionFactorType: direct in the source electricity-maps.",
-                        RunbookEntry.VALUES_NOT_COMPARABLE));
+                                Area.signals,
+                                "Carbon intensities are of unlike kinds: " + all + ". "
+                                        + (kinds.containsKey(CarbonKind.Marginal.id())
+                                                ? "Marginal values are not compared with averages."
+                                                : "They are compared, but a direct value makes its cluster look cleaner."),
+                                "Take one kind for all clusters, for example with `emissionFactorType: direct` in the source electricity-maps.",
+                                RunbookEntry.VALUES_NOT_COMPARABLE)
+                        .withSubjects(Subject.clusters(examples.values())));
     }
 
     /** Names each currency or kind with a cluster that has it; empty = there is at most one. */

@@ -2,6 +2,7 @@ package io.qonnect.client.doctor;
 
 import io.qonnect.client.doctor.Finding.Area;
 import io.qonnect.client.text.DisplayFormatter;
+import io.qonnect.client.view.AppStatus;
 import io.qonnect.client.view.ClusterStatus;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.ServiceCallLister;
@@ -17,6 +18,7 @@ import io.qonnect.kb.report.NetworkReport;
 import io.qonnect.planner.connectivity.ConnectivityDrivers;
 import io.qonnect.planner.connectivity.driver.ClusterNetwork;
 import io.qonnect.planner.connectivity.driver.NetworkPath;
+import io.qonnect.planner.status.HealthCause;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -29,8 +31,6 @@ import java.util.stream.Stream;
 
 /** Checks the connectivity between clusters, using the test connections that each agent makes to the other clusters. */
 final class ConnectionChecks {
-    /** Number of failed connections that are shown one by one. */
-    private static final int MAX_SHOWN = 12;
 
     private final DiagnosisInput snapshot;
     private final FederationView view;
@@ -65,12 +65,7 @@ final class ConnectionChecks {
             linked.stream().filter(to -> !to.equals(from)).forEach(to -> checkConnection(from, to));
             checkDefinitions(from, linked);
         }
-        findings.addAll(failed.subList(0, Math.min(MAX_SHOWN, failed.size())));
-        if (failed.size() > MAX_SHOWN) {
-            findings.add(problem(
-                    (failed.size() - MAX_SHOWN) + " more connections fail.",
-                    "See `" + snapshot.commands().of("describe cluster NAME") + "`."));
-        }
+        findings.addAll(failed);
         view.clusters().values().forEach(this::checkBalancers);
         view.wishes().keySet().forEach(this::checkCalls);
         findings.addAll(KeptLinkChecks.of(view));
@@ -89,7 +84,8 @@ final class ConnectionChecks {
             findings.add(problem(
                     network.cluster() + " has the driver " + network.driver().id()
                             + ", but its agent is of a version without drivers.",
-                    "Upgrade the agent."));
+                    "Upgrade the agent.",
+                    network));
         }
         return takes;
     }
@@ -109,7 +105,8 @@ final class ConnectionChecks {
                                         cluster.cluster() + " has the driver "
                                                 + cluster.driver().id() + ", but does not serve " + kind.kind() + " of "
                                                 + kind.apiVersion() + ".",
-                                        "Install its definition from " + source + ".")))));
+                                        "Install its definition from " + source + ".",
+                                        cluster)))));
     }
 
     private static boolean serves(ServedApi api, LinkObjectKind kind) {
@@ -120,10 +117,12 @@ final class ConnectionChecks {
     private void checkBalancers(ClusterRegistration cluster) {
         ConnectivityHints.openBalancers(cluster)
                 .ifPresent(found -> findings.add(Finding.warning(
-                        Area.connections,
-                        found,
-                        ConnectivityHints.limitSources(cluster, snapshot.commands()),
-                        RunbookEntry.OPEN_LOAD_BALANCERS)));
+                                Area.connections,
+                                found,
+                                ConnectivityHints.limitSources(cluster, snapshot.commands()),
+                                RunbookEntry.OPEN_LOAD_BALANCERS)
+                        .withHarm(Harm.atRisk)
+                        .withSubjects(Subject.cluster(cluster.name()))));
     }
 
     private void checkConnection(ClusterNetwork from, ClusterNetwork to) {
@@ -145,7 +144,9 @@ final class ConnectionChecks {
             failed.add(problem(
                     from.cluster() + " does not reach " + to.cluster() + " by " + peer.way() + " at " + peer.address()
                             + " port " + peer.port() + ": " + connection.failure() + ".",
-                    remedy(to, peer)));
+                    remedy(to, peer),
+                    from,
+                    to));
         }
     }
 
@@ -173,7 +174,9 @@ final class ConnectionChecks {
                                 + ".",
                         "Take one out of the network: `"
                                 + snapshot.commands().of("set cluster " + other.cluster() + " network= expose=nodes")
-                                + "`.")));
+                                + "`.",
+                        one,
+                        other)));
     }
 
     private Stream<AddressRange> ranges(ClusterNetwork network) {
@@ -189,21 +192,27 @@ final class ConnectionChecks {
     private void checkCalls(AppKey application) {
         ServiceCallLister.obstacles(view, application).stream()
                 .findFirst()
+                // calls that are known to fail are a finding of HealthChecks
+                .filter(any -> AppStatus.of(view, application).health().cause() != HealthCause.CallsFail)
                 .ifPresent(obstacle -> findings.add(Finding.warning(
-                        Area.connections,
-                        DisplayFormatter.app(application) + ": " + obstacle,
-                        "See `" + snapshot.commands().of("describe app " + DisplayFormatter.app(application)) + "`.",
-                        RunbookEntry.NOT_CONNECTED)));
+                                Area.connections,
+                                DisplayFormatter.app(application) + ": " + obstacle,
+                                "See `" + snapshot.commands().of("describe app " + DisplayFormatter.app(application))
+                                        + "`.",
+                                RunbookEntry.NOT_CONNECTED)
+                        .withHarm(Harm.atRisk)
+                        .withSubjects(Subject.of(application))));
     }
 
     private void summarize() {
         if (!unchecked.isEmpty()) {
             findings.add(Finding.warning(
-                    Area.connections,
-                    "Connections to " + String.join(", ", unchecked)
-                            + " are not checked: no address of the agent's probe port is known yet.",
-                    "Install the agent's chart with connectivity.driver and connectivity.expose as the cluster declares them.",
-                    RunbookEntry.NOT_CONNECTED));
+                            Area.connections,
+                            "Connections to " + String.join(", ", unchecked)
+                                    + " are not checked: no address of the agent's probe port is known yet.",
+                            "Install the agent's chart with connectivity.driver and connectivity.expose as the cluster declares them.",
+                            RunbookEntry.NOT_CONNECTED)
+                    .withSubjects(Subject.clusters(unchecked)));
         }
         if (!connectMillis.isEmpty()) {
             findings.add(Finding.ok(
@@ -218,7 +227,9 @@ final class ConnectionChecks {
         }
     }
 
-    private static Finding problem(String found, String action) {
-        return Finding.problem(Area.connections, found, action, RunbookEntry.NOT_CONNECTED);
+    private static Finding problem(String found, String action, ClusterNetwork... about) {
+        return Finding.problem(Area.connections, found, action, RunbookEntry.NOT_CONNECTED)
+                .withSubjects(Subject.clusters(
+                        Stream.of(about).map(ClusterNetwork::cluster).toList()));
     }
 }

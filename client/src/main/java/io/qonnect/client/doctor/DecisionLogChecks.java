@@ -22,7 +22,7 @@ final class DecisionLogChecks {
         checkUnreadableRecords(view, findings);
         trimming(view, findings);
         if (findings.isEmpty()) {
-            findings.add(Finding.ok(Area.log, healthySummary(snapshot)));
+            findings.add(Finding.ok(Area.log, "No decision is missing.").withDetail(healthySummary(snapshot)));
         }
         return findings;
     }
@@ -36,12 +36,13 @@ final class DecisionLogChecks {
         Stamp end = snapshot.view().decisionState().last();
         if (cited.stamp().isAbove(end)) {
             findings.add(Finding.problem(
-                    Area.log,
-                    "The log of decisions ends at " + end.text() + ", but " + cited.by() + " cites "
-                            + cited.stamp().text() + ": the log lost its end, or was replaced.",
-                    "Keep the leads stopped and bring the log back; a lead that starts on it knows nothing of what"
-                            + " is missing.",
-                    RunbookEntry.LOG_BEHIND));
+                            Area.log,
+                            "The newest decisions are missing from Kafka, so a lead that starts may place applications a second time.",
+                            "Keep the leads stopped and bring the log back; a lead that starts on it knows nothing of what"
+                                    + " is missing.",
+                            RunbookEntry.LOG_BEHIND)
+                    .withDetail("The log of decisions ends at " + end.text() + ", but " + cited.by() + " cites "
+                            + cited.stamp().text() + ": the log lost its end, or was replaced."));
         }
     }
 
@@ -49,12 +50,13 @@ final class DecisionLogChecks {
         long foreign = view.refused(Verdict.ForeignSystem);
         if (foreign > 0) {
             findings.add(Finding.problem(
-                    Area.log,
-                    DisplayFormatter.count(foreign, "barrier") + " in the log of another installation than \""
-                            + view.decisionState().systemId().orElse("")
-                            + "\": two groups of leads write to one Kafka.",
-                    "Stop the leads that are wrong here, or give them their own Kafka. Do not adopt.",
-                    RunbookEntry.EPOCH_FLOOR));
+                            Area.log,
+                            "Two installations of QONNECT write to one Kafka.",
+                            "Stop the leads that are wrong here, or give them their own Kafka. Do not adopt.",
+                            RunbookEntry.EPOCH_FLOOR)
+                    .withDetail(
+                            DisplayFormatter.count(foreign, "barrier") + " in the log of another installation than \""
+                                    + view.decisionState().systemId().orElse("") + "\"."));
         }
     }
 
@@ -62,11 +64,12 @@ final class DecisionLogChecks {
         long unreadable = view.refused(Verdict.Unreadable);
         if (unreadable > 0) {
             findings.add(Finding.warning(
-                    Area.log,
-                    unreadable
-                            + " records in the log of decisions cannot be read by this version; they are passed over.",
-                    "Bring all parts to one version; find out who else writes to the topic.",
-                    RunbookEntry.RECORD_UNREADABLE));
+                            Area.log,
+                            "This version cannot read " + DisplayFormatter.count(unreadable, "decision")
+                                    + ", and ignores what it cannot read.",
+                            "Bring all parts to one version; find out who else writes to this Kafka.",
+                            RunbookEntry.RECORD_UNREADABLE)
+                    .withDetail("Unreadable records in " + Topics.DECISIONS + ": " + unreadable + "."));
         }
     }
 
@@ -74,18 +77,21 @@ final class DecisionLogChecks {
         view.lastEvent(EventReasons.LOG_TRIM_FAILED, EventReasons.LOG_TRIMMED)
                 .filter(e -> e.reason().equals(EventReasons.LOG_TRIM_FAILED))
                 .ifPresent(e -> findings.add(Finding.warning(
-                        Area.log,
-                        "The log of decisions grows: " + e.message() + ".",
-                        "Give the leads the right to delete its records.",
-                        RunbookEntry.LOG_TRIM_FAILED)));
+                                Area.log,
+                                "Old decisions cannot be deleted, so they fill Kafka's disks.",
+                                "Give the leads the right to delete them.",
+                                RunbookEntry.LOG_TRIM_FAILED)
+                        .withDetail(e.message() + ".")));
         view.lastEvent(EventReasons.LOG_CUT, EventReasons.LOG_TRIMMED)
                 .filter(e -> e.reason().equals(EventReasons.LOG_CUT))
                 .ifPresent(e -> findings.add(Finding.problem(
-                        Area.log,
-                        "Records of the log of decisions were deleted: " + e.message() + ".",
-                        "Keep that lead running until its event `LogTrimmed`. Set retention.ms and retention.bytes of "
-                                + Topics.DECISIONS + " to -1.",
-                        RunbookEntry.LOG_CUT)));
+                                Area.log,
+                                "Kafka has deleted decisions that are still needed; the lead writes them again.",
+                                "Keep that lead running until its event `LogTrimmed`. Set `retention.ms` and `retention.bytes` of `"
+                                        + Topics.DECISIONS + "` to -1.",
+                                RunbookEntry.LOG_CUT)
+                        .withSince(e.at())
+                        .withDetail(e.message() + ".")));
     }
 
     private static String healthySummary(DiagnosisInput snapshot) {

@@ -4,111 +4,123 @@ import io.qonnect.admission.tenant.KeptVersions;
 import io.qonnect.client.doctor.Finding.Level;
 import io.qonnect.client.view.AppStatus;
 import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.name.ComponentKey;
+import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collection;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/**
- * The result of {@code doctor}.
+/** The result of {@code doctor}.
  *
- * @param findings findings by area, in the order of the checks
- */
+ * @param findings the findings, worst first; those that are ok come last */
 public record Diagnosis(List<Finding> findings) {
-    /** Number of findings of one cause that are listed one by one; the others are only counted. */
-    private static final int MAX_LISTED = 5;
 
     public Diagnosis {
-        findings = List.copyOf(findings);
+        findings = rank(findings).stream().flatMap(List::stream).toList();
     }
 
-    /** Runs all checks but those of tenants. The checks that need Kafka are left out when Kafka does not answer. */
+    /** Runs all checks, but those of the earlier versions that applications keep. */
     public static Diagnosis of(DiagnosisInput snapshot) {
-        List<Finding> findings = new ArrayList<>(KafkaChecks.of(snapshot.kafka(), snapshot.started()));
-        boolean readable = snapshot.kafka().fault() == null;
-        if (readable) {
-            findings.addAll(DecisionLogChecks.of(snapshot));
+        return of(snapshot, KeptVersions.NONE);
+    }
+
+    /** Runs all checks. The checks that need Kafka are left out when Kafka does not answer. */
+    public static Diagnosis of(DiagnosisInput snapshot, KeptVersions kept) {
+        List<Finding> findings = new ArrayList<>(ofPlatform(snapshot, kept));
+        if (snapshot.kafka().fault() == null) {
+            List<AppStatus> applications = AppStatus.all(snapshot.view());
+            List<Finding> workloads = ofWorkloads(snapshot, applications, application -> true, true);
+            findings.addAll(workloads);
+            if (workloads.stream()
+                    .noneMatch(finding -> finding.area() == Finding.Area.applications || finding.impact() != null)) {
+                findings.add(Finding.ok(
+                        Finding.Area.applications,
+                        "Components that serve: "
+                                + applications.stream()
+                                        .mapToInt(AppStatus::serving)
+                                        .sum() + "; nothing is down or stuck."));
+            }
+            ApplicationStatusChecks.expiringClaims(snapshot).ifPresent(findings::add);
         }
+        return new Diagnosis(findings);
+    }
+
+    /** Runs the checks that inspect Kafka and etcd, or read all applications. Their findings may name any application. */
+    public static List<Finding> ofPlatform(DiagnosisInput snapshot, KeptVersions kept) {
+        List<Finding> findings = new ArrayList<>(KafkaChecks.of(snapshot.kafka(), snapshot.started()));
         findings.addAll(EtcdChecks.of(snapshot));
-        if (readable) {
+        if (snapshot.kafka().fault() == null) {
+            findings.addAll(DecisionLogChecks.of(snapshot));
             findings.addAll(LeadChecks.of(snapshot));
             findings.addAll(ScoringChecks.of(snapshot));
+            RefusalChecks.withoutName(snapshot).ifPresent(findings::add);
             findings.addAll(MetricReadingChecks.of(snapshot));
-            findings.addAll(ClusterChecks.of(snapshot));
             findings.addAll(ConnectionChecks.of(snapshot));
-            findings.addAll(ApplicationChecks.of(snapshot));
-            findings.addAll(firstOfEachCause(ApplicationStatusChecks.of(snapshot)));
-            findings.addAll(firstOfEachCause(ofHubs(snapshot).values()));
-            findings.addAll(firstOfEachCause(QuotaEnforcementChecks.of(snapshot.view())));
+            findings.addAll(KeptLinkChecks.ofKeptVersions(snapshot.view(), kept));
+            findings.addAll(QuotaEnforcementChecks.of(snapshot.view()));
+            findings.addAll(TenantChecks.of(snapshot, kept));
             findings.addAll(VersionChecks.of(snapshot));
         }
-        return new Diagnosis(findings);
+        return findings;
     }
 
-    /** Runs all checks, and those of tenants, which read every manifest of their applications. */
-    public static Diagnosis of(DiagnosisInput snapshot, KeptVersions kept) {
-        List<Finding> findings = new ArrayList<>(of(snapshot).findings());
-        int afterApplications = (int) findings.stream()
-                .takeWhile(finding -> finding.area() != Finding.Area.versions)
-                .count();
-        if (snapshot.kafka().fault() == null) {
-            findings.addAll(afterApplications, TenantChecks.of(snapshot, kept));
-            int afterConnections = (int) findings.stream()
-                    .takeWhile(finding -> finding.area().compareTo(Finding.Area.connections) <= 0)
-                    .count();
-            findings.addAll(afterConnections, KeptLinkChecks.ofKeptVersions(snapshot.view(), kept));
+    /**
+     * Runs the checks of applications and clusters, which need only the records already read.
+     *
+     * @param applications the status of each application that the reader may see
+     * @param shown whether the reader may see an application of this name, whether or not it exists
+     * @param allClusters whether to report also the clusters whose faults have hit none of these applications
+     */
+    public static List<Finding> ofWorkloads(
+            DiagnosisInput snapshot, List<AppStatus> applications, Predicate<AppKey> shown, boolean allClusters) {
+        List<Finding> incidents = IncidentChecks.of(snapshot, shown);
+        Set<ComponentKey> named = incidents.stream()
+                .flatMap(incident -> Stream.ofNullable(incident.impact()))
+                .flatMap(impact -> impact.victims().stream())
+                .map(victim -> victim.application().component(victim.component()))
+                .collect(Collectors.toSet());
+        List<Finding> findings = new ArrayList<>(incidents);
+        if (allClusters) {
+            findings.addAll(ClusterChecks.of(snapshot, incidents));
         }
-        return new Diagnosis(findings);
-    }
-
-    private static List<Finding> firstOfEachCause(Collection<Finding> all) {
-        Map<Optional<RunbookEntry>, List<Finding>> byCause = all.stream()
-                .collect(Collectors.groupingBy(
-                        finding -> Optional.ofNullable(finding.runbook()), LinkedHashMap::new, Collectors.toList()));
-        List<Finding> listed = new ArrayList<>();
-        byCause.values().forEach(same -> {
-            listed.addAll(same.subList(0, Math.min(MAX_LISTED, same.size())));
-            if (same.size() > MAX_LISTED) {
-                Finding first = same.get(0);
-                listed.add(new Finding(
-                        first.area(),
-                        first.level(),
-                        (same.size() - MAX_LISTED) + " more of this kind.",
-                        null,
-                        first.runbook()));
+        for (AppStatus status : applications) {
+            findings.addAll(HealthChecks.of(snapshot, status, named));
+            findings.addAll(ApplicationStatusChecks.of(status, snapshot));
+        }
+        findings.addAll(RefusalChecks.of(snapshot, shown));
+        HubChecks.of(snapshot).forEach((application, finding) -> {
+            if (shown.test(application)) {
+                findings.add(finding);
             }
         });
-        return listed;
-    }
-
-    /** Returns the finding of each application whose resource in a hub is gone, or waits to be deleted. */
-    public static Map<AppKey, Finding> ofHubs(DiagnosisInput snapshot) {
-        return HubChecks.of(snapshot);
-    }
-
-    /**
-     * Runs only the checks of member clusters. They use the records already read, and need no inspection of the brokers
-     * or etcd.
-     */
-    public static List<Finding> ofClusters(DiagnosisInput snapshot) {
-        return ClusterChecks.of(snapshot);
-    }
-
-    /**
-     * Returns every finding about one application. In contrast, {@link #of} lists only the first few findings across
-     * all applications.
-     */
-    public static List<Finding> ofApplication(DiagnosisInput snapshot, AppStatus status) {
-        List<Finding> findings = new ArrayList<>();
-        snapshot.view()
-                .decisionState()
-                .decision(status.application())
-                .ifPresent(decision -> findings.addAll(ApplicationChecks.of(decision, snapshot)));
-        findings.addAll(ApplicationStatusChecks.of(status, snapshot));
         return findings;
+    }
+
+    /** Returns the finding of a reader that follows Kafka, and has not heard it since the given time. */
+    public static Finding ofUnheardKafka(Instant since) {
+        return KafkaChecks.unheard(since);
+    }
+
+    /** Returns the findings in groups of one cause and harm, worst first. A finding with an impact is a group of its own. */
+    public List<List<Finding>> groups() {
+        return rank(findings);
+    }
+
+    private static List<List<Finding>> rank(List<Finding> findings) {
+        return List.copyOf(findings.stream()
+                .sorted(Finding.WORST_FIRST)
+                .collect(Collectors.groupingBy(
+                        finding -> finding.impact() != null
+                                ? finding
+                                : Arrays.asList(finding.harm(), finding.level(), finding.area(), finding.runbook()),
+                        LinkedHashMap::new,
+                        Collectors.toUnmodifiableList()))
+                .values());
     }
 
     /** Returns the number of findings of a level. */

@@ -52,12 +52,12 @@ final class EtcdChecks {
             boolean space = alarm.equals("NOSPACE");
             findings.add(Finding.problem(
                     Area.etcd,
-                    "etcd at " + member.endpoint() + " has the alarm " + alarm
-                            + (space ? ": its database is full, and no lead can campaign." : "."),
+                    "etcd at " + member.endpoint()
+                            + (space ? " is full, so no other lead can take over." : " has the alarm `" + alarm + "`."),
                     space
                             ? "Compact and defragment it, or raise --quota-backend-bytes; then `etcdctl alarm disarm`."
                             : "See etcd's own documentation of that alarm before anything else.",
-                    space ? RunbookEntry.NOSPACE : null));
+                    space ? RunbookEntry.NOSPACE : RunbookEntry.ETCD_ALARM));
         }
     }
 
@@ -90,14 +90,14 @@ final class EtcdChecks {
         if (behind) {
             String systemId = snapshot.view().decisionState().systemId().orElse("SYSTEM-ID");
             findings.add(Finding.problem(
-                    Area.etcd,
-                    "etcd numbers terms too low: the " + (holder == null ? "next" : "present") + " one is " + epoch
-                            + ", and the log of decisions has " + highest
-                            + " already. It is new, or was restored to an older state.",
-                    "See that this is the etcd you mean and that nobody uses the old one; then `"
-                            + snapshot.commands().of("adopt-etcd " + systemId + " --etcd " + member.endpoint())
-                            + "`.",
-                    RunbookEntry.EPOCH_FLOOR));
+                            Area.etcd,
+                            "etcd is new, or was restored to an older state, so no lead may decide.",
+                            "See that this is the etcd you mean and that nobody uses the old one; then `"
+                                    + snapshot.commands().of("adopt-etcd " + systemId + " --etcd " + member.endpoint())
+                                    + "`.",
+                            RunbookEntry.EPOCH_FLOOR)
+                    .withDetail("etcd numbers terms too low: the " + (holder == null ? "next" : "present")
+                            + " epoch is " + epoch + ", and the log of decisions has " + highest + " already."));
         }
     }
 }

@@ -19,12 +19,14 @@ final class HubChecks {
             findings.put(
                     key,
                     Finding.warning(
-                            Area.applications,
-                            DisplayFormatter.app(key)
-                                    + " is to be deleted, but its hub holds the deletion, because too many resources were deleted at once.",
-                            "To keep it, give its resource `deletionPolicy: Orphan`. Else `"
-                                    + snapshot.commands().of("resume --deletions -n " + key.namespace()) + "`.",
-                            RunbookEntry.DELETION_HELD));
+                                    Area.applications,
+                                    DisplayFormatter.app(key)
+                                            + " is to be deleted, but its hub holds the deletion, because too many resources were deleted at once.",
+                                    "To keep it, give its resource `deletionPolicy: Orphan`. Else `"
+                                            + snapshot.commands().of("resume --deletions -n " + key.namespace()) + "`.",
+                                    RunbookEntry.DELETION_HELD)
+                            .withHarm(Harm.atRisk)
+                            .withSubjects(Subject.of(key)));
         }
         snapshot.view().wishes().values().stream()
                 .filter(OwnerRelease::isReleased)
@@ -33,12 +35,13 @@ final class HubChecks {
                     findings.put(
                             wish.application(),
                             Finding.warning(
-                                    Area.applications,
-                                    app + " runs on without an owner: its Application resource in " + wish.author()
-                                            + " is gone.",
-                                    "Create the resource again, publish the application to keep it, or `"
-                                            + snapshot.commands().of("delete app " + app) + "`.",
-                                    RunbookEntry.RESOURCE_GONE));
+                                            Area.applications,
+                                            app + " runs on without an owner: its Application resource in "
+                                                    + wish.author() + " is gone.",
+                                            "Create the resource again, publish the application to keep it, or `"
+                                                    + snapshot.commands().of("delete app " + app) + "`.",
+                                            RunbookEntry.RESOURCE_GONE)
+                                    .withSubjects(Subject.of(wish.application())));
                 });
         return findings;
     }

@@ -1,8 +1,10 @@
 package io.qonnect.client.doctor;
 
 import io.qonnect.client.doctor.Finding.Area;
+import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.kb.topic.TopicCheck;
 import io.qonnect.kb.topic.TopicFinding;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,7 +15,22 @@ final class KafkaChecks {
 
     private static final int MAX_LISTED = 3;
 
+    private static final Impact AWAY = Impact.withoutVictims(
+            "QONNECT cannot reach Kafka",
+            "Applications keep running where they are, except those with strict fencing. Nothing moves or fails over, and new outages are not seen.");
+
     private KafkaChecks() {}
+
+    /** Returns the finding of a reader that follows Kafka, and has not heard it since the given time. */
+    static Finding unheard(Instant since) {
+        return Finding.problem(
+                        Area.kafka,
+                        AWAY.title() + ". " + AWAY.cause(),
+                        "Start Kafka's brokers, or repair the network to them. QONNECT then goes on by itself.",
+                        RunbookEntry.NO_BROKER)
+                .withSince(since)
+                .withImpact(AWAY);
+    }
 
     /**
      * Returns the findings about Kafka.
@@ -31,19 +48,20 @@ final class KafkaChecks {
         }
         if (kafka.fault() != null) {
             return List.of(Finding.problem(
-                    Area.kafka,
-                    "No broker answers at " + kafka.bootstrap() + ": " + kafka.fault() + ".",
-                    "Start the brokers, or name others with --bootstrap-servers. The member clusters keep running what"
-                            + " they have; nothing is decided meanwhile.",
-                    RunbookEntry.NO_BROKER));
+                            Area.kafka,
+                            "No broker answers at " + kafka.bootstrap() + ": " + kafka.fault() + ".",
+                            "Start the brokers, or name others with --bootstrap-servers. The member clusters keep running what"
+                                    + " they have; nothing is decided meanwhile.",
+                            RunbookEntry.NO_BROKER)
+                    .withImpact(AWAY));
         }
         if (kafka.topics() == 0) {
             return List.of(Finding.problem(
-                    Area.kafka,
-                    "There is no topic of QONNECT at " + kafka.bootstrap() + ".",
-                    "See that this is the Kafka you mean, and that this user may see its topics. Leads and Streams"
-                            + " instances create them when they start.",
-                    RunbookEntry.KAFKA_SET_UP));
+                            Area.kafka,
+                            "Kafka at " + kafka.bootstrap() + " has no data of QONNECT.",
+                            "See that this is the Kafka you mean, and that this user may see its data. Leads and Streams set it up when they start.",
+                            RunbookEntry.KAFKA_SET_UP)
+                    .withDetail("This user sees no topic of QONNECT."));
         }
         List<Finding> findings = new ArrayList<>();
         List<TopicFinding> avoidable = kafka.findings().stream()
@@ -51,7 +69,10 @@ final class KafkaChecks {
                 .toList();
         grouped(avoidable).forEach((what, where) -> findings.add(finding(what, where)));
         if (kafka.findings().stream().noneMatch(f -> f.severity() == TopicFinding.Severity.Problem)) {
-            findings.add(0, Finding.ok(Area.kafka, kafka.topics() + " topics at " + kafka.bootstrap() + "."));
+            findings.add(
+                    0,
+                    Finding.ok(Area.kafka, "Kafka answers at " + kafka.bootstrap() + ".")
+                            .withDetail(kafka.topics() + " topics."));
         }
         return findings;
     }
@@ -72,23 +93,36 @@ final class KafkaChecks {
         String places = where.size() <= MAX_LISTED
                 ? String.join(", ", where)
                 : String.join(", ", where.subList(0, MAX_LISTED)) + " and " + (where.size() - MAX_LISTED) + " more";
-        boolean missing = what.setting().equals("existence");
-        String found = missing
-                ? "Missing: " + places + "."
-                : places + ": " + what.setting() + " is " + what.found() + "; it must be " + what.wanted() + ".";
-        if (what.severity() == TopicFinding.Severity.Warning) {
-            return Finding.warning(
-                    Area.kafka, found, "Set it before anything depends on it.", RunbookEntry.KAFKA_SET_UP);
+        if (what.setting().equals("existence")) {
+            return finding(
+                            what,
+                            "Kafka lacks a part of QONNECT's data.",
+                            "Restart a Streams instance: it creates what is missing; first find out who deleted it.")
+                    .withDetail("Missing: " + places + ".");
         }
-        return Finding.problem(Area.kafka, found, remedy(what, where), RunbookEntry.KAFKA_SET_UP);
+        return finding(
+                        what,
+                        "Kafka's setting `" + what.setting() + "` is " + what.found() + " in "
+                                + DisplayFormatter.count(where.size(), "place") + "; it must be " + what.wanted() + ".",
+                        remedy(what, where))
+                .withDetail("It is so in " + places + ".");
+    }
+
+    private static Finding finding(TopicFinding what, String found, String action) {
+        return new Finding(
+                Area.kafka,
+                what.severity() == TopicFinding.Severity.Warning ? Finding.Level.warning : Finding.Level.problem,
+                found,
+                action,
+                RunbookEntry.KAFKA_SET_UP);
     }
 
     private static String remedy(TopicFinding what, List<String> where) {
-        if (what.setting().equals("existence")) {
-            return "Restart a Streams instance: it creates what is missing; first find out who deleted it.";
+        if (what.severity() == TopicFinding.Severity.Warning) {
+            return "Set it before anything depends on it.";
         }
         return where.get(0).startsWith(TopicCheck.BROKER)
                 ? "Set it in the configuration of the brokers, and restart them one after the other."
-                : "kafka-configs.sh --alter sets it; a count of partitions cannot be taken back, so ask first.";
+                : "`kafka-configs.sh --alter` sets it; a count of partitions cannot be taken back, so ask first.";
     }
 }

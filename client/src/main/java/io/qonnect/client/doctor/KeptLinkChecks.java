@@ -44,8 +44,8 @@ final class KeptLinkChecks {
                     .sorted(Comparator.comparingLong(Wish::generation).reversed())
                     .forEach(version -> keptCalls(view, version)
                             .filter(call -> named.add(call.host()))
-                            .forEach(call -> findings.add(finding(
-                                    "For a rollback to generation " + version.generation() + ", ", key, call))));
+                            .forEach(call -> findings.add(
+                                    finding("For a rollback to version " + version.generation() + ", ", key, call))));
         });
         return findings;
     }
@@ -72,12 +72,13 @@ final class KeptLinkChecks {
 
     private static Finding finding(String opening, AppKey caller, CrossAppServiceRef call) {
         return Finding.warning(
-                Finding.Area.connections,
-                opening + DisplayFormatter.app(caller) + " keeps its link to " + call.host()
-                        + ", which the Service's owner has not allowed.",
-                "Let the owner of " + DisplayFormatter.app(call.application()) + " annotate the Service with "
-                        + CrossAppServiceRef.CALLERS + ": an entry " + caller
-                        + " allows the link, and a list without it ends the link.",
-                null);
+                        Finding.Area.connections,
+                        opening + DisplayFormatter.app(caller) + " keeps its link to " + call.host()
+                                + ", which the Service's owner has not allowed.",
+                        "Let the owner of " + DisplayFormatter.app(call.application()) + " annotate the Service with "
+                                + CrossAppServiceRef.CALLERS + ": an entry " + caller
+                                + " allows the link, and a list without it ends the link.",
+                        RunbookEntry.LINK_KEPT)
+                .withSubjects(Subject.of(caller), Subject.of(call.application()));
     }
 }

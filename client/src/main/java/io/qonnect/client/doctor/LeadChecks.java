@@ -26,6 +26,10 @@ final class LeadChecks {
      */
     private static final Duration REPEATED_WITHIN = Duration.ofMinutes(1);
 
+    private static final Impact AWAY = Impact.withoutVictims(
+            "QONNECT makes no decisions",
+            "No lead is at work. Applications keep running where they are, but nothing starts, moves or fails over.");
+
     private LeadChecks() {}
 
     static List<Finding> of(DiagnosisInput snapshot) {
@@ -35,15 +39,19 @@ final class LeadChecks {
         List<Term> terms = snapshot.view().terms();
         Optional<Term> newest = terms.isEmpty() ? Optional.empty() : Optional.of(terms.get(terms.size() - 1));
         excludedLead(snapshot, findings);
-        member.ifPresent(m -> lease(m, newest, snapshot, findings));
+        member.ifPresentOrElse(
+                m -> lease(m, newest, snapshot, findings),
+                () -> UndoneDutyFinder.oldest(snapshot)
+                        .ifPresent(duty -> findings.add(
+                                away(snapshot).withSince(duty.since()).withDetail(duty.detail()))));
         frequentTerms(terms, snapshot, findings);
         if (findings.isEmpty() && newest.isPresent()) {
             Term term = newest.get();
             findings.add(Finding.ok(
-                    Area.lead,
-                    term.lead() + (member.isPresent() ? " leads, epoch " : " led last, epoch ") + term.epoch()
-                            + ", since " + ago(term, snapshot) + "; "
-                            + DisplayFormatter.count(term.decisions(), "decision")
+                            Area.lead,
+                            term.lead() + (member.isPresent() ? " leads; it took over " : " led last; it took over ")
+                                    + ago(term, snapshot) + " ago.")
+                    .withDetail("Epoch " + term.epoch() + "; " + DisplayFormatter.count(term.decisions(), "decision")
                             + " in its term."));
         }
         return findings;
@@ -53,22 +61,22 @@ final class LeadChecks {
             DiagnosisInput.Etcd member, Optional<Term> newest, DiagnosisInput snapshot, List<Finding> findings) {
         DiagnosisInput.LeaseHolder holder = member.lead();
         if (holder == null) {
-            findings.add(Finding.problem(
-                    Area.lead,
-                    "Nobody leads: no lead holds the lease in etcd at " + member.endpoint() + ".",
-                    "Look again in some seconds. If it stays so, see whether a lead runs, and what it says: "
-                            + snapshot.logLocation("lead-1") + ".",
-                    RunbookEntry.TERM_ENDED));
+            findings.add(away(snapshot)
+                    .withSince(UndoneDutyFinder.oldest(snapshot)
+                            .map(UndoneDutyFinder.Duty::since)
+                            .orElse(null))
+                    .withDetail("No lead holds the lease in etcd at " + member.endpoint() + "."));
             return;
         }
         long epoch = member.epoch();
         if (newest.isEmpty() || newest.get().epoch() < epoch) {
             findings.add(Finding.warning(
-                    Area.lead,
-                    holder.name() + " holds the lease of epoch " + epoch + ", and has not begun its term.",
-                    "Look again in some seconds. If it stays so, see what it says: "
-                            + snapshot.logLocation(holder.name()) + ".",
-                    RunbookEntry.TERM_ENDED));
+                            Area.lead,
+                            holder.name() + " is elected, and has not begun to decide.",
+                            "Look again in some seconds. If it stays so, see what it says: "
+                                    + snapshot.logLocation(holder.name()) + ".",
+                            RunbookEntry.TERM_ENDED)
+                    .withDetail("It holds the lease of epoch " + epoch + ", and has not begun its term."));
         }
     }
 
@@ -81,10 +89,11 @@ final class LeadChecks {
         last.filter(e -> e.reason().equals(EventReasons.EPOCH_FLOOR))
                 .filter(e -> Duration.between(e.at(), snapshot.at()).compareTo(REPEATED_WITHIN) <= 0)
                 .ifPresent(e -> findings.add(Finding.problem(
-                        Area.lead,
-                        "A lead is blocked: " + e.message() + ".",
-                        "There are two possible causes; the runbook tells how to distinguish and resolve them.",
-                        RunbookEntry.EPOCH_FLOOR)));
+                                Area.lead,
+                                "A lead is elected, but must not decide: etcd and Kafka do not belong together.",
+                                "There are two possible causes; the runbook tells how to distinguish and resolve them.",
+                                RunbookEntry.EPOCH_FLOOR)
+                        .withDetail(e.message() + ".")));
     }
 
     private static void frequentTerms(List<Term> terms, DiagnosisInput snapshot, List<Finding> findings) {
@@ -94,13 +103,24 @@ final class LeadChecks {
         if (recent >= MANY_TERMS) {
             findings.add(Finding.warning(
                     Area.lead,
-                    recent + " terms began within " + DisplayFormatter.span(RECENTLY) + ".",
-                    "`" + snapshot.commands().of("events") + "` says why each of them ended; look at Kafka and etcd.",
+                    "QONNECT chose its lead " + recent + " times within " + DisplayFormatter.span(RECENTLY)
+                            + ", and decided nothing during each change.",
+                    "Look at Kafka and etcd. The events say why each lead stopped.",
                     RunbookEntry.TERM_ENDED));
         }
     }
 
     private static String ago(Term term, DiagnosisInput snapshot) {
         return DisplayFormatter.span(Duration.between(term.since(), snapshot.at()));
+    }
+
+    private static Finding away(DiagnosisInput snapshot) {
+        return Finding.problem(
+                        Area.lead,
+                        AWAY.title() + ". " + AWAY.cause(),
+                        "See whether a lead runs and reaches etcd, and start one if not. Read "
+                                + snapshot.logLocation("lead-1") + ".",
+                        RunbookEntry.TERM_ENDED)
+                .withImpact(AWAY);
     }
 }

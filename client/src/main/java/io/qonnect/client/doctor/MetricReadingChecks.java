@@ -45,10 +45,12 @@ final class MetricReadingChecks {
                 .lastEvent(EventReasons.READING_REFUSED)
                 .filter(event -> event.at().plus(RECENT).isAfter(snapshot.at()))
                 .ifPresent(event -> findings.add(Finding.warning(
-                        Area.signals,
-                        event.message(),
-                        "Correct what the source writes.",
-                        RunbookEntry.READING_REFUSED)));
+                                Area.signals,
+                                "A value that a source sent was refused, and has no effect.",
+                                "Correct what the source writes. The details name the source and the cause.",
+                                RunbookEntry.READING_REFUSED)
+                        .withSince(event.at())
+                        .withDetail(event.message())));
         findings.addAll(ComparabilityChecks.of(snapshot.view()));
         return findings;
     }
@@ -75,13 +77,14 @@ final class MetricReadingChecks {
         return missing.stream()
                 .findFirst()
                 .map(first -> Finding.warning(
-                        Area.signals,
-                        first.metric + " of " + first.cluster
-                                + (missing.size() > 1
-                                        ? " and " + DisplayFormatter.count(missing.size() - 1L, "more value")
-                                        : "")
-                                + ": " + first.fact.problem() + ".",
-                        "Repair the source. Until then its last values are compared, and no component moves to their clusters for them.",
-                        RunbookEntry.SOURCE_SILENT));
+                                Area.signals,
+                                first.metric + " of " + first.cluster
+                                        + (missing.size() > 1
+                                                ? " and " + DisplayFormatter.count(missing.size() - 1L, "more value")
+                                                : "")
+                                        + ": " + first.fact.problem() + ".",
+                                "Repair the source. Until then its last values are compared, and no component moves to their clusters for them.",
+                                RunbookEntry.SOURCE_SILENT)
+                        .withSubjects(Subject.source(first.fact.source()), Subject.cluster(first.cluster)));
     }
 }

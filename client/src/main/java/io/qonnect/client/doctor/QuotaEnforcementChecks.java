@@ -35,6 +35,8 @@ final class QuotaEnforcementChecks {
                 view.report(copy.cluster(), application.component(copy.component()))
                         .filter(report -> copy.state() == CopyState.Serving)
                         .flatMap(report -> check(place, wanted, report))
+                        .map(finding ->
+                                finding.withSubjects(Subject.tenant(namespace), Subject.cluster(copy.cluster())))
                         .ifPresent(finding -> findings.putIfAbsent(place, finding));
             }
         }

@@ -15,14 +15,16 @@ public enum RunbookEntry {
     AGENT_FAULT("AgentFault"),
     ALREADY_EXISTS("AlreadyExists"),
     CLAIM_ELSEWHERE("ClaimElsewhere"),
+    CLUSTER_CLOSED("A cluster is cordoned or drained"),
     CLUSTER_LOST(EventReasons.CLUSTER_LOST),
     CLUSTER_SUSPECTED(EventReasons.CLUSTER_SUSPECTED),
     COPY_FAILED(EventReasons.COPY_FAILED),
     COPY_NOT_AVAILABLE(EventReasons.COPY_NOT_AVAILABLE),
-    COPY_STRANDED(EventReasons.COPY_STRANDED),
+
     COPY_STUCK("A copy does not go on"),
     DELETION_HELD(EventReasons.DELETION_HELD),
     EPOCH_FLOOR(EventReasons.EPOCH_FLOOR),
+    ETCD_ALARM("etcd has an alarm"),
     FENCE_AWAITED(PendingComponent.FENCE_AWAITED),
     IN_FORCE(PendingComponent.IN_FORCE),
     INBOX_BEHIND(EventReasons.INBOX_BEHIND),
@@ -30,6 +32,7 @@ public enum RunbookEntry {
     JOB_RUNS(PendingComponent.JOB_RUNS),
     KAFKA_SET_UP("Kafka is not set up as it must be"),
     KIND_NOT_SERVED("KindNotServed"),
+    LINK_KEPT("A link is kept without consent"),
     LOG_BEHIND("LogBehind"),
     LOG_CUT(EventReasons.LOG_CUT),
     LOG_TRIM_FAILED(EventReasons.LOG_TRIM_FAILED),
@@ -104,7 +107,7 @@ public enum RunbookEntry {
     }
 
     /** Returns the anchor of a heading. */
-    static String anchor(String heading) {
+    public static String anchor(String heading) {
         return heading.toLowerCase(Locale.ROOT).replace(' ', '-').replaceAll("[^a-z0-9_-]", "");
     }
 

@@ -5,7 +5,6 @@ import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.name.AppKey;
-import io.qonnect.kb.record.DeadLetter;
 import io.qonnect.kb.topic.Topics;
 import java.time.Duration;
 import java.time.Instant;
@@ -13,12 +12,8 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
-/**
- * Checks that the Kafka Streams process is running and that clusters are scored for every application, and reports
- * refused specs.
- */
+/** Checks that the Kafka Streams process is running and that clusters are scored for every application. */
 final class ScoringChecks {
     /**
      * Lag after which the Kafka Streams process counts as behind. Streams normally processes a record within about a
@@ -36,13 +31,13 @@ final class ScoringChecks {
         if (view.unreadable() > 0) {
             findings.add(Finding.warning(
                     Area.scoring,
-                    DisplayFormatter.count(view.unreadable(), "record")
-                            + " from other parts of QONNECT could not be parsed, and has no effect.",
+                    "This version cannot read " + DisplayFormatter.count(view.unreadable(), "message")
+                            + " of other parts of QONNECT.",
                     "Bring all parts to one version.",
                     RunbookEntry.RECORD_UNREADABLE));
         }
         checkSpecsTopic(snapshot, findings);
-        refused(snapshot, findings);
+
         return findings;
     }
 
@@ -51,38 +46,40 @@ final class ScoringChecks {
      * {@link #BEHIND_AFTER}, or cannot be inspected.
      */
     private static Optional<Finding> group(DiagnosisInput snapshot, DiagnosisInput.Group group) {
-        boolean scores = group.id().equals(Topics.SCORE_GROUP);
+        String work = group.id().equals(Topics.SCORE_GROUP)
+                ? "takes in changes of applications"
+                : "follows the reports of clusters";
         if (group.fault() != null) {
             return Optional.of(Finding.warning(
-                    Area.scoring,
-                    "Cannot check whether Streams "
-                            + (scores ? "accepts and scores wishes" : "follows the reports of clusters")
-                            + ". Kafka's answer about the consumer group " + group.id() + ": "
-                            + DisplayFormatter.plain(group.fault()) + ".",
-                    "Give this user the rights that `" + snapshot.commands().of("acls operator") + "` prints.",
-                    RunbookEntry.NOTHING_SCORED));
+                            Area.scoring,
+                            "Cannot check whether Streams " + work + ".",
+                            "Give this user the rights that `"
+                                    + snapshot.commands().of("acls operator") + "` prints.",
+                            RunbookEntry.NOTHING_SCORED)
+                    .withDetail("Kafka's answer about the consumer group " + group.id() + ": "
+                            + DisplayFormatter.plain(group.fault()) + "."));
         }
         Instant since = group.since();
         Duration waits = since == null ? Duration.ZERO : Duration.between(since, snapshot.at());
         if (!group.members().isEmpty() && waits.compareTo(BEHIND_AFTER) <= 0) {
             return Optional.empty();
         }
-        String subject = group.members().isEmpty() ? "No instance of Streams" : "Streams is behind: it no longer";
-        String what = scores ? " takes in wishes and scores them" : " follows the reports of clusters";
+        String subject = group.members().isEmpty() ? "No instance of Streams " : "Streams is behind: it no longer ";
+        String changes = group.wishes() > 0
+                ? " Neither accepted nor refused: " + DisplayFormatter.count(group.wishes(), "change") + "."
+                : "";
         String backlog = since == null
-                ? "Nothing waits for it yet."
-                : (group.wishes() > 0
-                                ? "Neither accepted nor refused: "
-                                        + DisplayFormatter.count(group.wishes(), "wish", "wishes") + ". "
-                                : "")
-                        + "The oldest record that waits is of " + since.truncatedTo(ChronoUnit.SECONDS) + ", "
+                ? "nothing waits yet."
+                : "the oldest record that waits is of " + since.truncatedTo(ChronoUnit.SECONDS) + ", "
                         + DisplayFormatter.span(waits) + " ago.";
         return Optional.of(Finding.problem(
-                Area.scoring,
-                subject + what + " (consumer group " + group.id() + "). " + backlog,
-                "See whether a Streams instance runs, and what it says: " + snapshot.logLocation("streams-1")
-                        + ". What runs in the clusters goes on meanwhile.",
-                RunbookEntry.NOTHING_SCORED));
+                        Area.scoring,
+                        subject + work + "." + changes,
+                        "See whether a Streams instance runs, and what it says: " + snapshot.logLocation("streams-1")
+                                + ". What runs in the clusters goes on meanwhile.",
+                        RunbookEntry.NOTHING_SCORED)
+                .withSince(since)
+                .withDetail("Consumer group " + group.id() + ": " + backlog));
     }
 
     private static void unscored(DiagnosisInput snapshot, List<Finding> findings) {
@@ -103,17 +100,20 @@ final class ScoringChecks {
         if (unscored.isEmpty()) {
             findings.add(Finding.ok(
                     Area.scoring,
-                    DisplayFormatter.count(wanted.size(), "application") + ", each scored at its newest wish."));
+                    DisplayFormatter.count(wanted.size(), "application") + ", each scored at its newest version."));
         } else {
             findings.add(Finding.problem(
-                    Area.scoring,
-                    "Without a score of the newest wish: " + unscored.size() + " of "
-                            + DisplayFormatter.count(wanted.size(), "application") + ", such as "
-                            + DisplayFormatter.app(unscored.get(0))
-                            + ".",
-                    "Look again in some seconds. If it stays so, see whether a Streams instance runs, and what it says: "
-                            + snapshot.logLocation("streams-1") + ".",
-                    RunbookEntry.NOTHING_SCORED));
+                            Area.scoring,
+                            "The newest version of " + DisplayFormatter.app(unscored.get(0))
+                                    + (unscored.size() == 1
+                                            ? ""
+                                            : " and of "
+                                                    + DisplayFormatter.count(unscored.size() - 1L, "other application"))
+                                    + " cannot be placed yet, because no cluster is scored for it.",
+                            "Look again in some seconds. If it stays so, see whether a Streams instance runs, and what it says: "
+                                    + snapshot.logLocation("streams-1") + ".",
+                            RunbookEntry.NOTHING_SCORED)
+                    .withSubjects(Subject.of(unscored.get(0))));
         }
     }
 
@@ -129,44 +129,12 @@ final class ScoringChecks {
                 .orElse(-1);
         if (end >= 0 && end <= newest) {
             findings.add(Finding.problem(
-                    Area.scoring,
-                    "The inbox of specs ends at offset " + end + ", but generation " + newest
-                            + " was accepted from it: it was made anew, or lost its end, and changes of known"
-                            + " applications are passed over.",
-                    "Fill it up to where it was; the runbook says how. Find out who may delete topics.",
-                    RunbookEntry.INBOX_BEHIND));
-        }
-    }
-
-    private static void refused(DiagnosisInput snapshot, List<Finding> findings) {
-        List<DeadLetter> deadLetters = snapshot.view().refusedSpecs();
-        if (deadLetters.isEmpty()) {
-            return;
-        }
-        DeadLetter newest = deadLetters.get(deadLetters.size() - 1);
-        String key = newest.key();
-        AppKey application = application(key);
-        // suggest the events command for this application only, because newer events of other applications may soon
-        // push the refusal out of the full list
-        String inspectCommand = application == null
-                ? snapshot.commands().of("events")
-                : snapshot.commands().of("events " + application);
-        findings.add(Finding.warning(
-                Area.scoring,
-                DisplayFormatter.count(deadLetters.size(), "record") + " of specs refused; the newest "
-                        + (key == null ? "" : "(key \"" + DisplayFormatter.plain(key) + "\") ") + "at offset "
-                        + newest.offset()
-                        + ": " + newest.code() + ".",
-                "`" + inspectCommand + "` says why. Accepted wishes stay in force.",
-                RunbookEntry.SPEC_REFUSED));
-    }
-
-    /** Returns the application that a key names; null = the key is not a valid name. */
-    private static @Nullable AppKey application(@Nullable String key) {
-        try {
-            return key == null ? null : AppKey.parse(key);
-        } catch (IllegalArgumentException noName) {
-            return null;
+                            Area.scoring,
+                            "Changes of known applications are ignored, because Kafka has lost earlier ones.",
+                            "Fill the gap as the runbook says. Find out who may delete data in Kafka.",
+                            RunbookEntry.INBOX_BEHIND)
+                    .withDetail(Topics.SPECS + " ends at offset " + end + ", but generation " + newest
+                            + " was accepted from it: it was made anew, or lost its end."));
         }
     }
 }

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Lists every source with its last result and what it reaches. A source that fails or reaches nothing is a warning. */
@@ -29,27 +30,35 @@ final class SourceChecks {
             String name = "Source " + source.source();
             if (!source.unmatched().isEmpty()) {
                 findings.add(Finding.warning(
-                        Area.signals,
-                        name + " reaches no cluster: nothing matches " + some(source.unmatched()) + ". "
-                                + regions(snapshot.view()),
-                        "Correct the source's selector, cluster or component, or give a cluster that region or label with set cluster.",
-                        RunbookEntry.SOURCE_UNMATCHED));
+                                Area.signals,
+                                name + " reaches no cluster: nothing matches " + some(source.unmatched()) + ". "
+                                        + regions(snapshot.view()),
+                                "Correct the source's selector, cluster or component, or give a cluster that region or label with set cluster.",
+                                RunbookEntry.SOURCE_UNMATCHED)
+                        .withSubjects(Subject.source(source.source())));
             }
             String reach = source.reached().isEmpty() ? "" : " for " + some(source.reached());
             String age = Optional.ofNullable(source.lastAt())
                     .map(at -> " " + DisplayFormatter.span(Duration.between(at, snapshot.at())) + " ago")
                     .orElse("");
             if (source.state() == SourceStatus.State.Working) {
-                findings.add(Finding.ok(Area.signals, name + reach + ": " + source.lastValue() + age + "."));
+                findings.add(Finding.ok(
+                        Area.signals,
+                        name + reach + ": " + source.lastValue() + age + "."
+                                + source.ignored().stream()
+                                        .map(sentence -> " " + sentence)
+                                        .collect(Collectors.joining())));
             } else if (source.problem() != null
                     && !(reported.contains(source.source())
                             && source.unmatched().isEmpty())) {
                 findings.add(Finding.warning(
-                        Area.signals,
-                        name + reach + (source.state() == SourceStatus.State.Silent ? " is silent" : " failed" + age)
-                                + ": " + source.problem().replaceFirst("\\.$", "") + ".",
-                        "Repair the source. Its earlier values hold until their end.",
-                        RunbookEntry.SOURCE_SILENT));
+                                Area.signals,
+                                name + reach
+                                        + (source.state() == SourceStatus.State.Silent ? " is silent" : " failed" + age)
+                                        + ": " + source.problem().replaceFirst("\\.$", "") + ".",
+                                "Repair the source. Its earlier values hold until their end.",
+                                RunbookEntry.SOURCE_SILENT)
+                        .withSubjects(Subject.source(source.source())));
             }
         }
         return findings;

@@ -13,6 +13,7 @@ import io.qonnect.client.doctor.Finding.Area;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.TenantLimitPredictor;
 import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.reader.StrictDocumentParser;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.tenant.Allowance;
@@ -35,7 +36,7 @@ final class TenantChecks {
      *
      * @param holder the application or its kept version, as the subject of a sentence
      */
-    private record KeptUse(String holder, TenantViolation violation) {}
+    private record KeptUse(AppKey application, String holder, TenantViolation violation) {}
 
     private final DiagnosisInput snapshot;
     private final Tenant tenant;
@@ -64,17 +65,18 @@ final class TenantChecks {
         return Stream.of(QuotaResource.values())
                 .filter(resource -> resource.isExceeded(tenant, used))
                 .map(resource -> Finding.warning(
-                        Area.applications,
-                        "The applications of the tenant " + tenant.namespace() + " can ask for "
-                                + resource.phrase(resource.amount(used)) + ", and its quota is "
-                                + resource.text(resource.limit(tenant).orElseThrow())
-                                + ". They keep that, and get no more.",
-                        "Request less, or "
-                                + change(
-                                        "--" + resource.field() + " ",
-                                        "quota." + resource.field(),
-                                        resource.text(resource.amount(used))),
-                        RunbookEntry.USE_KEPT))
+                                Area.applications,
+                                "The applications of the tenant " + tenant.namespace() + " can ask for "
+                                        + resource.phrase(resource.amount(used)) + ", and its quota is "
+                                        + resource.text(resource.limit(tenant).orElseThrow())
+                                        + ". They keep that, and get no more.",
+                                "Request less, or "
+                                        + change(
+                                                "--" + resource.field() + " ",
+                                                "quota." + resource.field(),
+                                                resource.text(resource.amount(used))),
+                                RunbookEntry.USE_KEPT)
+                        .withSubjects(Subject.tenant(tenant.namespace())))
                 .toList();
     }
 
@@ -89,11 +91,12 @@ final class TenantChecks {
                         TenantViolation.Use::rule, Collectors.mapping(TenantViolation.Use::name, Collectors.toList())));
         return uses.stream()
                 .map(use -> Finding.warning(
-                        Area.applications,
-                        use.holder() + " keeps what the tenant " + tenant.namespace() + " does not allow: "
-                                + use.violation().summary() + ".",
-                        action(use.violation(), missing),
-                        RunbookEntry.USE_KEPT))
+                                Area.applications,
+                                use.holder() + " keeps what the tenant " + tenant.namespace() + " does not allow: "
+                                        + use.violation().summary() + ".",
+                                action(use.violation(), missing),
+                                RunbookEntry.USE_KEPT)
+                        .withSubjects(Subject.of(use.application()), Subject.tenant(tenant.namespace())))
                 .distinct()
                 .toList();
     }
@@ -106,14 +109,16 @@ final class TenantChecks {
         for (TenantViolation violation :
                 wish.wanted().map(spec -> TenantCheck.violations(tenant, spec)).orElse(List.of())) {
             named.add(violation.use());
-            uses.add(new KeptUse(app, violation));
+            uses.add(new KeptUse(wish.application(), app, violation));
         }
         EarlierVersions.of(tenant, wish, kept.of(wish.application()))
                 .violations()
                 .forEach((generation, violations) -> violations.stream()
                         .filter(violation -> named.add(violation.use()))
-                        .forEach(violation -> uses.add(
-                                new KeptUse("For a rollback to generation " + generation + ", " + app, violation))));
+                        .forEach(violation -> uses.add(new KeptUse(
+                                wish.application(),
+                                "For a rollback to version " + generation + ", " + app,
+                                violation))));
         return uses;
     }
 

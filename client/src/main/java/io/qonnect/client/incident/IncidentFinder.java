@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  */
 public final class IncidentFinder {
     /** Clusters that fall silent within this time of the first one probably have one cause, and make one incident. */
-    private static final Duration TOGETHER_WITHIN = Duration.ofSeconds(10);
+    public static final Duration TOGETHER_WITHIN = Duration.ofSeconds(10);
 
     private static final Comparator<Incident> MOST_URGENT_FIRST = Comparator.comparing(Incident::state)
             .thenComparing(Incident::downCount, Comparator.reverseOrder())

@@ -42,6 +42,7 @@ import org.jspecify.annotations.Nullable;
  * @param labels its {@code metadata.labels}
  * @param health whether the application serves its users
  * @param activity what is being done with its components
+ * @param refused its last change, if that was refused; else null
  */
 public record AppStatus(
         AppKey application,
@@ -60,7 +61,8 @@ public record AppStatus(
         @Nullable Pause pause,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> labels,
         Health health,
-        Activity activity) {
+        Activity activity,
+        @Nullable RefusedVersion refused) {
     /** States by urgency. The state of an application is the most urgent one of its components. */
     private static final List<AppState> URGENCY = List.of(
             AppState.FailingOver,
@@ -127,7 +129,8 @@ public record AppStatus(
                 components.stream()
                         .map(ComponentStatus::activity)
                         .min(Comparator.naturalOrder())
-                        .orElse(Activity.None));
+                        .orElse(Activity.None),
+                view.refusedVersion(application).orElse(null));
     }
 
     private static AppState state(List<ComponentStatus> components, boolean wanted) {
@@ -150,9 +153,10 @@ public record AppStatus(
         return parts.isEmpty() ? "-" : String.join(" ", parts);
     }
 
-    /** Returns the pause, the troubles and the undone work in words, or else the reason of a bad health. */
+    /** Returns a refusal, the pause, the troubles and the undone work in words, or else the reason of a bad health. */
     public List<String> reasons() {
         return Stream.of(
+                        Stream.ofNullable(refused).map(RefusedVersion::summary),
                         Stream.ofNullable(pause).map(PauseProgress::describe),
                         Stream.ofNullable(health.reason())
                                 .filter(any -> troubles.isEmpty() && undoneWork.isEmpty() && health.needsAttention()),

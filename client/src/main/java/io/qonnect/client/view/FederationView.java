@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
@@ -60,6 +61,7 @@ public final class FederationView {
     private final Map<String, List<ExpiringClaim>> expiringClaims = new TreeMap<>();
     private final Map<String, Long> lastReports = new TreeMap<>();
     private final TreeMap<Long, DeadLetter> refusedSpecs = new TreeMap<>();
+    private final RefusalCollector refusals = new RefusalCollector();
     private final Map<String, Tenant> tenants = new TreeMap<>();
     private final ControlPlaneVersions writers = new ControlPlaneVersions();
     private final NetworkView network = new NetworkView();
@@ -124,6 +126,7 @@ public final class FederationView {
         while (refusedSpecs.size() > max / 10) {
             refusedSpecs.pollFirstEntry();
         }
+        refusals.trim(wishes::containsKey, max / 10);
         moves.forgetBefore(before);
     }
 
@@ -140,7 +143,7 @@ public final class FederationView {
         } else if (cluster.isPresent()) {
             read(entry, Report.class).ifPresent(report -> store(cluster.get(), entry, report));
         } else if (entry.topic().equals(Topics.deadLetters(Topics.SPECS))) {
-            read(entry, DeadLetter.class).ifPresent(deadLetter -> refusedSpecs.put(deadLetter.offset(), deadLetter));
+            read(entry, DeadLetter.class).ifPresent(deadLetter -> store(deadLetter, entry));
         }
     }
 
@@ -167,6 +170,12 @@ public final class FederationView {
     private void store(Event event, TopicRecord entry) {
         events.add(event);
         silences.acceptEvent(event, entry.timestamp());
+        refusals.accept(event, Instant.ofEpochMilli(entry.timestamp()));
+    }
+
+    private void store(DeadLetter letter, TopicRecord entry) {
+        refusedSpecs.put(letter.offset(), letter);
+        refusals.accept(letter, Instant.ofEpochMilli(entry.timestamp()));
     }
 
     private void store(Tenant tenant) {
@@ -319,7 +328,7 @@ public final class FederationView {
     }
 
     /** Returns when the newest version of an application was accepted, by the broker's clock. */
-    Optional<Instant> acceptedAt(AppKey application) {
+    public Optional<Instant> acceptedAt(AppKey application) {
         return Optional.ofNullable(acceptedAt.get(application));
     }
 
@@ -342,9 +351,19 @@ public final class FederationView {
         return Optional.ofNullable(refusedSpecs.get(offset));
     }
 
-    /** Returns the refused records of the {@code specs} topic that are still kept, ordered by offset. */
-    public List<DeadLetter> refusedSpecs() {
-        return List.copyOf(refusedSpecs.values());
+    /** Returns an application's last change if Intake refused it. */
+    public Optional<RefusedVersion> refusedVersion(AppKey application) {
+        return refusals.of(application, wishes.get(application));
+    }
+
+    /** Returns the names for which a change was refused at some time, whether or not an application has them. */
+    public Set<AppKey> refusedNames() {
+        return refusals.applications();
+    }
+
+    /** Returns the newest refused change that names no application, such as that of a tenant. */
+    public Optional<RefusedVersion> refusedWithoutName() {
+        return refusals.withoutName();
     }
 
     /**

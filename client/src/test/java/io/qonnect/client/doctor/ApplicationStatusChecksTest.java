@@ -30,7 +30,6 @@ import io.qonnect.kb.report.ObjectNote;
 import io.qonnect.kb.report.Report;
 import io.qonnect.kb.topic.Topics;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -65,7 +64,7 @@ class ApplicationStatusChecksTest {
 
         assertThat(fixture.complaints())
                 .containsExactly(
-                        "warning applications: bookinfo: details stays in fog-cost [Paused]",
+                        "warning applications: bookinfo/details should leave fog-cost, and stays because its application is paused. [Paused]",
                         "warning applications: bookinfo is paused by ada since 2026-01-02T03:04:05Z: changes by hand"
                                 + " are not reverted, and only a failover moves it. [Paused]");
     }
@@ -165,15 +164,6 @@ class ApplicationStatusChecksTest {
         assertThat(fixture.complaints()).singleElement().asString().endsWith("[DeletionHeld]");
     }
 
-    @Test
-    void countsTheFindingsOfOneCauseBeyondTheFirstFive() {
-        report(available()
-                .withNotes(
-                        Collections.nCopies(7, new ObjectNote(ObjectNote.Kind.NoAddress, "Service/a", "No address."))));
-
-        assertThat(fixture.complaints()).hasSize(6).endsWith("warning applications: 2 more of this kind. [NoAddress]");
-    }
-
     private static ObjectNode storedWish() {
         return Json.mapper().valueToTree(Bookinfo.wish(3, Objective.cost));
     }
@@ -232,7 +222,7 @@ class ApplicationStatusChecksTest {
         assertThat(fixture.complaints())
                 .singleElement()
                 .asString()
-                .contains("fog-energy reports a copy of details")
+                .contains("details also runs in fog-energy, which must not get its Secrets")
                 .endsWith("[SecretsWithheld]");
     }
 }

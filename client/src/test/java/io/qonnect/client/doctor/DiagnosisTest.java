@@ -1,12 +1,9 @@
 package io.qonnect.client.doctor;
 
-import static io.qonnect.client.doctor.Fixture.copy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.Tier;
-import io.qonnect.kb.decision.CopyState;
-import io.qonnect.kb.decision.PendingComponent;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.record.DeadLetter;
 import io.qonnect.kb.report.CopyCondition;
@@ -27,13 +24,13 @@ class DiagnosisTest {
                 .allMatch(finding -> finding.level() == Finding.Level.ok)
                 .extracting(finding -> finding.area() + ": " + finding.found())
                 .containsExactly(
-                        "kafka: 31 topics at kafka:9092.",
-                        "log: The log of decisions: 32 records, up to 5.1.",
+                        "kafka: Kafka answers at kafka:9092.",
+                        "log: No decision is missing.",
                         "etcd: etcd 3.6.16 at http://etcd-1, 1.0 MiB.",
-                        "lead: lead-1 leads, epoch 5, since 1.0 s; 1 decision in its term.",
-                        "scoring: 1 application, each scored at its newest wish.",
+                        "lead: lead-1 leads; it took over 1.0 s ago.",
+                        "scoring: 1 application, each scored at its newest version.",
                         "clusters: Ready: 9 of 9 clusters.",
-                        "applications: Copies that serve: 1; nothing is pending or stuck.");
+                        "applications: Components that serve: 1; nothing is down or stuck.");
         assertThat(fixture.diagnosis().healthy()).isTrue();
     }
 
@@ -74,11 +71,14 @@ class DiagnosisTest {
         fixture.topicIs(new TopicFinding(Severity.Problem, "topic e", "existence", "false", "true"));
         assertThat(fixture.complaints())
                 .containsExactly(
-                        "warning kafka: topic a, topic b, topic c and 1 more: replication.factor is 1; it must be 3."
-                                + " [Kafka is not set up as it must be]",
-                        "problem kafka: topic a: cleanup.policy is delete; it must be compact."
-                                + " [Kafka is not set up as it must be]",
-                        "problem kafka: Missing: topic e. [Kafka is not set up as it must be]");
+                        "problem kafka: Kafka's setting `cleanup.policy` is delete in 1 place; it must be compact. [Kafka is not set up as it must be]",
+                        "problem kafka: Kafka lacks a part of QONNECT's data. [Kafka is not set up as it must be]",
+                        "warning kafka: Kafka's setting `replication.factor` is 1 in 4 places; it must be 3. [Kafka is not set up as it must be]");
+        assertThat(fixture.details())
+                .containsExactly(
+                        "It is so in topic a.",
+                        "Missing: topic e.",
+                        "It is so in topic a, topic b, topic c and 1 more.");
     }
 
     @Test
@@ -92,24 +92,27 @@ class DiagnosisTest {
     void findsLogThatLostItsEnd() {
         fixture.report(new Stamp(7, 9), CopyCondition.Available, null);
         assertThat(fixture.complaints())
-                .containsExactly("problem log: The log of decisions ends at 5.1, but the agent of fog-cost for"
-                        + " bookinfo/bookinfo/details cites 7.9: the log lost its end, or was replaced. [LogBehind]");
+                .containsExactly(
+                        "problem log: The newest decisions are missing from Kafka, so a lead that starts may place applications a second time. [LogBehind]");
+        assertThat(fixture.details())
+                .containsExactly(
+                        "The log of decisions ends at 5.1, but the agent of fog-cost for bookinfo/bookinfo/details cites 7.9: the log lost its end, or was replaced.");
     }
 
     @Test
     void findsTwoInstallationsOnOneKafka() {
         fixture.barrier(9, "another");
         assertThat(fixture.complaints())
-                .containsExactly("problem log: 1 barrier in the log of another installation than \"s\": two groups"
-                        + " of leads write to one Kafka. [epoch-floor]");
+                .containsExactly("problem log: Two installations of QONNECT write to one Kafka. [epoch-floor]");
     }
 
     @Test
     void reportsFailedTrimmingUntilItWorks() {
         fixture.event("LogTrimFailed", null, "the log of decisions was not trimmed: no right");
         assertThat(fixture.complaints())
-                .containsExactly("warning log: The log of decisions grows: the log of decisions was not trimmed: no"
-                        + " right. [LogTrimFailed]");
+                .containsExactly(
+                        "warning log: Old decisions cannot be deleted, so they fill Kafka's disks. [LogTrimFailed]");
+        assertThat(fixture.details()).containsExactly("the log of decisions was not trimmed: no right.");
         fixture.event("LogTrimmed", null, "the log of decisions was trimmed and begins at 4");
         assertThat(fixture.complaints()).isEmpty();
     }
@@ -118,7 +121,8 @@ class DiagnosisTest {
     void reportsDeletedRecordsUntilTheLogIsTrimmed() {
         fixture.event("LogCut", null, "it begins at 4");
         assertThat(fixture.complaints())
-                .containsExactly("problem log: Records of the log of decisions were deleted: it begins at 4. [LogCut]");
+                .containsExactly(
+                        "problem log: Kafka has deleted decisions that are still needed; the lead writes them again. [LogCut]");
         fixture.event("LogTrimmed", null, "the log of decisions was trimmed and begins at 9");
         assertThat(fixture.complaints()).isEmpty();
     }
@@ -127,8 +131,8 @@ class DiagnosisTest {
     void findsFullEtcd() {
         fixture.etcdIs(Fixture.member(List.of("NOSPACE"), 0, new DiagnosisInput.LeaseHolder("lead-1", Fixture.EPOCH)));
         assertThat(fixture.complaints())
-                .containsExactly("problem etcd: etcd at http://etcd-1 has the alarm NOSPACE: its database is full, and"
-                        + " no lead can campaign. [NOSPACE]");
+                .containsExactly(
+                        "problem etcd: etcd at http://etcd-1 is full, so no other lead can take over. [NOSPACE]");
     }
 
     @Test
@@ -150,9 +154,12 @@ class DiagnosisTest {
         fixture.etcdIs(new DiagnosisInput.Etcd("http://etcd-1", null, "3.6.16", 3, 1, 0, List.of(), 0, null, Map.of()));
         assertThat(fixture.complaints())
                 .containsExactly(
-                        "problem etcd: etcd numbers terms too low: the next one is 4, and the log of decisions has 5"
-                                + " already. It is new, or was restored to an older state. [epoch-floor]",
-                        "problem lead: Nobody leads: no lead holds the lease in etcd at http://etcd-1. [TermEnded]");
+                        "problem lead: QONNECT makes no decisions. No lead is at work. Applications keep running where they are, but nothing starts, moves or fails over. [TermEnded]",
+                        "problem etcd: etcd is new, or was restored to an older state, so no lead may decide. [epoch-floor]");
+        assertThat(fixture.details())
+                .containsExactly(
+                        "No lead holds the lease in etcd at http://etcd-1.",
+                        "etcd numbers terms too low: the next epoch is 4, and the log of decisions has 5 already.");
         fixture.etcdIs(new DiagnosisInput.Etcd("http://etcd-1", null, "3.6.16", 3, 1, 0, List.of(), 5, null, Map.of()));
         assertThat(fixture.complaints()).hasSize(1);
     }
@@ -168,8 +175,7 @@ class DiagnosisTest {
     void warnsAboutLeaseWithoutTerm() {
         fixture.etcdIs(Fixture.member(List.of(), 0, new DiagnosisInput.LeaseHolder("lead-2", 8)));
         assertThat(fixture.complaints())
-                .containsExactly(
-                        "warning lead: lead-2 holds the lease of epoch 8, and has not begun its term. [TermEnded]");
+                .containsExactly("warning lead: lead-2 is elected, and has not begun to decide. [TermEnded]");
     }
 
     @Test
@@ -177,7 +183,8 @@ class DiagnosisTest {
         fixture.event("epoch-floor", null, "lead-2 does not lead: its epoch is 3");
         assertThat(fixture.complaints())
                 .containsExactly(
-                        "problem lead: A lead is blocked: lead-2 does not lead: its epoch is 3. [epoch-floor]");
+                        "problem lead: A lead is elected, but must not decide: etcd and Kafka do not belong together. [epoch-floor]");
+        assertThat(fixture.details()).containsExactly("lead-2 does not lead: its epoch is 3.");
         fixture.event("LeaderChanged", null, "lead-2 leads, epoch 6");
         assertThat(fixture.complaints()).isEmpty();
     }
@@ -198,26 +205,30 @@ class DiagnosisTest {
             fixture.barrier(epoch, "s");
         }
         fixture.etcdIs(Fixture.member(List.of(), 0, new DiagnosisInput.LeaseHolder("lead-1", 8)));
-        assertThat(fixture.complaints()).containsExactly("warning lead: 4 terms began within 10 min. [TermEnded]");
+        assertThat(fixture.complaints())
+                .containsExactly(
+                        "warning lead: QONNECT chose its lead 4 times within 10 min, and decided nothing during each change. [TermEnded]");
         fixture.secondsLater(3600);
-        assertThat(fixture.complaints()).noneMatch(c -> c.contains("terms began"));
+        assertThat(fixture.complaints()).noneMatch(c -> c.contains("chose its lead"));
     }
 
     @Test
     void findsInboxThatLostItsEnd() {
         fixture.inboxEndsAt(3);
         assertThat(fixture.complaints())
-                .containsExactly("problem scoring: The inbox of specs ends at offset 3, but generation 3 was accepted"
-                        + " from it: it was made anew, or lost its end, and changes of known applications are passed"
-                        + " over. [InboxBehind]");
+                .containsExactly(
+                        "problem scoring: Changes of known applications are ignored, because Kafka has lost earlier ones. [InboxBehind]");
+        assertThat(fixture.details())
+                .containsExactly(
+                        "qonnect.specs.v1 ends at offset 3, but generation 3 was accepted from it: it was made anew, or lost its end.");
     }
 
     @Test
     void findsUnscoredWish() {
         fixture.wish(4);
         assertThat(fixture.complaints())
-                .containsExactly("problem scoring: Without a score of the newest wish: 1 of 1 application, such as"
-                        + " bookinfo. [Nothing is scored]");
+                .containsExactly(
+                        "problem scoring: The newest version of bookinfo cannot be placed yet, because no cluster is scored for it. [Nothing is scored]");
     }
 
     /**
@@ -231,11 +242,12 @@ class DiagnosisTest {
                 new DiagnosisInput.Group(Topics.ASSESS_GROUP, null, List.of(), 0, 0, null));
         assertThat(fixture.complaints())
                 .containsExactly(
-                        "problem scoring: No instance of Streams takes in wishes and scores them (consumer group"
-                                + " qonnect-score). Neither accepted nor refused: 2 wishes. The oldest record that waits is of"
-                                + " 2026-01-02T03:03:06Z, 60.0 s ago. [Nothing is scored]",
-                        "problem scoring: No instance of Streams follows the reports of clusters (consumer group"
-                                + " qonnect-assess). Nothing waits for it yet. [Nothing is scored]");
+                        "problem scoring: No instance of Streams takes in changes of applications. Neither accepted nor refused: 2 changes. [Nothing is scored]",
+                        "problem scoring: No instance of Streams follows the reports of clusters. [Nothing is scored]");
+        assertThat(fixture.details())
+                .containsExactly(
+                        "Consumer group qonnect-score: the oldest record that waits is of 2026-01-02T03:03:06Z, 60.0 s ago.",
+                        "Consumer group qonnect-assess: nothing waits yet.");
         assertThat(fixture.diagnosis().findings())
                 .noneMatch(f -> f.area() == Finding.Area.scoring && f.level() == Finding.Level.ok);
     }
@@ -248,9 +260,7 @@ class DiagnosisTest {
         fixture.secondsLater(60);
         assertThat(fixture.complaints())
                 .contains(
-                        "problem scoring: Streams is behind: it no longer follows the reports of clusters (consumer group"
-                                + " qonnect-assess). The oldest record that waits is of 2026-01-02T03:03:45Z, 81.0 s ago."
-                                + " [Nothing is scored]");
+                        "problem scoring: Streams is behind: it no longer follows the reports of clusters. [Nothing is scored]");
     }
 
     @Test
@@ -259,9 +269,10 @@ class DiagnosisTest {
                 new DiagnosisInput.Group(Topics.SCORE_GROUP, "Not authorized to access group", List.of(), 0, 0, null));
         assertThat(fixture.complaints())
                 .containsExactly(
-                        "warning scoring: Cannot check whether Streams accepts and scores wishes. Kafka's answer about"
-                                + " the consumer group qonnect-score: Not authorized to access group."
-                                + " [Nothing is scored]");
+                        "warning scoring: Cannot check whether Streams takes in changes of applications. [Nothing is scored]");
+        assertThat(fixture.details())
+                .containsExactly(
+                        "Kafka's answer about the consumer group qonnect-score: Not authorized to access group.");
         assertThat(advice()).containsExactly("Give this user the rights that `./qonnect acls operator` prints.");
     }
 
@@ -289,10 +300,8 @@ class DiagnosisTest {
         fixture.put(Topics.SCORE_SHEETS, "x", "not a sheet");
         assertThat(fixture.complaints())
                 .containsExactly(
-                        "warning scoring: 1 record from other parts of QONNECT could not be parsed, and has no effect."
-                                + " [RecordUnreadable]",
-                        "warning scoring: 1 record of specs refused; the newest (key \"k\\u0007\") at offset 12:"
-                                + " UNKNOWN_FIELD. [SpecRefused]");
+                        "warning scoring: This version cannot read 1 message of other parts of QONNECT. [RecordUnreadable]",
+                        "warning scoring: A change that names no application was refused: no [SpecRefused]");
     }
 
     /**
@@ -302,7 +311,7 @@ class DiagnosisTest {
     @Test
     void clusterWithoutFirstReportIsNotLost() {
         fixture.put(Topics.CLUSTERS, "new", ClusterRegistration.open("new", Tier.fog, null, null, Map.of(), Map.of()));
-        fixture.event("ClusterLost", "new", "new was never heard and counts as lost");
+        fixture.event("ClusterLost", "new", "new was never heard and counts as Lost");
         assertThat(fixture.complaints())
                 .containsExactly("warning clusters: new has joined, but has never reported. [NotReady]");
     }
@@ -313,13 +322,11 @@ class DiagnosisTest {
         fixture.event("MassFailure", null, "5 of 9 clusters fell silent at once");
         assertThat(fixture.complaints())
                 .containsExactly(
-                        "problem clusters: Copies of lost clusters are not replaced: 5 of 9 clusters fell silent at"
-                                + " once. [MassFailure]",
-                        "problem clusters: fog-cost is lost: fog-cost was silent for 6 s. 1 component is placed there."
-                                + " [ClusterLost]");
+                        "problem clusters: Nothing fails over, because too many clusters fell silent at once. [MassFailure]",
+                        "problem clusters: fog-cost is lost. It has 1 component. [ClusterLost]");
         fixture.event("LeaderChanged", null, "lead-2 leads");
         fixture.event("MassFailure", null, "5 of 9 clusters are silent at once");
-        assertThat(fixture.complaints()).anyMatch(f -> f.contains("5 of 9 clusters are silent at once"));
+        assertThat(fixture.details()).anyMatch(f -> f.contains("5 of 9 clusters are silent at once"));
         fixture.event("MassFailureOver", null, "over");
         fixture.event("ClusterReturned", "fog-cost", "it is back");
         assertThat(fixture.complaints()).isEmpty();
@@ -337,100 +344,7 @@ class DiagnosisTest {
         fixture.secondsLater(60);
         assertThat(fixture.complaints())
                 .hasSize(9)
-                .contains("problem clusters: fog-cost was last heard 61.0 s ago. 1 component is placed there."
-                        + " [ClusterSuspected]");
-    }
-
-    @Test
-    void refersToRunbookEntryOfAgentsReason() {
-        fixture.decide(List.of(copy("details", CopyState.Preparing)), List.of());
-        fixture.report(
-                new Stamp(Fixture.EPOCH, 1), CopyCondition.Blocked, "NamespaceNotAllowed", "namespace x is of others");
-
-        assertThat(fixture.complaints())
-                .containsExactly(
-                        "warning applications: bookinfo/details in fog-cost is Blocked: namespace x is of others"
-                                + " [NamespaceNotAllowed]");
-    }
-
-    @Test
-    void warnsAboutPendingBlockedAndStuckCopies() {
-        PendingComponent pending = new PendingComponent("reviews", Map.of("TierMismatch", 9), "No cluster fits.");
-        fixture.decide(List.of(copy("details", CopyState.Preparing)), List.of(pending));
-        fixture.report(new Stamp(Fixture.EPOCH, 1), CopyCondition.Blocked, "Service x is not ours");
-        assertThat(fixture.complaints())
-                .containsExactly(
-                        "warning applications: bookinfo/reviews is placed nowhere: No cluster fits. [Unschedulable]",
-                        "warning applications: bookinfo/details in fog-cost is Blocked: Service x is not ours"
-                                + " [AlreadyExists]");
-        fixture.report(new Stamp(Fixture.EPOCH, 1), CopyCondition.Progressing, null);
-        fixture.secondsLater(600);
-        assertThat(fixture.complaints())
-                .contains("warning applications: bookinfo/details in fog-cost is Preparing for 10 min: as decided"
-                        + " [A copy does not go on]");
-    }
-
-    @Test
-    void warnsAboutServingCopyThatIsNotAvailable() {
-        Stamp stamp = Fixture.copy("details", CopyState.Serving).stamp();
-        fixture.report(stamp, CopyCondition.Progressing, "1 of 2 replicas are ready");
-        assertThat(fixture.complaints()).isEmpty();
-
-        fixture.eventOfCopy("CopyNotAvailable");
-        assertThat(fixture.complaints())
-                .containsExactly("warning applications: bookinfo/details in fog-cost serves, but has not been Available"
-                        + " for a while: 1 of 2 replicas are ready [CopyNotAvailable]");
-
-        fixture.report(stamp, CopyCondition.Available, null);
-        assertThat(fixture.complaints()).isEmpty();
-    }
-
-    @Test
-    void ignoresEarlierOutageDuringRollOut() {
-        Stamp stamp = Fixture.copy("details", CopyState.Serving).stamp();
-        fixture.eventOfCopy("CopyNotAvailable");
-        fixture.accepted(Fixture.AT);
-        fixture.report(stamp, CopyCondition.Progressing, "1 of 2 replicas are ready");
-        assertThat(fixture.complaints()).isEmpty();
-
-        fixture.secondsLater(600);
-        assertThat(fixture.complaints()).anyMatch(c -> c.contains("has not been Available for a while"));
-    }
-
-    @Test
-    void ignoresOutageThatEnded() {
-        fixture.eventOfCopy("CopyNotAvailable");
-        fixture.eventOfCopy("CopyServing");
-        fixture.report(Fixture.copy("details", CopyState.Serving).stamp(), CopyCondition.Progressing, null);
-        assertThat(fixture.complaints()).isEmpty();
-    }
-
-    @Test
-    void namesClusterOfPendingComponentThatServes() {
-        fixture.decide(
-                List.of(copy("details", CopyState.Serving)),
-                List.of(new PendingComponent("details", Map.of("Cordoned", 9), "No cluster fits.")));
-        assertThat(fixture.complaints())
-                .containsExactly("warning applications: bookinfo/details serves in fog-cost and can go nowhere else:"
-                        + " No cluster fits. [Unschedulable]");
-    }
-
-    @Test
-    void suggestsResumeAfterRepeatedFailures() {
-        fixture.decide(
-                List.of(),
-                List.of(new PendingComponent("reviews", Map.of("RepeatedlyFailed", 3), "Failed three times.")));
-        assertThat(fixture.complaints())
-                .containsExactly("warning applications: bookinfo/reviews is placed nowhere: Failed three times."
-                        + " [RepeatedlyFailed]");
-        assertThat(fixture.diagnosis().findings())
-                .extracting(Finding::action)
-                .contains("Publish a corrected wish, or `./qonnect resume bookinfo`.");
-    }
-
-    @Test
-    void warnsAboutKeptData() {
-        fixture.decide(List.of(), List.of(new PendingComponent("reviews", Map.of("DataKept", 1), "It stays.")));
-        assertThat(fixture.complaints()).containsExactly("warning applications: bookinfo: It stays. [DataKept]");
+                .contains(
+                        "problem clusters: fog-cost was last heard 61.0 s ago. It has 1 component. [ClusterSuspected]");
     }
 }

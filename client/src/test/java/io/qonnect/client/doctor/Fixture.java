@@ -33,6 +33,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A healthy federation with the nine clusters of the paper. Tests add faults to it. */
@@ -229,7 +230,7 @@ final class Fixture {
     }
 
     Diagnosis diagnosis() {
-        return Diagnosis.of(input());
+        return new Diagnosis(FindingStandards.checked(Diagnosis.of(input()).findings()));
     }
 
     DiagnosisInput input() {
@@ -257,6 +258,14 @@ final class Fixture {
         return diagnosis().findings().stream()
                 .filter(f -> f.level() != Finding.Level.ok)
                 .map(f -> f.level() + " " + f.area() + ": " + f.found() + " [" + f.runbook() + "]")
+                .toList();
+    }
+
+    /** Returns the details for operators of the findings that are not ok. */
+    List<String> details() {
+        return diagnosis().findings().stream()
+                .filter(f -> f.level() != Finding.Level.ok)
+                .flatMap(f -> Stream.ofNullable(f.detail()))
                 .toList();
     }
 }

@@ -30,14 +30,15 @@ class KeptLinkChecksTest {
         put(Topics.APPLICATIONS, version(WEB, 5));
         KeptVersions kept = key -> List.of(version(CALLER, 3), version(CALLER, 4), version(WEB, 5));
 
-        assertThat(KeptLinkChecks.ofKeptVersions(view, kept))
+        assertThat(FindingStandards.checked(KeptLinkChecks.ofKeptVersions(view, kept)))
                 .extracting(Finding::found)
                 .singleElement()
                 .asString()
-                .startsWith("For a rollback to generation 4, bookinfo keeps its link to db.bank");
+                .startsWith("For a rollback to version 4, bookinfo keeps its link to db.bank");
 
         put(Topics.APPLICATIONS, version(CALLER, 6));
-        assertThat(KeptLinkChecks.ofKeptVersions(view, kept)).isEmpty();
+        assertThat(FindingStandards.checked(KeptLinkChecks.ofKeptVersions(view, kept)))
+                .isEmpty();
     }
 
     private static Wish version(ComponentSpec component, long generation) {

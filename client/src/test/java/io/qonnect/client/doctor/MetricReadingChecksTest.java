@@ -63,7 +63,8 @@ class MetricReadingChecksTest {
     @Test
     void repeatsARecentRefusal() {
         fixture.event("ReadingRefused", null, "The reading is refused.");
-        assertThat(findings()).containsExactly("warning: The reading is refused.");
+        assertThat(findings()).containsExactly("warning: A value that a source sent was refused, and has no effect.");
+        assertThat(fixture.details()).containsExactly("The reading is refused.");
 
         fixture.secondsLater(3600);
         assertThat(findings()).isEmpty();

@@ -7,6 +7,7 @@ import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.kb.report.QuotaEnforcement;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class QuotaEnforcementChecksTest {
@@ -15,7 +16,8 @@ class QuotaEnforcementChecksTest {
 
     private static String found(boolean wanted, ComponentReport report) {
         return QuotaEnforcementChecks.check("shop", wanted, report)
-                .map(Finding::found)
+                .map(finding ->
+                        FindingStandards.checked(List.of(finding)).get(0).found())
                 .orElse("");
     }
 

@@ -44,7 +44,7 @@ class TenantChecksTest {
                 .singleElement()
                 .extracting(Finding::found)
                 .asString()
-                .contains("generation 101", "high");
+                .contains("version 101", "high");
     }
 
     @Test
@@ -92,12 +92,12 @@ class TenantChecksTest {
     }
 
     private List<Finding> findings() {
-        return Diagnosis.of(
-                        federation.input(),
-                        key -> kept.stream()
-                                .filter(wish -> wish.application().equals(key))
-                                .toList())
-                .findings()
+        return FindingStandards.checked(Diagnosis.of(
+                                federation.input(),
+                                key -> kept.stream()
+                                        .filter(wish -> wish.application().equals(key))
+                                        .toList())
+                        .findings())
                 .stream()
                 .filter(finding -> finding.runbook() == RunbookEntry.USE_KEPT)
                 .toList();

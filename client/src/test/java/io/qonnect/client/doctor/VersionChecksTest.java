@@ -22,12 +22,15 @@ class VersionChecksTest {
                 "",
                 "the agent of c",
                 "9\u001b[2J"));
-        assertThat(VersionChecks.of(versions)).singleElement().satisfies(finding -> {
-            assertThat(finding.level()).isEqualTo(Finding.Level.warning);
-            assertThat(finding.found())
-                    .isEqualTo("Behind version 0.10.0: the agent of a (0.9.0), the agent of b (an earlier version),"
-                            + " the agent of c (an earlier version), the lead (0.10.0-rc.1).");
-        });
+        assertThat(FindingStandards.checked(VersionChecks.of(versions)))
+                .singleElement()
+                .satisfies(finding -> {
+                    assertThat(finding.level()).isEqualTo(Finding.Level.warning);
+                    assertThat(finding.found())
+                            .isEqualTo(
+                                    "Behind version 0.10.0: the agent of a (0.9.0), the agent of b (an earlier version),"
+                                            + " the agent of c (an earlier version), the lead (0.10.0-rc.1).");
+                });
     }
 
     @Test

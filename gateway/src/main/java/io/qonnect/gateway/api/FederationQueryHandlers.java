@@ -1,9 +1,12 @@
 package io.qonnect.gateway.api;
 
+import io.qonnect.client.doctor.Diagnosis;
+import io.qonnect.client.doctor.Headline;
 import io.qonnect.client.history.Savings;
 import io.qonnect.client.incident.Incident;
 import io.qonnect.client.incident.IncidentFinder;
 import io.qonnect.client.view.AppState;
+import io.qonnect.client.view.ClusterStatus;
 import io.qonnect.client.view.ComponentStatus;
 import io.qonnect.gateway.model.CurrentFederationState;
 import io.qonnect.gateway.model.GatewayModels;
@@ -15,10 +18,13 @@ import io.qonnect.kb.name.AppKey;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +43,7 @@ final class FederationQueryHandlers {
     /**
      * The data of the console's overview page.
      *
+     * @param headline the state in one sentence
      * @param serving the number of components that serve or have finished their work
      * @param needAttention the number of components that are Pending, NotAvailable or Stalled, and of applications that
      *     are Disconnected
@@ -45,6 +52,7 @@ final class FederationQueryHandlers {
      * @param savings the savings of the last 24 hours
      */
     record Overview(
+            Headline headline,
             int applications,
             int components,
             int serving,
@@ -80,15 +88,24 @@ final class FederationQueryHandlers {
         return ApiReply.json(models.present().read(state -> {
             List<VisibleApplication> shown =
                     ApplicationQueryHandlers.visibleApplications(state, request).toList();
+            List<ClusterStatus> clusters = ClusterQueryHandlers.all(state, request.rights());
+            Diagnosis diagnosis = FindingGrouper.diagnose(models, state, shown, request);
             return new Overview(
+                    Headline.of(
+                            diagnosis,
+                            shown.stream().map(VisibleApplication::status).toList(),
+                            shown.stream()
+                                    .flatMap(one -> one.components().stream())
+                                    .toList(),
+                            clusters),
                     shown.size(),
                     shown.stream().mapToInt(one -> one.status().components()).sum(),
                     shown.stream().mapToInt(one -> one.status().serving()).sum(),
                     shown.stream()
                             .mapToInt(FederationQueryHandlers::countNeedingAttention)
                             .sum(),
-                    FindingGrouper.of(state, models.checkup(), request),
-                    ClusterMapBuilder.of(ClusterQueryHandlers.all(state, request.rights()), shown),
+                    FindingGrouper.of(diagnosis, FindingGrouper.FIRST_FEW),
+                    ClusterMapBuilder.of(clusters, shown),
                     MoveTimelineBuilder.groups(moves(state, request, since)).stream()
                             .limit(MAX_LISTED)
                             .toList(),
@@ -139,7 +156,15 @@ final class FederationQueryHandlers {
                         request,
                         moves(state, request, since)
                                 .filter(move -> request.matchesFilter("cluster", move.from())
-                                        || request.matchesFilter("cluster", move.to())),
+                                        || request.matchesFilter("cluster", move.to()))
+                                .filter(move -> matchesWords(
+                                        request,
+                                        move.application(),
+                                        move.component(),
+                                        move.from(),
+                                        move.to(),
+                                        move.cause(),
+                                        move.why())),
                         move -> ResultPage.newestFirst(move.at(), move.application() + "/" + move.component()))));
     }
 
@@ -155,8 +180,15 @@ final class FederationQueryHandlers {
     }
 
     ApiReply findings(ApiRequest request) {
-        List<FindingGrouper.FindingGroup> groups =
-                models.present().read(state -> FindingGrouper.of(state, models.checkup(), request));
+        List<FindingGrouper.FindingGroup> groups = models.present()
+                .read(state -> FindingGrouper.of(
+                        FindingGrouper.diagnose(
+                                models,
+                                state,
+                                ApplicationQueryHandlers.visibleApplications(state, request)
+                                        .toList(),
+                                request),
+                        Integer.MAX_VALUE));
         return ApiReply.json(new ResultPage<>(groups, groups.size(), null));
     }
 
@@ -171,7 +203,14 @@ final class FederationQueryHandlers {
                         && severity.test(event.severity())
                         && request.matchesFilter("application", event.application())
                         && request.matchesFilter("cluster", event.cluster())
-                        && isVisible(request, event));
+                        && isVisible(request, event)
+                        && matchesWords(
+                                request,
+                                event.reason(),
+                                event.application(),
+                                event.component(),
+                                event.cluster(),
+                                event.message()));
         return ApiReply.json(ResultPage.of(
                 request,
                 events,
@@ -212,5 +251,20 @@ final class FederationQueryHandlers {
                     .toList();
         });
         return ApiReply.json(new ResultPage<>(hits.stream().limit(MAX_LISTED).toList(), hits.size(), null));
+    }
+
+    /** Whether each word of the parameter {@code q} occurs in one of the texts, in any case. */
+    private static boolean matchesWords(ApiRequest request, @Nullable Object... texts) {
+        return request.text("q")
+                .map(words -> {
+                    String all = Stream.of(texts)
+                            .filter(Objects::nonNull)
+                            .map(String::valueOf)
+                            .collect(Collectors.joining(" "))
+                            .toLowerCase(Locale.ROOT);
+                    return Stream.of(words.toLowerCase(Locale.ROOT).split("\\s+", -1))
+                            .allMatch(all::contains);
+                })
+                .orElse(true);
     }
 }

@@ -3,25 +3,24 @@ package io.qonnect.gateway.api;
 import io.qonnect.client.doctor.Diagnosis;
 import io.qonnect.client.doctor.DiagnosisInput;
 import io.qonnect.client.doctor.Finding;
+import io.qonnect.client.doctor.Harm;
 import io.qonnect.client.doctor.RunbookEntry;
-import io.qonnect.client.view.AppState;
-import io.qonnect.client.view.AppStatus;
 import io.qonnect.gateway.model.CurrentFederationState;
-import io.qonnect.gateway.model.DoctorFindingsCache;
+import io.qonnect.gateway.model.GatewayModels;
 import io.qonnect.gateway.model.VisibleApplication;
 import io.qonnect.kb.name.AppKey;
+import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.stream.Collectors;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The findings of {@code doctor} that a user may see, grouped by cause. */
 final class FindingGrouper {
-    private static final int SENTENCES_PER_GROUP = 5;
+    /** The number of findings of a group that the first page carries. */
+    static final int FIRST_FEW = 5;
 
     private FindingGrouper() {}
 
@@ -33,6 +32,8 @@ final class FindingGrouper {
      * @param runbook the entry in the runbook; null = none
      * @param found the first few findings
      * @param applications the first few applications that are concerned
+     * @param harm what users suffer from each of the findings
+     * @param findings the findings in full
      */
     record FindingGroup(
             Finding.Area area,
@@ -42,73 +43,69 @@ final class FindingGrouper {
             @Nullable RunbookEntry runbook,
             int count,
             List<String> found,
-            List<AppKey> applications) {}
+            List<AppKey> applications,
+            Harm harm,
+            List<Finding> findings) {}
 
-    private record ApplicationFinding(
-            Finding finding, @Nullable AppKey application) {
-        String cause() {
-            RunbookEntry entry = finding.runbook();
-            return entry == null ? finding.area().name() : entry.heading();
+    /**
+     * Returns the warnings and problems. Findings about the whole federation need the right to view all namespaces,
+     * because they may name any application.
+     *
+     * @param shown the applications that the request may show
+     */
+    static Diagnosis diagnose(
+            GatewayModels models, CurrentFederationState state, List<VisibleApplication> shown, ApiRequest request) {
+        // without Kafka, the clusters are judged as of the last contact: that they are not heard since says nothing of
+        // them
+        Optional<Instant> unheardSince =
+                models.present().currentAt().filter(any -> !models.present().isCurrent(request.now()));
+        DiagnosisInput snapshot = models.checkup().snapshot(state.view(), unheardSince.orElse(request.now()));
+        boolean viewsAll = request.rights().view().all();
+        List<Finding> all = new ArrayList<>(Diagnosis.ofWorkloads(
+                snapshot,
+                shown.stream().map(VisibleApplication::status).toList(),
+                request::includes,
+                viewsAll || request.rights().operate()));
+        if (unheardSince.isPresent()) {
+            all.add(Diagnosis.ofUnheardKafka(unheardSince.get()));
+        } else if (viewsAll) {
+            // Kafka is heard, so a finding of the last inspection that says otherwise is outdated
+            models.checkup().findings().stream()
+                    .filter(finding -> finding.runbook() != RunbookEntry.NO_BROKER)
+                    .forEach(all::add);
         }
+        return new Diagnosis(all.stream()
+                .filter(finding -> finding.level() != Finding.Level.ok)
+                .toList());
     }
 
     /**
-     * Returns the groups, problems first. Findings about the whole federation need the right to view all namespaces,
-     * because they may name any application.
+     * Returns the groups, worst first.
+     *
+     * @param listed the number of findings that each group has in full
      */
-    static List<FindingGroup> of(CurrentFederationState state, DoctorFindingsCache findingsCache, ApiRequest request) {
-        DiagnosisInput snapshot = findingsCache.snapshot(state.view(), request.now());
-        List<ApplicationFinding> all = new ArrayList<>();
-        if (request.rights().view().all()) {
-            findingsCache.findings().forEach(finding -> all.add(new ApplicationFinding(finding, null)));
-        }
-        if (request.rights().view().all() || request.rights().operate()) {
-            Diagnosis.ofClusters(snapshot).forEach(finding -> all.add(new ApplicationFinding(finding, null)));
-        }
-        ApplicationQueryHandlers.visibleApplications(state, request)
-                .map(VisibleApplication::status)
-                .filter(status -> !isHealthy(status))
-                .forEach(status -> Diagnosis.ofApplication(snapshot, status)
-                        .forEach(finding -> all.add(new ApplicationFinding(finding, status.application()))));
-        Diagnosis.ofHubs(snapshot).forEach((key, finding) -> {
-            if (request.includes(key)) {
-                all.add(new ApplicationFinding(finding, key));
-            }
-        });
-        return all.stream()
-                .filter(found -> found.finding().level() != Finding.Level.ok)
-                .collect(Collectors.groupingBy(ApplicationFinding::cause, LinkedHashMap::new, Collectors.toList()))
-                .values()
-                .stream()
-                .map(FindingGrouper::group)
-                .sorted(Comparator.comparing(FindingGroup::level).reversed())
-                .toList();
+    static List<FindingGroup> of(Diagnosis diagnosis, int listed) {
+        return diagnosis.groups().stream().map(group -> group(group, listed)).toList();
     }
 
-    private static boolean isHealthy(AppStatus status) {
-        return status.state() == AppState.Serving
-                && status.reasons().isEmpty()
-                && status.risks().isEmpty();
-    }
-
-    private static FindingGroup group(List<ApplicationFinding> all) {
-        Finding first = all.get(0).finding();
+    private static FindingGroup group(List<Finding> all, int listed) {
+        Finding first = all.get(0);
+        RunbookEntry entry = first.runbook();
         return new FindingGroup(
                 first.area(),
-                Collections.max(
-                        all.stream().map(found -> found.finding().level()).toList()),
-                all.get(0).cause(),
+                first.level(),
+                entry == null ? first.area().name() : entry.heading(),
                 first.action(),
-                first.runbook(),
+                entry,
                 all.size(),
+                all.stream().limit(FIRST_FEW).map(Finding::found).toList(),
                 all.stream()
-                        .limit(SENTENCES_PER_GROUP)
-                        .map(found -> found.finding().found())
-                        .toList(),
-                all.stream()
-                        .flatMap(found -> Stream.ofNullable(found.application()))
+                        .flatMap(finding -> finding.subjects().stream())
+                        .flatMap(subject -> Stream.ofNullable(subject.application()))
                         .distinct()
-                        .limit(SENTENCES_PER_GROUP)
-                        .toList());
+                        .limit(FIRST_FEW)
+                        .toList(),
+                Objects.requireNonNull(first.harm()),
+                all.stream().limit(listed).toList());
     }
 }

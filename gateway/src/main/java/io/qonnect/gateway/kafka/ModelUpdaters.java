@@ -1,5 +1,6 @@
 package io.qonnect.gateway.kafka;
 
+import io.qonnect.admission.tenant.KeptVersions;
 import io.qonnect.client.doctor.Diagnosis;
 import io.qonnect.client.doctor.DiagnosisInput;
 import io.qonnect.client.kafka.KafkaInspector;
@@ -113,8 +114,9 @@ public final class ModelUpdaters implements AutoCloseable {
                 kafka, model.read(state -> List.copyOf(state.view().clusters().keySet())));
         List<ReceivedReading> readings = models.past().readings(Instant.now());
         models.checkup()
-                .update(model.read(state -> Diagnosis.of(
-                        models.checkup().snapshot(state.view(), cited, brokers, readings, Instant.now()))));
+                .update(model.read(state -> Diagnosis.ofPlatform(
+                        models.checkup().snapshot(state.view(), cited, brokers, readings, Instant.now()),
+                        KeptVersions.NONE)));
     }
 
     /** Whether all threads run. */

@@ -87,7 +87,12 @@ public final class CurrentFederationState {
             default -> applicationOfReport(record.topic(), key).ifPresent(dirty::add);
         }
         if (record.topic().equals(Topics.deadLetters(Topics.SPECS))) {
+            // the key need not name the application, so every status with a refusal is derived again
             applicationOfKey(key).ifPresent(changedApplication);
+            view.refusedNames().stream().filter(applications::containsKey).forEach(dirty::add);
+        } else if (record.topic().equals(Topics.EVENTS)) {
+            // only an event tells that a refused change was followed by one that changes nothing
+            applicationOfKey(key).filter(view.refusedNames()::contains).ifPresent(dirty::add);
         }
         if (!detailsBefore.equals(reportedDetails(record.topic(), key))) {
             applicationOfReport(record.topic(), key).ifPresent(changedApplication);

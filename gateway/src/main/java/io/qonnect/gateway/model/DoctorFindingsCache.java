@@ -1,14 +1,12 @@
 package io.qonnect.gateway.model;
 
 import io.qonnect.client.SuggestedCommandFormatter;
-import io.qonnect.client.doctor.Diagnosis;
 import io.qonnect.client.doctor.DiagnosisInput;
 import io.qonnect.client.doctor.Finding;
 import io.qonnect.client.source.ReceivedReading;
 import io.qonnect.client.view.FederationView;
 import java.time.Instant;
 import java.util.List;
-import java.util.Set;
 
 /**
  * The findings of {@code doctor} that require inspecting the brokers or all applications, and are therefore refreshed
@@ -16,9 +14,6 @@ import java.util.Set;
  */
 public final class DoctorFindingsCache {
     private static final SuggestedCommandFormatter COMMANDS = new SuggestedCommandFormatter("qonnect", "");
-
-    /** The areas of findings that this class does not store, because the API checks them anew for each request. */
-    private static final Set<Finding.Area> LIVE = Set.of(Finding.Area.clusters, Finding.Area.applications);
 
     private static final DiagnosisInput.Kafka NOT_INSPECTED =
             new DiagnosisInput.Kafka("", null, false, 0, List.of(), -1, null, List.of());
@@ -55,9 +50,9 @@ public final class DoctorFindingsCache {
      * Records a new diagnosis. A finding is confirmed only when it appears in two consecutive diagnoses, because a
      * single diagnosis may catch a change in progress.
      */
-    public synchronized void update(Diagnosis diagnosis) {
-        List<Finding> newFindings = diagnosis.findings().stream()
-                .filter(finding -> finding.level() != Finding.Level.ok && !LIVE.contains(finding.area()))
+    public synchronized void update(List<Finding> diagnosis) {
+        List<Finding> newFindings = diagnosis.stream()
+                .filter(finding -> finding.level() != Finding.Level.ok)
                 .toList();
         confirmed = newFindings.stream()
                 .filter(finding -> previousFindings.stream()

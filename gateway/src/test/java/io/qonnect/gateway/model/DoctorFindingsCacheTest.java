@@ -2,7 +2,6 @@ package io.qonnect.gateway.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.qonnect.client.doctor.Diagnosis;
 import io.qonnect.client.doctor.Finding;
 import io.qonnect.client.doctor.RunbookEntry;
 import java.util.List;
@@ -19,12 +18,12 @@ class DoctorFindingsCacheTest {
         checkup.update(waiting("for 61 s"));
         assertThat(checkup.findings()).extracting(Finding::found).containsExactly("for 61 s");
 
-        checkup.update(new Diagnosis(List.of()));
+        checkup.update(List.of());
         assertThat(checkup.findings()).isEmpty();
     }
 
-    private static Diagnosis waiting(String text) {
-        return new Diagnosis(List.of(
-                new Finding(Finding.Area.scoring, Finding.Level.problem, text, null, RunbookEntry.NOTHING_SCORED)));
+    private static List<Finding> waiting(String text) {
+        return List.of(
+                new Finding(Finding.Area.scoring, Finding.Level.problem, text, null, RunbookEntry.NOTHING_SCORED));
     }
 }

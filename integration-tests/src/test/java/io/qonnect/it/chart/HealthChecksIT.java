@@ -82,7 +82,8 @@ class HealthChecksIT {
                         null,
                         Map.of(),
                         Health.UP,
-                        Activity.None),
+                        Activity.None,
+                        null),
                 wasReady);
     }
 

@@ -81,8 +81,8 @@ class ConsoleIT {
     @Test
     @Order(1)
     void saysWhatNeedsMeAndWhatRunsWhere() {
-        browser.awaitText("h1", "need", "you");
-        browser.awaitText("[aria-label='Needs you']", "console-giant", "solver");
+        browser.awaitText("h1", "console-giant", "is down");
+        browser.awaitText("[aria-label=Incidents]", "console-giant", "solver", "What to do");
         browser.choose(".overview select", "console-shop/console-shop");
         browser.awaitText("[data-cluster=edge-energy]", "db");
         browser.awaitText("[data-cluster=cloud-energy]", "web");

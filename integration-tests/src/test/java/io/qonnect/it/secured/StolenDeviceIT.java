@@ -86,8 +86,9 @@ class StolenDeviceIT {
 
             run(federation, "publish", "-f", file("mine", "tier: fog", "password-of-mine"));
             run(federation, "publish", "-f", file("foreign", "tier: cloud", "foreign-password"));
-            eventually(() -> assertThat(attempt(federation, "doctor").out())
-                    .contains("mine: edge-7 reports a copy of db", "foreign: edge-7 reports a copy of db"));
+            eventually(
+                    () -> assertThat(attempt(federation, "doctor", "--details").out())
+                            .contains("mine/db", "foreign/db", "edge-7 reports a copy of db"));
             assertThat(commands(federation))
                     .contains("first-password")
                     .doesNotContain("password-of-mine", "foreign-password");
@@ -105,7 +106,7 @@ class StolenDeviceIT {
             // components
             eventually(() -> {
                 attempt(federation, "remove", CLUSTER, "--forget", "--yes-i-mean", CLUSTER, "--timeout", "2s");
-                assertThat(attempt(federation, "doctor").out())
+                assertThat(attempt(federation, "doctor", "--details").out())
                         .contains("foreign")
                         .doesNotContain("reports a copy");
             });

@@ -25,23 +25,23 @@ class DoctorIT {
     @Test
     void reportsMissingStreamsInstance() {
         try (Streams streams = new Streams(folder)) {
-            assertThat(doctor(streams)).contains("No instance of Streams takes in wishes");
+            assertThat(doctor(streams)).contains("No instance of Streams takes in changes");
             ChildProcess instance = streams.start("streams-1");
             streams.joinAll();
             streams.publish("one", 1);
             await("all is worked off")
                     .atMost(PATIENCE)
-                    .until(() -> doctor(streams).contains("1 application, each scored at its newest wish."));
+                    .until(() -> doctor(streams).contains("1 application, each scored at its newest version."));
 
             instance.close();
             streams.publish("two", 1);
             await("its membership runs out")
                     .atMost(PATIENCE)
                     .untilAsserted(() -> assertThat(doctor(streams))
-                            .contains("No instance of Streams takes in wishes and scores them")
-                            .contains("Neither accepted nor refused: 1 wish. The oldest record that waits is of")
+                            .contains("No instance of Streams takes in changes")
+                            .contains("Neither accepted nor refused: 1 change.")
                             .contains("No instance of Streams follows the reports of clusters")
-                            .doesNotContain("each scored at its newest wish"));
+                            .doesNotContain("each scored at its newest version"));
         }
     }
 

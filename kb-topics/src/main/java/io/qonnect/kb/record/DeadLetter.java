@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param length length of the value in bytes
  * @param sha256 of the whole value, hex
  * @param value the first 64 KiB of the value, base64; empty when the value may contain a Secret, or is larger than 2 MiB
+ * @param application {@code ns/name} of the application that the record was to change; null = not known
+ * @param field path of the first problem in the document; null = the problem is not that of one field
  */
 public record DeadLetter(
         String topic,
@@ -25,11 +27,32 @@ public record DeadLetter(
         @Nullable String key,
         long length,
         String sha256,
-        String value) {
+        String value,
+        @Nullable String application,
+        @Nullable String field) {
     /** Upper limit for the bytes of the value that a dead letter includes. */
     public static final int MAX_VALUE_BYTES = 64 * 1024;
 
     public DeadLetter {
         problems = List.copyOf(problems);
+    }
+
+    /** Creates a dead letter that names no application and no field. */
+    public DeadLetter(
+            String topic,
+            int partition,
+            long offset,
+            String code,
+            List<String> problems,
+            @Nullable String key,
+            long length,
+            String sha256,
+            String value) {
+        this(topic, partition, offset, code, problems, key, length, sha256, value, null, null);
+    }
+
+    /** Returns this dead letter with the application and the field that it is about. */
+    public DeadLetter about(@Nullable String application, @Nullable String field) {
+        return new DeadLetter(topic, partition, offset, code, problems, key, length, sha256, value, application, field);
     }
 }

@@ -19,14 +19,22 @@ final class RejectedRecordReporter {
 
     static List<StreamEffect> of(IncomingRecord record, @Nullable AppKey application, List<Problem> problems) {
         String count = problems.size() == 1 ? "1 problem" : problems.size() + " problems";
-        String what = application == null ? "A record" : application.toString();
+        String name = application == null ? null : application.toString();
+        String what = name == null ? "A record" : name;
+        String path = problems.get(0).path();
         return List.of(
                 new StreamEffect.WriteDeadLetter(DeadLetterFactory.of(
-                        record.topic(), record.partition(), record.offset(), record.key(), record.value(), problems)),
+                                record.topic(),
+                                record.partition(),
+                                record.offset(),
+                                record.key(),
+                                record.value(),
+                                problems)
+                        .about(name, path.isEmpty() ? null : path)),
                 new StreamEffect.EmitEvent(
                         Severity.Warning,
                         EventReasons.SPEC_REFUSED,
-                        application == null ? null : application.toString(),
+                        name,
                         null,
                         what + " in " + record.place() + " is refused with " + count + ": " + sentences(problems),
                         record.change().author()));

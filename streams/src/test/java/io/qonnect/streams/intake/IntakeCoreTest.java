@@ -84,6 +84,8 @@ class IntakeCoreTest {
         DeadLetter letter = refused(effects);
         assertThat(letter.problems()).hasSizeGreaterThanOrEqualTo(2);
         assertThat(letter.offset()).isEqualTo(2);
+        assertThat(letter.application()).isEqualTo("shop/shop");
+        assertThat(letter.problems().get(0)).contains(" " + letter.field() + " ");
         assertThat(told(effects))
                 .startsWith("SpecRefused: shop/shop in qonnect.specs.v1/0 at offset 2 is refused with ")
                 .contains(letter.problems());

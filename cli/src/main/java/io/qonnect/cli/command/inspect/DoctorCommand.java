@@ -30,7 +30,7 @@ import picocli.CommandLine.Option;
         name = "doctor",
         description = {
             "Checks Kafka, topics, the log of decisions, etcd, the lead, scoring, sources, clusters and "
-                    + "applications, and says what to do. Changes nothing.",
+                    + "applications, and says what to do, beginning with what is down. Changes nothing.",
             "Exit code 0: no problem (there may be warnings); 1: a problem was found."
         },
         footer = {
@@ -57,6 +57,11 @@ public final class DoctorCommand extends BaseCommand {
             description = "One of ${COMPLETION-CANDIDATES}; default ${DEFAULT-VALUE}.")
     Output output = Output.text;
 
+    @Option(
+            names = "--details",
+            description = "List every finding of a cause, each with what Kafka, etcd or the lead said.")
+    boolean details;
+
     enum Output {
         text,
         json
@@ -76,7 +81,7 @@ public final class DoctorCommand extends BaseCommand {
             page.put("findings", diagnosis.findings());
             console().raw(DisplayFormatter.json(page));
         } else {
-            console().page(DiagnosisFormatter.text(diagnosis));
+            console().page(DiagnosisFormatter.text(diagnosis, details));
         }
         console().suggestNext("events --last 200");
         return diagnosis.healthy() ? ExitCode.OK : ExitCode.REFUSED;

@@ -18,6 +18,7 @@ import io.qonnect.client.view.AppStatus;
 import io.qonnect.client.view.ClaimStatus;
 import io.qonnect.client.view.ComponentStatus;
 import io.qonnect.client.view.FederationView;
+import io.qonnect.client.view.RefusedVersion;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.record.Json;
@@ -90,6 +91,7 @@ public final class GetCommand extends ListingCommand {
                             ViewTopic.Decisions,
                             ViewTopic.Reports,
                             ViewTopic.Clusters,
+                            ViewTopic.RefusedSpecs,
                             ViewTopic.Profiles);
                 // only its profile shows that a cluster is silent when no other is heard either
                 case components ->
@@ -123,6 +125,7 @@ public final class GetCommand extends ListingCommand {
                                         ListedKind.ofApplications(
                                                 "app", ResourceListings.APPS, AppStatus::application, null),
                                         names);
+                                listed.items().forEach(this::noteRefusal);
                                 yield listed.items().isEmpty() ? "publish -f FILE" : "describe app " + app(listed);
                             }
                             case components ->
@@ -191,9 +194,30 @@ public final class GetCommand extends ListingCommand {
 
     @Override
     TopicFollower follow() {
-        return what.kind() == ResourceType.sources
+        TopicFollower follower = what.kind() == ResourceType.sources
                 ? connection.followPresent(view, readings, what.kind().parts())
                 : connection.followPresent(view, what.kind().parts());
+        if (view.wishes().keySet().stream()
+                .anyMatch(key -> view.refusedVersion(key).isPresent())) {
+            // only an event tells that the present version was published again since; events are too many to read
+            // always
+            try (TopicFollower events = connection.follow(view, ViewTopic.Events)) {
+                connection.readToEnd(events);
+            } catch (RuntimeException failed) {
+                follower.close();
+                throw failed;
+            }
+        }
+        return follower;
+    }
+
+    private void noteRefusal(AppStatus status) {
+        RefusedVersion refused = status.refused();
+        if (refused != null) {
+            console()
+                    .message(DisplayFormatter.app(status.application()) + ": " + refused.summary()
+                            + "; the version before it stays in force.");
+        }
     }
 
     @Override
