@@ -30,6 +30,7 @@ test('regions are in the order of their names, and clusters without one come las
     cluster('e', { region: 'east' }),
   ];
   assert.deepEqual(names(groupsOf(clusters, 'region')), ['east: e', 'north: n-2 n-10', ': x']);
+  assert.equal(groupsOf([cluster('a', { region: 'a', components: 0 }), ...clusters], 'region').at(-1).name, 'a');
   assert.ok(hasRegions(clusters));
   assert.ok(!hasRegions(clusters.slice(0, 3)));
 });

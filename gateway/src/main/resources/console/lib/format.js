@@ -127,7 +127,7 @@ export const capital = (text) => text.charAt(0).toUpperCase() + text.slice(1);
  */
 export function reasonAfter(why, start) {
   const rest = why.startsWith(`${start}: `) ? why.slice(start.length + 2) : why;
-  return /^[a-z]+ decides /.test(rest) ? capital(rest) : rest;
+  return /^[a-z]+ decides\b/.test(rest) ? capital(rest) : rest;
 }
 
 /** @type {Record<string, string>} */

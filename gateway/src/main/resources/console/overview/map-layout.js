@@ -1,4 +1,4 @@
-// How the map arranges, sizes and colours clusters. Without harm, positions follow from names alone, so nothing drifts.
+// How the map arranges, sizes and colours clusters. Clusters keep their order by name unless they are harmed.
 
 export const TIERS = ['cloud', 'fog', 'edge'];
 /** Up to this many clusters, each one that runs something gets a full tile. */
@@ -30,7 +30,8 @@ const worstFirst = (a, b) => harmOf(b) - harmOf(a) || b.down - a.down || NAMES.c
 export const hasRegions = (clusters) => new Set(clusters.flatMap(({ region }) => region ?? [])).size > 1;
 
 /**
- * Groups clusters, and puts harm first among the groups and in each. Clusters without a region have the name ''.
+ * Groups clusters, and puts harm first among the groups and in each. Empty regions come last.
+ * Clusters without a region have the name ''.
  * @type {(clusters: MappedCluster[], by: 'region' | 'tier') => Group[]}
  */
 export function groupsOf(clusters, by) {
@@ -40,11 +41,15 @@ export function groupsOf(clusters, by) {
     const name = cluster[by] ?? '';
     groups.set(name, [...(groups.get(name) ?? []), cluster]);
   }
-  /** @type {(a: string, b: string) => number} */
-  const usual = (a, b) => (by === 'tier' ? TIERS.indexOf(a) - TIERS.indexOf(b) : +!a - +!b || NAMES.compare(a, b));
+  const empty = (/** @type {Group} */ group) => +!group.clusters.some(({ components }) => components);
+  /** @type {(a: Group, b: Group) => number} */
+  const usual = (a, b) =>
+    by === 'tier'
+      ? TIERS.indexOf(a.name) - TIERS.indexOf(b.name)
+      : empty(a) - empty(b) || +!a.name - +!b.name || NAMES.compare(a.name, b.name);
   return [...groups]
     .map(([name, members]) => ({ name, clusters: members }))
-    .sort((a, b) => harmOf(b.clusters[0]) - harmOf(a.clusters[0]) || usual(a.name, b.name));
+    .sort((a, b) => harmOf(b.clusters[0]) - harmOf(a.clusters[0]) || usual(a, b));
 }
 
 /**

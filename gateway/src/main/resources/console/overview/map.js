@@ -51,9 +51,9 @@ export function ClusterMap({ overview }) {
     const { cluster } = card;
     const shown = { card, colouring, supposition: suppositions.find(({ subject }) => subject === cluster)?.kind };
     const guests = own ? [own.get(cluster) ?? []].flat() : card.guests;
-    const aside = by === 'region' ? words(card.tier) : hasRegions(clusters) ? card.region : '';
+    const region = by === 'tier' && hasRegions(clusters) ? card.region : '';
     const Size = { tile: ClusterTile, cell: ClusterCell, dot: ClusterDot }[sizes.get(cluster) ?? 'cell'];
-    return html`<${Size} key=${cluster} ...${shown} guests=${guests} aside=${aside} />`;
+    return html`<${Size} key=${cluster} ...${shown} guests=${guests} region=${region} withTier=${by === 'region'} />`;
   };
   const groupings = ['region', 'tier'].map((group) => ({
     name: words(group),
@@ -134,9 +134,9 @@ function Band({ by, name, clusters, sizes, show }) {
     .filter((label) => label !== 'Ready')
     .map((label) => `, ${number(dots.filter((one) => one.label === label).length)} ${words(label).toLowerCase()}`);
   // The band asks for the room of its clusters in one row, counted in tiles, so that small groups share a row.
-  const width = Math.max(1, tiles.length + cells.length * 0.6);
+  const width = tiles.length + Math.max(tiles.length ? 0 : 0.8, cells.length * 0.6);
   return html`
-    <section class="band" style=${{ '--tiles': width }} aria-label=${name ? `${words(by)} ${name}` : 'No region'}>
+    <section class="band ${tiles.length === 4 ? 'in-pairs' : ''}" style=${{ '--tiles': width }} aria-label=${name ? `${words(by)} ${name}` : 'No region'}>
       <header>
         <h3>${by === 'tier' ? html`<${Tier} tier=${name} />` : name || 'No region'}</h3>
         <span class="muted small">${clusters.length > 3 && `${count(clusters.length, 'cluster')} · `}${count(components, 'component')}</span>

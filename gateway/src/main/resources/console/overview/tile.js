@@ -2,6 +2,7 @@
 import { applicationPath, clusterPath, whyPath } from '../lib/address.js';
 import { applicationName, count, metricName, moment, number, quantity, unitName, words } from '../lib/format.js';
 import { html } from '../lib/html.js';
+import { Icon } from '../parts/icon.js';
 import { Meter, Status, toneOf } from '../parts/status.js';
 import { levelOf } from './map-layout.js';
 
@@ -42,15 +43,16 @@ const Harm = ({ card: { down, degraded, silentSince } }) =>
 
 /**
  * A cluster with its values and the applications that it runs.
- * @param {Shown & {guests: Guest[], aside: string}} props
+ * @param {Shown & {guests: Guest[], region?: string, withTier: boolean}} props
  */
-export function ClusterTile({ guests, aside, ...shown }) {
+export function ClusterTile({ guests, region, withTier, ...shown }) {
   const { card, colouring } = shown;
   const { look, style, value } = lookOf(shown);
   const others = card.applications - guests.length;
   return html`
     <article class="tile ${look}" style=${style} data-cluster=${card.cluster}>
       <header>
+        ${withTier && html`<span class="muted" role="img" title=${words(card.tier)} aria-label=${words(card.tier)}><${Icon} name=${card.tier} /></span>`}
         <a class="name strong" href=${clusterPath(card.cluster)} title=${card.cluster}>${card.cluster}</a>
         <span class="small" title=${card.reason}><${State} ...${shown} /></span>
       </header>
@@ -58,7 +60,7 @@ export function ClusterTile({ guests, aside, ...shown }) {
       <dl>
         ${colouring && html`<${Value} metric=${colouring.metric} ...${card.values[colouring.metric]} value=${value} unit=${colouring.unit} main />`}
         ${METRICS.filter((metric) => metric !== colouring?.metric).map((metric) => html`<${Value} metric=${metric} ...${card.values[metric]} />`)}
-        ${aside && html`<div><dt class="unseen">Place</dt><dd class="muted">${aside}</dd></div>`}
+        ${region && html`<div><dt class="unseen">Region</dt><dd class="muted">${region}</dd></div>`}
       </dl>
       <div class="meters"><${Meter} label="CPU" share=${card.reserved.cpu} /><${Meter} label="Mem" share=${card.reserved.memory} /></div>
       <div class="chips">

@@ -50,7 +50,7 @@ export function Plot({ path, label, colour, selected, select }) {
   const values = [...lines.map((line) => line.values), others?.low ?? [], others?.high ?? []].flatMap(known);
   const ticks = valueTicks(values);
   const longest = Math.max(9, ...lines.map(({ cluster }) => cluster.length));
-  const letters = Math.min(longest, narrow ? 10 : 24);
+  const letters = Math.min(longest, narrow ? 11 : 24);
   const left = 12 + LETTER_WIDTH * Math.max(...ticks.map((tick) => number(tick).length));
   const right = Math.max(left + 1, width - 18 - letters * LETTER_WIDTH);
   const [start, end] = [firstKnown(path), times[times.length - 1]];
@@ -178,14 +178,14 @@ function Legs({ selected, select, bottom, ...drawing }) {
     const [arrival, departure] = [parts[index].whole[0]?.[1], parts[index - 1]?.whole.at(-1)?.[1]];
     if (!leg.from || arrival == null || seconds(leg.from) < path.times[0]) return [];
     const [across, down] = [x(parts[index].from), y(arrival)];
-    const note = notes.get(index);
+    const [note, above] = [notes.get(index), y(Math.max(arrival, departure ?? arrival)) - 13];
     return html`
       <g class="mark ${colour(leg.cluster)} ${leg.foreseen ? 'coming' : ''}" onClick=${() => select(leg)}>
         <title>${moment(leg.from)}, to ${leg.cluster}. ${reasonOf(leg)}</title>
         ${departure != null && html`<path d="M${across} ${y(departure)}V${down}" />`}
         ${leg === selected && html`<circle class="halo" cx=${across} cy=${down} r="10" />`}
         <circle cx=${across} cy=${down} r="4.5" />
-        ${note && html`<text x=${across} y=${down + 19 < bottom ? down + 19 : down - 11} text-anchor="middle">${note}</text>`}
+        ${note && html`<text x=${across} y=${above > TOP + 10 ? above : down + 19} text-anchor="middle">${note}</text>`}
       </g>`;
   });
   const outages = outagesOf(legs.filter(({ foreseen }) => !foreseen)).map(({ from, until }) => {
@@ -224,11 +224,10 @@ function Labels({ letters, bottom, ...drawing }) {
 }
 
 /**
- * Cuts the middle out of a name, because the names of clusters often differ only at their end.
+ * Cuts the start off a name, because the names of clusters often differ only at their end.
  * @type {(name: string, letters: number) => string}
  */
-const shortened = (name, letters) =>
-  name.length <= letters ? name : `${name.slice(0, letters - 5)}…${name.slice(-4)}`;
+const shortened = (name, letters) => (name.length <= letters ? name : `…${name.slice(1 - letters)}`);
 
 /**
  * The stays as a row of buttons below the axis, by which a keyboard reaches the reason of each move.
@@ -245,7 +244,7 @@ const Strip = ({ path, x, colour, selected, select }) => html`
           <button type="button" key=${legId(leg)} class="stay ${colour(leg.cluster)} ${leg.foreseen ? 'coming' : ''}"
             style=${{ left: `${start}px`, width: `${end - start - 1}px` }} aria-pressed=${leg === selected}
             aria-label=${name} title=${name} onClick=${() => select(leg)}>
-            ${end - start > 36 && html`<span>${leg.cluster}</span>`}
+            ${end - start > 48 && html`<span>${leg.cluster}</span>`}
           </button>`
       );
     })}
