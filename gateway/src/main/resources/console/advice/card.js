@@ -34,4 +34,4 @@ const Item = ({ advice }) => html`
 export const NoAdvice = ({ page: { examined, remarks } }) =>
   remarks.length
     ? html`<${Empty} icon="advice" title="No advice yet">${remarks.join(' ')}<//>`
-    : html`<${Empty} icon="good" title="No advice">${examined ? `${count(examined, 'question')} found no single point of failure and nothing worth changing.` : 'Nothing runs yet.'}<//>`;
+    : html`<${Empty} icon="good" title="No advice">${examined ? `${count(examined, 'question')} found no single point of failure and no saving worth a change.` : 'Nothing runs yet.'}<//>`;

@@ -34,10 +34,7 @@ function Content({ page }) {
     ${page.remarks.length > 0 && html`<${Notice}>${page.remarks.join(' ')}<//>`}
     <section class="card" aria-label="Advice">
       <ul class="list advice-list">
-        ${page.items.map(
-          (advice, index) =>
-            html`<${Entry} key=${adviceId(advice)} advice=${advice} open=${open ? open === adviceId(advice) : index === 0} />`,
-        )}
+        ${page.items.map((advice) => html`<${Entry} key=${adviceId(advice)} advice=${advice} open=${open === adviceId(advice)} />`)}
       </ul>
       <${Pager} page=${page} />
     </section>

@@ -103,7 +103,7 @@ export function Breakdown({ total, measures, notes }) {
     <${Card} title="Where the saving comes from" note=${!rates && 'A rate per month needs a minute of totals.'}>
       <${Table} columns=${columnsOf('In this time', measures)} rows=${parts} />
     <//>
-    ${rates && html`<${Card} title="Per month" note=${projection(perMonth)}><${Table} columns=${columnsOf('Per month', measures)} rows=${rates} /><//>`}`;
+    ${rates && html`<${Card} title="Per month" note=${projection(perMonth)}><${Table} columns=${columnsOf('At this rate', measures)} rows=${rates} /><//>`}`;
 }
 
 /** @param {TrafficUse} traffic */

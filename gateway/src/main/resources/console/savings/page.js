@@ -23,7 +23,7 @@ export function SavingsPage() {
     never,
   );
   return html`
-    <${PageHead} title="Savings" lead="What chosen moves save, estimated against leaving each component where it was first placed. Failovers and other forced moves count apart.">
+    <${PageHead} title="Savings" lead="What chosen moves save, estimated against leaving each component where it was first placed.">
       <${PeriodFilter} />
       <${Download} query=${query} />
     <//>
@@ -77,14 +77,14 @@ function Content({
 /** @param {{total: SavingsLine, measures: Measure[]}} props */
 function Forced({ total, measures }) {
   const amounts = measures.flatMap(({ name, unit, of }) => {
-    const amount = of(total.savedBy.forced);
+    const amount = of(total.perMonth?.savedByForcedMoves ?? total.savedBy.forced);
     return amount ? `${name.toLowerCase()} ${savingText(amount, unit)}` : [];
   });
   if (!total.outagesAvoided && !amounts.length) return null;
   return html`
     <${Notice} tone=${total.outagesAvoided ? 'good' : 'info'}>
-      ${total.outagesAvoided > 0 && html`<p><strong>${count(total.outagesAvoided, 'outage')} avoided:</strong> that often a component served again elsewhere after its cluster was lost.</p>`}
-      ${amounts.length > 0 && html`<p>Failovers and other forced moves in this time: ${amounts.join(', ')}.</p>`}
+      ${total.outagesAvoided > 0 && html`<p><strong>${count(total.outagesAvoided, 'outage')} avoided</strong> by failover in this time.</p>`}
+      ${amounts.length > 0 && html`<p>Failovers and other forced moves are nobody’s choice, and count apart${total.perMonth && '. Per month'}: ${amounts.join(', ')}.</p>`}
     <//>`;
 }
 

@@ -34,7 +34,7 @@ public final class SavingsReportFormatter {
     }
 
     /** Returns only the tables of what was used and saved against the first cluster, and the moves if requested. */
-    public static String usage(Savings savings, boolean withMoves, int width) {
+    private static String usage(Savings savings, boolean withMoves, int width) {
         StringBuilder text = new StringBuilder();
         Instant from = savings.countedFrom();
         Instant until = savings.countedUntil();

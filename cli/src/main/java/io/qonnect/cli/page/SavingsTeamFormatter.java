@@ -21,14 +21,16 @@ public final class SavingsTeamFormatter {
 
     private SavingsTeamFormatter() {}
 
-    /** Returns the rate per month of each namespace, after an empty line; nothing if there is only one namespace or no rate. */
+    /** Returns the rate per month of each namespace, after an empty line; nothing if there is no rate yet. */
     static String perMonth(Savings savings, int width) {
-        if (savings.namespaces().size() < 2 || savings.total().perMonth() == null) {
+        if (savings.total().perMonth() == null) {
             return "";
         }
-        Table table = new Table(header("PER MONTH, BY CHOSEN MOVES"));
+        Table table = new Table(header("CHOSEN MOVES, PER MONTH"));
         savings.namespaces().forEach(line -> rate(table, line.name(), line.perMonth()));
-        rate(table, ALL, savings.total().perMonth());
+        if (savings.namespaces().size() > 1) {
+            rate(table, ALL, savings.total().perMonth());
+        }
         return "\n" + table.text(width, 1);
     }
 

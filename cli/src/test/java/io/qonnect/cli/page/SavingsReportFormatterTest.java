@@ -15,6 +15,8 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SavingsReportFormatterTest {
 
@@ -96,5 +98,27 @@ class SavingsReportFormatterTest {
         SavingsAggregator fold = new SavingsAggregator(Instant.parse("2026-05-03T10:00:00Z"), application -> true);
         history.forEach(json -> fold.accept(new TopicRecord(Topics.HISTORY, 0, 0, 0, null, json.getBytes(UTF_8))));
         return fold.savings();
+    }
+
+    @Test
+    void listsWhatEachTeamSavedInEachMonth() throws IOException {
+        String text = SavingsTeamFormatter.byMonth(savings(), Integer.MAX_VALUE);
+
+        assertThat(text).containsPattern("2026-05 +24 h +shop +1 +1 EUR saved \\(20.8 %\\) +40 Wh more");
+        assertThat(Files.readString(Path.of("../docs/savings.md"))).contains(text);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "0.00003524, g, 35.24 µg",
+        "-0.0114, Wh, -11.4 mWh",
+        "1000, g, 1 kg",
+        "2.5e6, g, 2.5 t",
+        "7e12, Wh, 7000000 MWh",
+        "0, g, 0 g",
+        "0.047, EUR, 0.047 EUR"
+    })
+    void anAmountHasTheUnitThatSuitsIt(double value, String unit, String text) {
+        assertThat(SavingsReportFormatter.amount(value, unit)).isEqualTo(text);
     }
 }

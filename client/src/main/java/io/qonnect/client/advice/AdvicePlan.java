@@ -9,7 +9,6 @@ import io.qonnect.kb.history.EstimatedConsumption;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.qos.objective.ObjectiveCalculators;
 import java.time.Instant;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -21,7 +20,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
-import java.util.stream.Stream;
 
 /** The questions that are worth asking of one state of a federation, the most promising first. Immutable; runs no dry run. */
 final class AdvicePlan {
@@ -57,7 +55,7 @@ final class AdvicePlan {
         // the kinds take turns, so that a reader with little time gets the largest of each
         addWeights();
         List<List<Map.Entry<AdviceQuestion, Set<AppKey>>>> kinds =
-                List.of(losses(members.keySet()), rules(), cordons(members.values()));
+                List.of(losses(members.keySet()), rules(), cordons());
         int longest = kinds.stream().mapToInt(List::size).max().orElse(0);
         for (int i = 0; i < longest; i++) {
             for (List<Map.Entry<AdviceQuestion, Set<AppKey>>> kind : kinds) {
@@ -68,7 +66,7 @@ final class AdvicePlan {
         }
     }
 
-    private static boolean isReady(ClusterRecords cluster) {
+    static boolean isReady(ClusterRecords cluster) {
         return cluster.profile() != null && cluster.profile().ready();
     }
 
@@ -108,13 +106,9 @@ final class AdvicePlan {
                 .toList();
     }
 
-    /** Returns a question for each cordoned cluster. A cluster that is drained is on its way out, and gets none. */
-    private List<Map.Entry<AdviceQuestion, Set<AppKey>>> cordons(Collection<ClusterRecords> ready) {
-        return ready.stream()
-                .flatMap(cluster -> Stream.ofNullable(cluster.registration()))
-                .filter(cluster -> cluster.cordoned() && !cluster.draining() && !uses.isEmpty())
-                .map(cluster ->
-                        Map.<AdviceQuestion, Set<AppKey>>entry(new UncordonQuestion(cluster.name()), uses.keySet()))
+    private List<Map.Entry<AdviceQuestion, Set<AppKey>>> cordons() {
+        return UncordonQuestion.clusters(state).stream()
+                .map(cluster -> Map.<AdviceQuestion, Set<AppKey>>entry(new UncordonQuestion(cluster), uses.keySet()))
                 .toList();
     }
 

@@ -1,6 +1,7 @@
 package io.qonnect.client.advice;
 
 import io.qonnect.client.RequestFailed;
+import io.qonnect.client.SuggestedCommandFormatter;
 import io.qonnect.client.dryrun.DryRunSnapshot;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.whatif.PlacementChange;
@@ -23,7 +24,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Asks what would be down if one cluster were lost, and tries what would prevent that: a further tier, or a second cluster. */
+/** Asks what would be down if one cluster were lost, and tries what would prevent that: an open cordon, a further tier, or a second cluster. */
 record ClusterLossQuestion(String subject) implements AdviceQuestion {
     private static final int MAX_NAME_STEM = 56;
     private static final List<Tier> FALLBACKS = List.of(Tier.cloud, Tier.fog, Tier.edge);
@@ -31,9 +32,9 @@ record ClusterLossQuestion(String subject) implements AdviceQuestion {
     /**
      * A precaution, tried together with the loss.
      *
-     * @param commands the command that each component needs; a component without one would still be down
+     * @param commands what to run for each component that would stay up; empty for a document that a hub owns
      */
-    private record Remedy(String change, Map<ComponentKey, String> commands) {}
+    private record Remedy(String change, Map<ComponentKey, List<String>> commands) {}
 
     @Override
     public Advice.Kind kind() {
@@ -49,7 +50,8 @@ record ClusterLossQuestion(String subject) implements AdviceQuestion {
             return Answer.NONE;
         }
         WhatIfAnswer answer = lost.only(concerned::contains);
-        List<Remedy> remedies = List.of(furtherTier(state, down, now), secondCluster(state, down, now));
+        List<Remedy> remedies =
+                List.of(openCordon(state, now), furtherTier(state, down, now), secondCluster(state, down, now));
         return scope -> advice(answer.only(scope.includes()), remedies, scope, now);
     }
 
@@ -64,6 +66,28 @@ record ClusterLossQuestion(String subject) implements AdviceQuestion {
                 .toList();
     }
 
+    private Remedy openCordon(DryRunSnapshot state, Instant now) {
+        List<String> cordoned = UncordonQuestion.clusters(state).stream()
+                .filter(name -> !name.equals(subject))
+                .toList();
+        Map<ComponentKey, List<String>> commands = new HashMap<>();
+        if (!cordoned.isEmpty()) {
+            tryOut(state, question().withUncordoned(cordoned), now).stream()
+                    .flatMap(answer -> answer.moves().stream())
+                    .filter(move -> cordoned.contains(move.to()))
+                    .forEach(move -> commands.put(
+                            move.application().component(move.component()),
+                            List.of(SuggestedCommandFormatter.PROGRAM + " uncordon " + move.to())));
+        }
+        return new Remedy("A cordoned cluster could take over, if an operator opens it again.", commands);
+    }
+
+    private static boolean isOwned(DryRunSnapshot state, ComponentKey key) {
+        return Objects.requireNonNull(state.situation().wishes().get(key.application()))
+                        .owner()
+                != null;
+    }
+
     private Remedy furtherTier(DryRunSnapshot state, List<ComponentKey> down, Instant now) {
         Map<ComponentKey, List<Tier>> tiers = new TreeMap<>();
         down.forEach(key -> Optional.ofNullable(state.situation().wishes().get(key.application()))
@@ -73,7 +97,7 @@ record ClusterLossQuestion(String subject) implements AdviceQuestion {
                 .filter(component ->
                         !component.tiers().isEmpty() && !component.tiers().containsAll(FALLBACKS))
                 .ifPresent(component -> tiers.put(key, component.tiers())));
-        Map<ComponentKey, String> commands = new HashMap<>();
+        Map<ComponentKey, List<String>> commands = new HashMap<>();
         List<PlacementChange> changes = tiers.entrySet().stream()
                 .map(one -> appended(one.getKey(), one.getValue(), FALLBACKS))
                 .toList();
@@ -89,10 +113,15 @@ record ClusterLossQuestion(String subject) implements AdviceQuestion {
                         Optional.ofNullable(tiers.get(key))
                                 .filter(own -> !own.contains(needed))
                                 .ifPresent(own -> commands.put(
-                                        key, appended(key, own, List.of(needed)).command()));
+                                        key,
+                                        isOwned(state, key)
+                                                ? List.of()
+                                                : List.of(appended(key, own, List.of(needed))
+                                                        .command())));
                     });
         }
-        return new Remedy("Add a further `tier`, which is used only when no cluster of the first fits.", commands);
+        return new Remedy(
+                "Add a further `tier`, which is used only while no cluster of an earlier one fits.", commands);
     }
 
     private static PlacementChange appended(ComponentKey key, List<Tier> own, List<Tier> further) {
@@ -112,10 +141,10 @@ record ClusterLossQuestion(String subject) implements AdviceQuestion {
                 .filter(free -> !state.situation().clusters().containsKey(free))
                 .findFirst()
                 .orElseThrow();
-        Map<ComponentKey, String> commands = new HashMap<>();
+        Map<ComponentKey, List<String>> commands = new HashMap<>();
         tryOut(state, question().withAdded(List.of(new WhatIfQuestion.AddedCluster(name, subject))), now)
                 .ifPresent(answer -> {
-                    down.forEach(key -> commands.put(key, answer.commands().get(0)));
+                    down.forEach(key -> commands.put(key, answer.commands()));
                     down(answer).forEach(commands::remove);
                 });
         return new Remedy("Let a second cluster like " + subject + " join.", commands);
@@ -135,21 +164,25 @@ record ClusterLossQuestion(String subject) implements AdviceQuestion {
         if (down.isEmpty()) {
             return Optional.empty();
         }
-        // of equally good remedies the first wins, which needs no new cluster
+        // of equally good remedies the first wins, which is the least effort
         Remedy best = Collections.max(
                 remedies,
                 Comparator.comparingLong(remedy ->
                         down.stream().filter(remedy.commands()::containsKey).count()));
-        List<String> commands = down.stream()
+        List<List<String>> helped = down.stream()
                 .flatMap(key -> Stream.ofNullable(best.commands().get(key)))
                 .toList();
-        String change = commands.isEmpty()
-                ? "Neither a further tier nor a second cluster like it would help. Remove what ties the components to "
-                        + subject + ", such as a cluster name or a claim with data."
+        List<String> commands = helped.stream().flatMap(List::stream).toList();
+        String change = helped.isEmpty()
+                ? "Neither a further tier nor a second cluster would help. Plan for the outage, or remove what keeps the components in "
+                        + subject + ", such as a cluster name, a tenant's limit or a claim with data."
                 : best.change()
-                        + (commands.size() == down.size()
+                        + (helped.size() == down.size()
                                 ? " Then nothing stays down."
-                                : " That keeps " + commands.size() + " of them up.");
+                                : " That helps " + helped.size() + " of the " + down.size() + ".")
+                        + (helped.contains(List.<String>of())
+                                ? " Change the documents that a hub owns at their source."
+                                : "");
         List<AppKey> applications = down.stream().map(ComponentKey::application).toList();
         boolean oneApplication = Set.copyOf(applications).size() == 1;
         return Optional.of(new Advice(

@@ -1,5 +1,8 @@
 package io.qonnect.client.advice;
 
+import io.qonnect.qos.explain.IdleWeightFinder;
+import io.qonnect.kb.application.QosSpec;
+import io.qonnect.client.view.PublishWarnings;
 import io.qonnect.client.SuggestedCommandFormatter;
 import io.qonnect.client.dryrun.DryRunSnapshot;
 import io.qonnect.client.text.DisplayFormatter;
@@ -59,7 +62,11 @@ record IdleWeightQuestion(Objective objective) implements AdviceQuestion {
                 .flatMap(cluster -> Stream.ofNullable(cluster.profile()))
                 .map(profile -> profile.at(now))
                 .toList();
-        Map<AppKey, Integer> components = new TreeMap<>();
+        ApplicationSpec any = PublishWarnings.currentSpec(concerned.iterator().next(), state.situation().wishes()).orElseThrow();
+if (clusters.stream().allMatch(cluster -> hasValue(any, cluster))) {
+  return Answer.NONE; // the usual case, in which no application needs a look
+}
+Map<AppKey, Integer> components = new TreeMap<>();
         Map<AppKey, WhatIfQuestion.Weights> remaining = new TreeMap<>();
         for (AppKey key : concerned) {
             Wish wish = Objects.requireNonNull(state.situation().wishes().get(key));
@@ -95,41 +102,16 @@ record IdleWeightQuestion(Objective objective) implements AdviceQuestion {
         };
     }
 
-    /** Whether some component has a choice of clusters, and no cluster that any component may use has a value. */
-    private boolean isIdle(ApplicationSpec spec, List<ClusterProfile> clusters) {
-        if (objective.equals(Objective.cost)
-                && TrafficFlow.mayCount(spec)
-                && clusters.stream()
-                        .anyMatch(cluster -> cluster.fact(Metric.EGRESS).value() != null)) {
-            return false;
-        }
-        ObjectiveCalculator calculator = ObjectiveCalculators.of(objective, spec.qos());
-        boolean choice = false;
-        for (ComponentSpec component : spec.components()) {
-            int allowed = 0;
-            for (ClusterProfile cluster : clusters) {
-                if (!EntrySplitter.isSplitOff(component) && mayUse(spec, component, cluster)) {
-                    if (calculator
-                                    .of(List.of(cluster), Demand.of(component))
-                                    .get(0)
-                                    .value()
-                            != null) {
-                        return false;
-                    }
-                    allowed++;
-                }
-            }
-            choice |= allowed > 1;
-        }
-        return choice;
-    }
+/** Whether no cluster that an application may use has a value. The other weights are left out, since rating them takes long. */
+private boolean isIdle(ApplicationSpec spec, List<ClusterProfile> clusters) {
+  QosSpec qos = spec.qos();
+  QosSpec alone = new QosSpec(Map.of(objective, 1.0), qos.algorithm(), qos.constraints(), qos.whenUnknown(), qos.moreIsBetter());
+  return  IdleWeightFinder.find(spec.withQos(alone), clusters).stream().anyMatch(idle -> idle.cause() == IdleWeightFinder.Cause.NoValue);
+}
 
-    /** Whether a component may use a cluster, whatever room and cordon the cluster has now. */
-    private static boolean mayUse(ApplicationSpec spec, ComponentSpec component, ClusterProfile cluster) {
-        return ClusterFilterChain.check(new FilterInput(component, spec.qos(), cluster, true))
-                .feasibility()
-                .equals(Feasibility.FEASIBLE);
-    }
+private boolean hasValue(ApplicationSpec spec, ClusterProfile cluster) {
+  return ObjectiveCalculators.of(objective, spec.qos()).of(List.of(cluster), Demand.of(spec.components().get(0))).get(0).value() != null;
+}
 
     /** Returns the weights without the objective; empty = the application weighs nothing else. */
     private Optional<WhatIfQuestion.Weights> otherWeights(AppKey key, ApplicationSpec spec) {
@@ -148,7 +130,7 @@ record IdleWeightQuestion(Objective objective) implements AdviceQuestion {
             List<WhatIfQuestion.Weights> changes,
             WhatIfAnswer answer,
             Instant at) {
-        Missing missing = MISSING.getOrDefault(objective, new Missing("a value for it", objective.name()));
+        Missing missing = MISSING.getOrDefault(objective, new Missing("such a value", objective.name()));
         List<WhatIfQuestion.Weights> listed =
                 changes.stream().limit(Advice.MAX_LISTED).toList();
         List<String> commands =
@@ -157,10 +139,10 @@ record IdleWeightQuestion(Objective objective) implements AdviceQuestion {
                 kind(),
                 "The weight " + objective + " of " + AdviceWords.applications(applications)
                         + " has no effect, because no cluster has " + missing.noun(),
-                "None of the clusters that "
+                "The clusters that "
                         + AdviceWords.and(
-                                applications.stream().map(DisplayFormatter::app).toList()) + " may use has one, so "
-                        + objective + " decides nothing.",
+                                applications.stream().map(DisplayFormatter::app).toList())
+                        + " may use cannot be compared by " + objective + ".",
                 0,
                 components,
                 applications,

@@ -5,6 +5,8 @@ import io.qonnect.client.text.EstimateFormat;
 import io.qonnect.client.whatif.WhatIfAnswer;
 import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.history.EstimatedConsumption;
+import java.math.BigDecimal;
+import java.math.MathContext;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -26,6 +28,9 @@ public record Saving(String unit, double share, EstimatedConsumption perMonth) {
 
     /** The monthly amounts below which a saving is a trifle: 5 of any currency, 5 kWh and 1 kg. */
     private static final Map<String, Double> MIN_AMOUNTS = Map.of("money", 5.0, "energy", 5_000.0, "carbon", 1_000.0);
+
+    /** More digits would feign a precision that a projection from the present values lacks. */
+    private static final MathContext DIGITS = new MathContext(3);
 
     private static final Map<String, Objective> OBJECTIVES =
             Map.of("money", Objective.cost, "energy", Objective.energy, "carbon", Objective.carbon);
@@ -82,7 +87,8 @@ public record Saving(String unit, double share, EstimatedConsumption perMonth) {
         List<String> less = new ArrayList<>();
         List<String> more = new ArrayList<>();
         perMonth.byUnit().forEach((other, amount) -> {
-            String text = EstimateFormat.amount(Math.abs(amount), other)
+            String text = EstimateFormat.amount(
+                            BigDecimal.valueOf(Math.abs(amount)).round(DIGITS).doubleValue(), other)
                     + (perMonth.money().containsKey(other) ? "" : " of " + EstimatedConsumption.quantityOf(other));
             if (amount < 0) {
                 more.add(text);

@@ -6,6 +6,7 @@ import io.qonnect.client.whatif.WhatIfAnswer;
 import io.qonnect.client.whatif.WhatIfEvaluator;
 import io.qonnect.client.whatif.WhatIfQuestion;
 import io.qonnect.kb.application.QosSpec;
+import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.name.AppKey;
 import java.time.Instant;
 import java.util.HashMap;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Asks whether applications would be better off if a cordoned cluster took new components again. */
 record UncordonQuestion(String subject) implements AdviceQuestion {
@@ -48,5 +50,15 @@ record UncordonQuestion(String subject) implements AdviceQuestion {
                             scope,
                             now));
         };
+    }
+
+    /** Returns the ready clusters that are cordoned. A cluster that is drained is on its way out, and is not among them. */
+    static List<String> clusters(DryRunSnapshot state) {
+        return state.members().values().stream()
+                .filter(AdvicePlan::isReady)
+                .flatMap(cluster -> Stream.ofNullable(cluster.registration()))
+                .filter(cluster -> cluster.cordoned() && !cluster.draining())
+                .map(ClusterRegistration::name)
+                .toList();
     }
 }

@@ -15,6 +15,7 @@ import io.qonnect.client.whatif.WhatIfEvaluator;
 import io.qonnect.client.whatif.WhatIfQuestion;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.Tier;
+import io.qonnect.kb.history.EstimatedConsumption;
 import io.qonnect.kb.name.AppKey;
 import java.time.Instant;
 import java.util.List;
@@ -350,5 +351,33 @@ class AdvisorTest {
         run("team/shop", COST, 2000, "");
         advisor.plan(federation.state(), any -> true, NOW.plus(Advisor.RENEW_AFTER));
         assertThat(advisor.report(any -> true).items()).isEmpty();
+    }
+
+    @Test
+    void aLossThatACordonCausesComesWithTheUncordon() {
+        federation.register("fog-2", ClusterRegistration::asCordoned);
+        run("team/shop", COST, 2000, "tier: fog");
+
+        assertThat(only(Advice.Kind.ClusterLoss).commands())
+                .singleElement()
+                .asString()
+                .endsWith("uncordon fog-2");
+    }
+
+    @Test
+    void aMoveToAnotherCurrencyIsNoSavingOfTheWholePrice() {
+        WhatIfAnswer answer = new WhatIfAnswer(
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                EstimatedConsumption.of("EUR", 1),
+                EstimatedConsumption.of("USD", 2),
+                EstimatedConsumption.of("USD", 2).minus(EstimatedConsumption.of("EUR", 1)),
+                List.of(),
+                List.of(),
+                null);
+
+        assertThat(Saving.of(answer, any -> true)).isEmpty();
     }
 }

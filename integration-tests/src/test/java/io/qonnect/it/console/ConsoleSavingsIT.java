@@ -39,17 +39,15 @@ class ConsoleSavingsIT {
                             "Network.setExtraHTTPHeaders", Map.of("headers", Map.of("Authorization", "Bearer admin")));
             browser.open("http://127.0.0.1:" + gateway.port() + "/savings");
 
-            browser.awaitText(
-                    "[aria-label='By application']",
-                    "old 0 10 EUR ↓ 25 % less",
-                    "1 forced",
-                    "0.2 EUR against the best fixed cluster");
+            browser.awaitText("[aria-label='Money']", "saved a month", "11.5 EUR saved in 24 h");
+            browser.awaitText("[aria-label='By application']", "45.6 EUR saved", "1 outage avoided");
+            browser.awaitText("[aria-label='By month']", "Outages avoided");
             browser.awaitText(
                     "[aria-label='Where the saving comes from']",
-                    "By forced moves 1 move in this time · Failover 1 −0.5 EUR",
+                    "By forced moves 1 move in this time · Failover 1 0.5 EUR more",
                     "not elastic: north",
                     "<b>west for money",
-                    "at least 40 g");
+                    "at least 40 g saved");
             browser.awaitText(
                     "[aria-label='Per month']", "Projected from", "By moves for gain 45.6", "at least 1.22 kg");
             browser.awaitText("main", "3 GB for 0.06 EUR", "which were stale: south");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.qonnect.cli.page.WhatIfAnswerFormatter;
 import io.qonnect.client.RequestFailed;
+import io.qonnect.client.whatif.PlacementChange;
 import io.qonnect.client.whatif.WhatIfAnswer;
 import io.qonnect.client.whatif.WhatIfQuestion;
 import io.qonnect.kb.history.EstimatedConsumption;
@@ -55,6 +56,8 @@ class WhatIfCommandTest {
             value = {
                 "--all | Say what changes",
                 "--add e | --add and --like go together",
+                "--tier shop | it must be APP[:COMPONENT,...]=TIER",
+                "--no-constraint shop | it must be APP:METRIC",
                 "--like a | --add and --like go together",
                 "--set price=x2 | it must be CLUSTER:METRIC=VALUE",
                 "--weights carbon=1 | it must be APP:OBJECTIVE=WEIGHT",
@@ -136,5 +139,19 @@ class WhatIfCommandTest {
         WhatIfCommand command = new WhatIfCommand();
         new CommandLine(command).parseArgs(arguments.split(" ", -1));
         return command.whatIfOptions.question();
+    }
+
+    @Test
+    void readsChangesOfPlacementRules() {
+        WhatIfQuestion question = question(
+                "--uncordon a --tier shop:web,api=fog,cloud --tier shop=any --no-affinity shop:web --no-constraint shop:latency");
+
+        assertThat(question.uncordoned()).containsExactly("a");
+        assertThat(question.placements())
+                .containsExactly(
+                        PlacementChange.ofTiers(SHOP, List.of("web", "api"), List.of("fog", "cloud")),
+                                PlacementChange.ofTiers(SHOP, List.of(), List.of("any")),
+                        PlacementChange.withoutAffinity(SHOP, List.of("web")),
+                                PlacementChange.withoutConstraint(SHOP, "latency"));
     }
 }
