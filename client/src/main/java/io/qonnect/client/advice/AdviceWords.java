@@ -13,9 +13,9 @@ final class AdviceWords {
 
     private AdviceWords() {}
 
-    /** Returns {@code a, b and c}, or {@code a, b, c and 4 more}. */
+    /** Returns {@code a, b and c}, or {@code a, b, c and 4 more}; never "and 1 more". */
     static String and(List<String> names) {
-        if (names.size() > MAX_NAMES) {
+        if (names.size() > MAX_NAMES + 1) {
             return String.join(", ", names.subList(0, MAX_NAMES)) + " and " + (names.size() - MAX_NAMES) + " more";
         }
         return names.size() < 2

@@ -53,7 +53,7 @@ record Benefit(WhatIfAnswer answer, @Nullable Saving saving) {
                         + (saving == null
                                 ? "finds a place for " + DisplayFormatter.count(placed(answer), "component")
                                 : saving.phrase())
-                        + whose,
+                        + whose + (saving == null ? "" : saving.price()),
                 AdviceWords.moves(answer.moves()) + (saving == null ? "" : " " + saving.sentence()),
                 saving == null ? scope.shareOf(placed(answer)) : saving.shareOf(scope.perHour()),
                 answer.moves().size(),

@@ -1,30 +1,22 @@
 package io.qonnect.client.advice;
 
-import io.qonnect.qos.explain.IdleWeightFinder;
-import io.qonnect.kb.application.QosSpec;
-import io.qonnect.client.view.PublishWarnings;
 import io.qonnect.client.SuggestedCommandFormatter;
 import io.qonnect.client.dryrun.DryRunSnapshot;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.text.EstimateFormat;
+import io.qonnect.client.view.PublishWarnings;
 import io.qonnect.client.whatif.WhatIfAnswer;
 import io.qonnect.client.whatif.WhatIfEvaluator;
 import io.qonnect.client.whatif.WhatIfQuestion;
 import io.qonnect.kb.application.ApplicationSpec;
-import io.qonnect.kb.application.ComponentSpec;
-import io.qonnect.kb.application.EntrySplitter;
 import io.qonnect.kb.application.Objective;
+import io.qonnect.kb.application.QosSpec;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.cluster.ClusterProfile;
-import io.qonnect.kb.cluster.Metric;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.qos.charge.Demand;
-import io.qonnect.qos.filter.ClusterFilterChain;
-import io.qonnect.qos.filter.Feasibility;
-import io.qonnect.qos.filter.FilterInput;
-import io.qonnect.qos.objective.ObjectiveCalculator;
+import io.qonnect.qos.explain.IdleWeightFinder;
 import io.qonnect.qos.objective.ObjectiveCalculators;
-import io.qonnect.qos.traffic.TrafficFlow;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -62,11 +54,13 @@ record IdleWeightQuestion(Objective objective) implements AdviceQuestion {
                 .flatMap(cluster -> Stream.ofNullable(cluster.profile()))
                 .map(profile -> profile.at(now))
                 .toList();
-        ApplicationSpec any = PublishWarnings.currentSpec(concerned.iterator().next(), state.situation().wishes()).orElseThrow();
-if (clusters.stream().allMatch(cluster -> hasValue(any, cluster))) {
-  return Answer.NONE; // the usual case, in which no application needs a look
-}
-Map<AppKey, Integer> components = new TreeMap<>();
+        ApplicationSpec any = PublishWarnings.currentSpec(
+                        concerned.iterator().next(), state.situation().wishes())
+                .orElseThrow();
+        if (clusters.stream().allMatch(cluster -> hasValue(any, cluster))) {
+            return Answer.NONE; // the usual case, in which no application needs a look
+        }
+        Map<AppKey, Integer> components = new TreeMap<>();
         Map<AppKey, WhatIfQuestion.Weights> remaining = new TreeMap<>();
         for (AppKey key : concerned) {
             Wish wish = Objects.requireNonNull(state.situation().wishes().get(key));
@@ -102,16 +96,22 @@ Map<AppKey, Integer> components = new TreeMap<>();
         };
     }
 
-/** Whether no cluster that an application may use has a value. The other weights are left out, since rating them takes long. */
-private boolean isIdle(ApplicationSpec spec, List<ClusterProfile> clusters) {
-  QosSpec qos = spec.qos();
-  QosSpec alone = new QosSpec(Map.of(objective, 1.0), qos.algorithm(), qos.constraints(), qos.whenUnknown(), qos.moreIsBetter());
-  return  IdleWeightFinder.find(spec.withQos(alone), clusters).stream().anyMatch(idle -> idle.cause() == IdleWeightFinder.Cause.NoValue);
-}
+    /** Whether no cluster that an application may use has a value. The other weights are left out, since rating them takes long. */
+    private boolean isIdle(ApplicationSpec spec, List<ClusterProfile> clusters) {
+        QosSpec qos = spec.qos();
+        QosSpec alone = new QosSpec(
+                Map.of(objective, 1.0), qos.algorithm(), qos.constraints(), qos.whenUnknown(), qos.moreIsBetter());
+        return IdleWeightFinder.find(spec.withQos(alone), clusters).stream()
+                .anyMatch(idle -> idle.cause() == IdleWeightFinder.Cause.NoValue);
+    }
 
-private boolean hasValue(ApplicationSpec spec, ClusterProfile cluster) {
-  return ObjectiveCalculators.of(objective, spec.qos()).of(List.of(cluster), Demand.of(spec.components().get(0))).get(0).value() != null;
-}
+    private boolean hasValue(ApplicationSpec spec, ClusterProfile cluster) {
+        return ObjectiveCalculators.of(objective, spec.qos())
+                        .of(List.of(cluster), Demand.of(spec.components().get(0)))
+                        .get(0)
+                        .value()
+                != null;
+    }
 
     /** Returns the weights without the objective; empty = the application weighs nothing else. */
     private Optional<WhatIfQuestion.Weights> otherWeights(AppKey key, ApplicationSpec spec) {

@@ -82,14 +82,28 @@ public record Saving(String unit, double share, EstimatedConsumption perMonth) {
         return "saves " + Math.round(100 * share) + " % of the " + (quantity.equals("money") ? "cost" : quantity);
     }
 
+    /** Returns words such as {@code , but adds 20 EUR a month} for a loss of money or else of carbon that is no trifle; otherwise nothing. */
+    String price() {
+        return perMonth.byUnit().entrySet().stream()
+                .filter(amount -> !amount.getKey().equals(EstimatedConsumption.WATT_HOURS)
+                        && isLarge(amount.getKey(), -amount.getValue()))
+                .findFirst()
+                .map(amount -> ", but adds " + text(amount.getKey(), amount.getValue()) + " a month")
+                .orElse("");
+    }
+
+    private String text(String other, double amount) {
+        return EstimateFormat.amount(
+                        BigDecimal.valueOf(Math.abs(amount)).round(DIGITS).doubleValue(), other)
+                + (perMonth.money().containsKey(other) ? "" : " of " + EstimatedConsumption.quantityOf(other));
+    }
+
     /** Returns a sentence with the monthly amounts. It names every loss, and the further savings that are no trifles. */
     String sentence() {
         List<String> less = new ArrayList<>();
         List<String> more = new ArrayList<>();
         perMonth.byUnit().forEach((other, amount) -> {
-            String text = EstimateFormat.amount(
-                            BigDecimal.valueOf(Math.abs(amount)).round(DIGITS).doubleValue(), other)
-                    + (perMonth.money().containsKey(other) ? "" : " of " + EstimatedConsumption.quantityOf(other));
+            String text = text(other, amount);
             if (amount < 0) {
                 more.add(text);
             } else if (isLarge(other, amount)) {

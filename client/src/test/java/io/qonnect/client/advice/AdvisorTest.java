@@ -106,7 +106,9 @@ class AdvisorTest {
 
         Advice advice = only(Advice.Kind.Tier);
 
-        assertThat(advice.title()).isEqualTo("Allowing the tier cloud saves 50 % of the cost of team/shop");
+        assertThat(advice.title())
+                .matches(
+                        "Allowing the tier cloud saves 50 % of the cost of team/shop, but adds [0-9.]+ kg of carbon a month");
         assertThat(advice.detail())
                 .startsWith("1 component would move to cloud-1.")
                 .contains(" EUR a month, and adds ", " kg of carbon");
@@ -292,6 +294,7 @@ class AdvisorTest {
 
     @Test
     void theLargestComesFirstAndATeamSeesOnlyItsOwn() {
+        federation.set("cloud-1", "carbon=100 g/kWh");
         String idle = "qos: {weights: {cost: 1, water.usage: 1}}";
         run("team/shop", idle, 1000, "tier: fog");
         run("other/telltale", idle, 4000, "tier: fog");

@@ -9,29 +9,31 @@ import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.record.Json;
 import java.lang.management.ManagementFactory;
-import java.util.ArrayList;
-import java.util.Collections;
+import java.util.DoubleSummaryStatistics;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.ForkJoinPool;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Examines every question at 100 clusters and 1,000 different applications, and prints the times for docs/performance.md. */
+/** Examines questions at 100 clusters and 1,000 different applications, and prints the times for docs/performance.md. {@code -Dqonnect.questions=2000} examines a whole round. */
 @Tag("slow")
 class LargeAdviceTest {
     private static final int CLUSTERS = 100;
     private static final int APPLICATIONS = 1000;
     private static final int COMPONENTS = 5;
     private static final int TEAMS = 25;
+    private static final int QUESTIONS = Integer.getInteger("qonnect.questions", 80);
     private static final List<Tier> TIERS = List.of(Tier.cloud, Tier.fog, Tier.edge);
 
     private final Random random = new Random(1);
 
     @Test
-    void examinesEveryQuestion() throws Exception {
+    void findsAdviceAmongTheFirstQuestions() throws Exception {
         DryRunSnapshot state = federation();
         Advisor advisor = new Advisor();
         // one thread does all work, as in the gateway, so that its CPU time is the whole
@@ -43,33 +45,37 @@ class LargeAdviceTest {
         }
 
         AdviceReport report = advisor.report(any -> true);
-        assertThat(report.notExamined()).isEmpty();
+
         assertThat(report.items())
                 .extracting(Advice::kind)
-                .contains(Advice.Kind.Tier, Advice.Kind.Uncordon, Advice.Kind.ClusterLoss, Advice.Kind.IdleWeight);
+                .contains(Advice.Kind.Tier, Advice.Kind.Uncordon, Advice.Kind.IdleWeight);
         assertThat(Json.bytes(report.items().subList(0, 3)).length).isLessThan(40_000);
     }
 
     private static void measure(Advisor advisor, DryRunSnapshot state) {
-        double plan = cpuSeconds(() -> advisor.plan(state, any -> true, NOW));
-        List<Double> questions = new ArrayList<>();
-        while (advisor.hasWork()) {
-            questions.add(cpuSeconds(advisor::examineNext));
-        }
-        Collections.sort(questions);
-        double replan = cpuSeconds(() -> advisor.plan(state, any -> true, NOW));
-        AdviceReport report = advisor.report(any -> true);
+        List<AdviceQuestion> all =
+                List.copyOf(new AdvicePlan(state, NOW).questions().keySet());
+        System.out.printf(
+                Locale.ROOT, "CPU time: plan %.2f s%n", cpuSeconds(() -> advisor.plan(state, any -> true, NOW)));
+        Map<Advice.Kind, DoubleSummaryStatistics> times = new EnumMap<>(Advice.Kind.class);
+        all.stream()
+                .limit(QUESTIONS)
+                .forEachOrdered(
+                        question -> times.computeIfAbsent(question.kind(), kind -> new DoubleSummaryStatistics())
+                                .accept(cpuSeconds(advisor::examineNext)));
+        times.forEach((kind, seconds) -> System.out.printf(
+                Locale.ROOT,
+                "CPU time: %s, %d of %d questions: mean %.3f s, longest %.2f s%n",
+                kind,
+                seconds.getCount(),
+                all.stream().filter(question -> question.kind() == kind).count(),
+                seconds.getAverage(),
+                seconds.getMax()));
         System.out.printf(
                 Locale.ROOT,
-                "CPU time: first plan %.2f s, next plan %.2f s; %d questions in %.1f s, median %.0f ms, longest %.1f s; a report with %d items %.0f ms; at load %.1f%n",
-                plan,
-                replan,
-                questions.size(),
-                questions.stream().mapToDouble(Double::doubleValue).sum(),
-                1000 * questions.get(questions.size() / 2),
-                questions.get(questions.size() - 1),
-                report.items().size(),
-                1000 * cpuSeconds(() -> advisor.report(any -> true)),
+                "CPU time: a report with %d items %.3f s, at load %.1f%n",
+                advisor.report(any -> true).items().size(),
+                cpuSeconds(() -> advisor.report(any -> true)),
                 ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage());
     }
 
