@@ -115,7 +115,10 @@ public final class CopyDetailsFinder {
                     summary, summary.crash() == null ? Urgency.RUNNING : Urgency.RESTARTED, summary.crash());
         }
         HealthIssue found = PodDiagnoser.of(pod, null, observed);
-        HealthIssue issue = found == null ? summary.crash() : withoutLastWords(found, pod, summary);
+        HealthIssue own = found == null ? summary.crash() : withoutLastWords(found, pod, summary);
+        HealthIssue issue = own == null
+                ? null
+                : own.and(observed.cause(pod).map(HealthIssue::message).orElse(null));
         return new JudgedPod(summary, issue == null || issue.pausing() ? Urgency.STARTING : Urgency.TROUBLED, issue);
     }
 

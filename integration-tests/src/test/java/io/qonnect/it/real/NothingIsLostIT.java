@@ -20,8 +20,6 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -185,18 +183,14 @@ class NothingIsLostIT {
         });
     }
 
-    /** Runs a suggested {@code kubectl} line as a user would who has the kubeconfigs of all clusters. */
+    /** Runs a suggested {@code kubectl} line with the kubeconfig of the cluster that it names. */
     private static String outputOf(String line) throws IOException {
         ProcessBuilder command = new ProcessBuilder(line.split(" ")).redirectErrorStream(true);
+        String context = command.command().get(2);
         command.environment()
                 .put(
                         "KUBECONFIG",
-                        Stream.of(CLOUD, FOG, EDGE)
-                                .map(cluster -> real.federation()
-                                        .member(cluster)
-                                        .kubeconfig()
-                                        .toString())
-                                .collect(Collectors.joining(":")));
+                        real.federation().member(context).kubeconfig().toString());
         String output = new String(command.start().getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         System.out.println("[real] $ " + line + "\n" + output);
         return output;
