@@ -66,7 +66,7 @@ public final class AppDescriptionFormatter {
                 .section("Places", description.placementTable())
                 .section("Addresses", contents.addresses())
                 .section("Objects", contents.objects())
-                .section("Pods", contents.pods(Instant.now()))
+                .section("Pods", contents.pods(view))
                 .section("Calls", ServiceCallsFormatter.lines(view, key))
                 .section("Claims", ResourceListings.claimLines(ClaimStatus.of(view, key)))
                 .section("Noted", description.remarks())

@@ -4,6 +4,7 @@ import io.qonnect.cli.render.Table;
 import io.qonnect.client.pods.CopyContents;
 import io.qonnect.client.pods.PodStatus;
 import io.qonnect.client.text.DisplayFormatter;
+import io.qonnect.client.view.FederationView;
 import io.qonnect.kb.report.ObjectReport;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -53,8 +54,8 @@ final class PodSectionFormatter {
         return Stream.concat(table.text().lines(), messages.stream()).toList();
     }
 
-    /** Returns the table of pods, then the last words of each pod that has something to say, then what is not listed. */
-    List<String> pods(Instant now) {
+    /** Returns the table of pods, then the last words of each pod that has something to say, then what is not listed. Like its state, the age of a pod is that at its cluster's last report. */
+    List<String> pods(FederationView view) {
         List<PodStatus> pods =
                 copies.stream().flatMap(copy -> copy.pods().stream()).toList();
         Table table = new Table(List.of("COMPONENT", "CLUSTER", "POD", "READY", "STATE", "RESTARTS", "AGE", "NODE"));
@@ -65,7 +66,9 @@ final class PodSectionFormatter {
                 pod.ready(),
                 PodListing.state(pod),
                 Integer.toString(pod.restarts()),
-                PodListing.age(pod.created(), now),
+                PodListing.age(
+                        pod.created(),
+                        Instant.ofEpochMilli(view.lastReport(pod.cluster()).orElseThrow())),
                 Objects.requireNonNullElse(pod.node(), "-"))));
         List<String> lines = new ArrayList<>(
                 pods.isEmpty() ? List.of() : table.text().lines().toList());

@@ -124,6 +124,7 @@ class PodListingTest {
                         .replaceAll(" +", " "))
                 .contains(
                         "Addresses\n web in fog-1: Service/web at 192.0.2.7\n",
+                        " web fog-1 web-b 1/2 CrashLoopBackOff 4 3m n2\n",
                         " web fog-1 Deployment web Progressing\n web fog-1 Route web Unknown\n",
                         """
                          web in fog-1: it ended with exit code 1
