@@ -31,6 +31,6 @@ export function Stake({ advice: { kind, saving } }) {
   if (saving) {
     return html`<span class="difference good">${quantity(amountIn(saving.perMonth, saving.unit) ?? 0, saving.unit)} a month</span>`;
   }
-  const sort = { ClusterLoss: 'Single point of failure', IdleWeight: 'Missing value' }[kind] ?? 'No place now';
+  const sort = { ClusterLoss: 'Risk: single point of failure', IdleWeight: 'Missing value' }[kind] ?? 'No place now';
   return html`<span class="muted">${sort}</span>`;
 }

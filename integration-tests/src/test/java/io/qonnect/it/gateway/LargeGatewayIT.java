@@ -14,10 +14,12 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class LargeGatewayIT {
     private static final int ROUNDS = 40;
+    private static final int ADVICE_QUESTIONS = 12;
 
     @Test
     void answersInPagesAt5000Components() {
         try (RecordedGateway gateway = RecordedGateway.large()) {
+            gateway.advise(ADVICE_QUESTIONS);
             ApiClient api = gateway.as("viewer");
             String application = "/applications/" + LargeFederation.application(7);
 
@@ -26,6 +28,7 @@ class LargeGatewayIT {
             assertThat(api.get("/clusters").json().path("total").asInt()).isEqualTo(102);
             for (String path : List.of(
                     "/overview",
+                    "/advice?limit=3",
                     "/applications",
                     "/components?cluster=fog-energy-3",
                     "/search?q=shop-12",
