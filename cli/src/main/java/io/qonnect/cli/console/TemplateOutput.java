@@ -28,11 +28,13 @@ public final class TemplateOutput extends Writer {
     private static final Pattern FORMAT = Pattern.compile("(jsonpath|custom-columns)(?:=(.*))?", Pattern.DOTALL);
 
     private final PrintWriter out;
+    private final PrintWriter err;
     private final Function<JsonNode, String> template;
     private final StringBuilder pending = new StringBuilder();
 
-    private TemplateOutput(PrintWriter out, Function<JsonNode, String> template) {
-        this.out = out;
+    private TemplateOutput(CommandLine command, Function<JsonNode, String> template) {
+        this.out = command.getOut();
+        this.err = command.getErr();
         this.template = template;
     }
 
@@ -71,7 +73,7 @@ public final class TemplateOutput extends Writer {
                 .ifPresent(format -> {
                     String text = Objects.requireNonNullElse(format.group(2), "");
                     command.setOut(new PrintWriter(new TemplateOutput(
-                            command.getOut(),
+                            command,
                             format.group(1).equals("jsonpath")
                                     ? new JsonPathTemplate(text)::render
                                     : columns(
@@ -98,11 +100,17 @@ public final class TemplateOutput extends Writer {
     public void flush() {
         String text = pending.toString();
         pending.setLength(0);
-        out.print(Json.tryRead(text.getBytes(StandardCharsets.UTF_8), JsonNode.class)
+        String printed = Json.tryRead(text.getBytes(StandardCharsets.UTF_8), JsonNode.class)
                 .filter(JsonNode::isContainerNode)
                 .map(template)
-                .orElse(text));
+                .orElse(text);
+        out.print(printed);
         out.flush();
+        if (!printed.isEmpty() && !printed.endsWith("\n")) {
+            // as in kubectl, scripts get no line break; but the next message must start on a line of its own
+            err.println();
+            err.flush();
+        }
     }
 
     @Override

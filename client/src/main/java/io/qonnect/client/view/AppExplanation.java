@@ -55,7 +55,16 @@ public record AppExplanation(
             String cluster,
             List<String> why,
             @Nullable ComponentScores scores,
-            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> now) {}
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> now) {
+        private ComponentExplanation withRemark(Optional<String> remark) {
+            return new ComponentExplanation(
+                    component,
+                    cluster,
+                    Stream.concat(why.stream(), remark.stream()).toList(),
+                    scores,
+                    now);
+        }
+    }
 
     /**
      * Explains the placement, with cluster scores recomputed from the metric values (such as prices) that hold at
@@ -86,7 +95,8 @@ public record AppExplanation(
                         sheet.flatMap(scores -> decision.flatMap(last -> TrafficExplainer.of(spec, scores, last))));
         List<ComponentExplanation> all = ComponentStatus.of(view, application).stream()
                 .filter(c -> only.isEmpty() || only.get().equals(c.component()))
-                .map(c -> of(c.component(), decision, sheet, traffic, currentIssues(view, application, c, sheet)))
+                .map(c -> of(c.component(), decision, sheet, traffic, currentIssues(view, application, c, sheet))
+                        .withRemark(MoveByHandExplainer.of(view, application, c.component())))
                 .toList();
         Optional<ApplicationSpec> wanted =
                 Optional.ofNullable(view.wishes().get(application)).flatMap(Wish::wanted);

@@ -85,10 +85,11 @@ final class CurrentScoreCalculator {
         return sentences;
     }
 
-    /** Returns whether the best two clusters have the same total score, and the chosen cluster is one of them. */
+    /** Returns whether the best two clusters have the same rank and total score, and the chosen cluster is one of them. */
     private static boolean isTied(ComponentScores scores, String chosen) {
         List<CandidateCluster> best = scores.candidates().stream().limit(2).toList();
         return best.size() == 2
+                && CandidateCluster.RANK.compare(best.get(0), best.get(1)) == 0
                 && best.get(0).total() == best.get(1).total()
                 && best.stream().anyMatch(candidate -> candidate.cluster().equals(chosen));
     }

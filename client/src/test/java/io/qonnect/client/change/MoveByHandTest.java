@@ -8,8 +8,11 @@ import io.qonnect.admission.change.ChangeAdmission;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.dryrun.DryRunSnapshot;
 import io.qonnect.client.dryrun.ServerDryRun;
+import io.qonnect.client.view.AppExplanation;
 import io.qonnect.client.view.DryRunResult;
 import io.qonnect.client.view.FederationView;
+import io.qonnect.client.view.MoveByHandExplainer;
+import io.qonnect.client.view.OperationProgress;
 import io.qonnect.client.view.PublishWarnings;
 import io.qonnect.client.view.TopicRecord;
 import io.qonnect.kb.application.Application;
@@ -31,6 +34,7 @@ import io.qonnect.kb.record.Json;
 import io.qonnect.kb.report.Heartbeat;
 import io.qonnect.kb.report.NodeReport;
 import io.qonnect.kb.report.Report;
+import io.qonnect.kb.tenant.ClusterLimit;
 import io.qonnect.kb.topic.Topics;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -213,5 +217,64 @@ class MoveByHandTest {
                         .spec()
                         .labels())
                 .isEqualTo(Map.of("v", "2", "team", "retail"));
+    }
+
+    @Test
+    void saysThatTheMoveWasByHandAndHowToHandBack() {
+        ApplicationSpec spec = serving("");
+        assertThat(move(spec, "edge-performance")
+                        .explanation()
+                        .components()
+                        .get(0)
+                        .why())
+                .isNotEmpty()
+                .allSatisfy(line -> assertThat(line).doesNotContain("tier"))
+                .anySatisfy(line -> assertThat(line).contains("by hand"));
+
+        Wish moved = new Application(SHOP, spec.withMovesByHand(Map.of("web", "fog-cost"))).wish(8);
+        take(Topics.APPLICATIONS, SHOP.toString(), moved);
+        assertThat(AppExplanation.of(view, SHOP, Optional.empty())
+                        .components()
+                        .get(0)
+                        .why())
+                .last()
+                .asString()
+                .endsWith("goes there as soon as it can. To hand it back: ./qonnect move shop/web --hand-back");
+        take(Topics.APPLICATIONS, SHOP.toString(), moved.withGeneration(9).ownedBy("hub/main"));
+        assertThat(MoveByHandExplainer.ofAll(view, SHOP))
+                .singleElement()
+                .asString()
+                .endsWith("applications.qonnect.io shop move.qonnect.io/web-");
+    }
+
+    @Test
+    void waitsWithAHintWhileStreamsHasNotStoredTheMove() {
+        serving("");
+        OperationProgress waiting = new OperationProgress(OperationProgress.Outcome.Waiting, List.of("waiting"));
+        assertThat(new MoveByHand(SHOP, "web", "fog-cost")
+                        .progress(view, waiting)
+                        .help())
+                .contains("earlier release of Streams");
+    }
+
+    @Test
+    void isNotDoneWhileTheComponentServesElsewhere() {
+        take(
+                Topics.APPLICATIONS,
+                SHOP.toString(),
+                new Application(SHOP, serving("").withMovesByHand(Map.of("web", "fog-cost"))).wish(8));
+        OperationProgress served = new OperationProgress(OperationProgress.Outcome.Done, List.of());
+        assertThat(new MoveByHand(SHOP, "web", "fog-cost")
+                        .progress(view, served)
+                        .outcome())
+                .isEqualTo(OperationProgress.Outcome.Pending);
+    }
+
+    @Test
+    void staysWithinTheClustersOfTheTenant() {
+        ApplicationSpec confined =
+                new ClusterLimit(List.of("fog-energy")).applyTo(serving("").withMovesByHand(Map.of("web", "fog-cost")));
+        assertThat(outlook(confined).places())
+                .containsExactly(new DryRunResult.Place("web", "fog-energy", "fog-energy"));
     }
 }

@@ -37,7 +37,6 @@ class HabitsIT {
         assertThat(Main.run(new PrintWriter(out), new PrintWriter(err), args))
                 .as(line + "\n" + out + err)
                 .isEqualTo(code);
-        System.out.println("$ " + line + "\n" + out + err);
         return code == ExitCode.OK ? out.toString() : err.toString();
     }
 
@@ -100,27 +99,27 @@ class HabitsIT {
     void aComponentMovedByHandFailsOverReturnsAndIsHandedBack() throws IOException {
         publish("handed", "handed", Map.of());
         String written = run("get app handed -o jsonpath={.metadata}{.spec}");
-        assertThat(run("move handed/web cloud-performance --dry-run"))
-                .containsIgnoringWhitespaces("web cloud-energy cloud-performance");
+        assertThat(run("move handed/web cloud-cost --dry-run"))
+                .containsIgnoringWhitespaces("web cloud-energy cloud-cost");
 
-        assertThat(run("move handed web cloud-performance --wait")).contains("web serves on cloud-performance");
+        assertThat(run("move handed web cloud-cost --wait")).contains("web serves on cloud-cost");
         run("set qos handed energy=3 --wait");
-        fleet.awaitPlaced("handed", Map.of("web", "cloud-performance"));
+        fleet.awaitPlaced("handed", Map.of("web", "cloud-cost"));
         assertThat(List.of(run("describe app handed"), run("explain handed")))
                 .allSatisfy(text -> assertThat(text)
-                        .contains("moved to cloud-performance by hand")
+                        .contains("moved to cloud-cost by hand")
                         .contains("move handed/web --hand-back"));
         assertThat(run("get components handed -o wide")).contains("by hand");
 
-        fleet.kill("cloud-performance");
+        fleet.kill("cloud-cost");
         try {
             fleet.awaitPlaced("handed", Map.of("web", "cloud-energy"));
-            assertThat(run(ExitCode.NOT_ACCEPTED, "move handed/web cloud-performance"))
-                    .contains("web cannot move to cloud-performance");
+            assertThat(run(ExitCode.NOT_ACCEPTED, "move handed/web cloud-cost"))
+                    .contains("web cannot move to cloud-cost");
         } finally {
-            fleet.restart("cloud-performance");
+            fleet.restart("cloud-cost");
         }
-        fleet.awaitPlaced("handed", Map.of("web", "cloud-performance"));
+        fleet.awaitPlaced("handed", Map.of("web", "cloud-cost"));
 
         assertThat(run("move handed --hand-back --wait")).contains("web serves on cloud-energy");
         assertThat(run("get app handed -o jsonpath={.metadata}{.spec}")).isEqualTo(written);

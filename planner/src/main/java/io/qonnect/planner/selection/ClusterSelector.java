@@ -240,6 +240,9 @@ public final class ClusterSelector {
         if (present == null) {
             return place.newWish() ? offer.cluster() + " is a candidate, and " + place.cluster() + " is not" : null;
         }
+        if (offer.cluster().equals(component.movedTo())) {
+            return component.name() + " was moved to " + offer.cluster() + " by hand";
+        }
         if (offer.tierRank() != present.tierRank()) {
             return offer.tierRank() < present.tierRank()
                     ? "the tier of " + offer.cluster() + " is preferred to that of " + present.cluster()

@@ -167,7 +167,10 @@ final class ClusterChoiceRecorder {
                 .filter(hold -> pick.kind() == SelectionResult.Kind.Stay)
                 .map(MoveHold::cause)
                 .or(() -> SharedClaims.partnerOf(draft, component.name())
-                        .map(partner -> "it shares a claim with " + partner.component() + " there"));
+                        .map(partner -> "it shares a claim with " + partner.component() + " there"))
+                .or(() -> Optional.ofNullable(component.movedTo())
+                        .filter(chosen -> chosen.equals(cluster))
+                        .map(chosen -> "it was moved there by hand"));
         if (restriction.isPresent()) {
             return List.of(
                     component.name() + " -> " + cluster + ": " + restriction.get() + ", so nothing was compared.");
