@@ -162,8 +162,8 @@ public final class Main {
         if (suggestion.isPresent()) {
             err.println(
                     "The command here is: " + String.join(" ", SuggestedCommandFormatter.PROGRAM, suggestion.get()));
-        } else if (problem instanceof CommandLine.UnmatchedArgumentException unknown) {
-            TypoSuggester.suggestionFor(unknown).ifPresent(err::println);
+        } else {
+            TypoSuggester.suggestionFor(problem).ifPresent(err::println);
         }
         var spec = command.getCommandSpec();
         String path = spec.qualifiedName().substring(spec.root().name().length());

@@ -1,5 +1,6 @@
 package io.qonnect.cli.console;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
@@ -22,36 +23,41 @@ public final class TypoSuggester {
 
     private TypoSuggester() {}
 
-    /** Returns a line for the first argument that a command does not know; empty = nothing harmless is like it. */
-    public static Optional<String> suggestionFor(CommandLine.UnmatchedArgumentException problem) {
-        CommandSpec command = problem.getCommandLine().getCommandSpec();
-        return problem.getUnmatched().stream()
-                .findFirst()
-                .flatMap(typed -> typed.startsWith("-")
-                        ? question(
-                                "",
-                                closest(
-                                        typed.replaceFirst("=.*", ""),
-                                        command.options().stream()
-                                                .filter(option -> !option.hidden())
-                                                .map(OptionSpec::longestName)
-                                                .toList()))
-                        : question(
-                                command.qualifiedName() + " ",
-                                closest(
-                                        typed,
-                                        command.subcommands().entrySet().stream()
-                                                .filter(sub -> !sub.getValue()
-                                                        .getCommandSpec()
-                                                        .usageMessage()
-                                                        .hidden())
-                                                .map(Map.Entry::getKey)
-                                                .toList())));
+    /** Returns a line for the first argument or value that a command does not know; empty = nothing harmless is like it. */
+    public static Optional<String> suggestionFor(CommandLine.ParameterException problem) {
+        if (problem instanceof CommandLine.UnmatchedArgumentException unknown) {
+            return unknown.getUnmatched().stream()
+                    .findFirst()
+                    .flatMap(typed -> forArgument(problem.getCommandLine().getCommandSpec(), typed));
+        }
+        List<String> known = new ArrayList<>();
+        Optional.ofNullable(problem.getArgSpec())
+                .map(CommandLine.Model.ArgSpec::completionCandidates)
+                .ifPresent(candidates -> candidates.forEach(known::add));
+        return Optional.ofNullable(problem.getValue()).flatMap(typed -> question("", closest(typed, known)));
     }
 
-    /** Returns a line for a word that is none of these names; empty = nothing harmless is like it. */
-    public static Optional<String> suggestionFor(String typed, Collection<String> names) {
-        return question("", closest(typed, names));
+    private static Optional<String> forArgument(CommandSpec command, String typed) {
+        return typed.startsWith("-")
+                ? question(
+                        "",
+                        closest(
+                                typed.replaceFirst("=.*", ""),
+                                command.options().stream()
+                                        .filter(option -> !option.hidden())
+                                        .map(OptionSpec::longestName)
+                                        .toList()))
+                : question(
+                        command.qualifiedName() + " ",
+                        closest(
+                                typed,
+                                command.subcommands().entrySet().stream()
+                                        .filter(sub -> !sub.getValue()
+                                                .getCommandSpec()
+                                                .usageMessage()
+                                                .hidden())
+                                        .map(Map.Entry::getKey)
+                                        .toList()));
     }
 
     private static Optional<String> question(String prefix, List<String> names) {

@@ -1,6 +1,5 @@
 package io.qonnect.cli.command.options;
 
-import io.qonnect.cli.console.TypoSuggester;
 import io.qonnect.client.RequestFailed;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -38,13 +37,8 @@ public abstract class KindConverter<E extends Enum<E>>
     public KindAndName<E> convert(String text) {
         int slash = text.indexOf('/');
         E kind = kind(slash < 0 ? text : text.substring(0, slash))
-                .orElseThrow(() -> new TypeConversionException("expected one of " + Arrays.toString(known)
-                        + " but was '" + text + "'"
-                        + TypoSuggester.suggestionFor(
-                                        text,
-                                        Arrays.stream(known).map(Enum::name).toList())
-                                .map(line -> "\n" + line)
-                                .orElse("")));
+                .orElseThrow(() -> new TypeConversionException(
+                        "expected one of " + Arrays.toString(known) + " but was '" + text + "'"));
         return new KindAndName<>(kind, slash < 0 ? null : text.substring(slash + 1));
     }
 
