@@ -112,7 +112,7 @@ final class ClusterLiveness {
             return duration.toMillis() + " ms";
         }
         return duration.toSeconds() < 10
-                ? AmountFormatter.brief(duration.toMillis() / 100 / 10.0, "s")
+                ? AmountFormatter.brief(Math.floor(duration.toMillis() / 100.0) / 10, "s")
                 : duration.toSeconds() + " s";
     }
 }
