@@ -69,7 +69,7 @@ class UpgradeIT {
         }
     }
 
-    private static void roll(Federation federation, Distribution to, Random random) {
+    static void roll(Federation federation, Distribution to, Random random) {
         List<String> names = new ArrayList<>(federation.productNames());
         Collections.shuffle(names, random);
         names.forEach(name -> replace(federation, name, to));
