@@ -64,7 +64,6 @@ const Summary = ({ detail: { status, author, publishedAt, owner } }) => html`
     ['Serving', `${status.serving} of ${status.components}`],
     ['Optimises', weightsText(status.weights)],
     ['Method', status.algorithm ?? NONE],
-    ['Version', status.generation],
     ['Published', html`<${Age} at=${publishedAt} />${author && ` by ${author}`}`],
   ]} />
   <${RefusedNotice} status=${status} />

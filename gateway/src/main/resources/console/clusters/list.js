@@ -23,7 +23,7 @@ const valueColumn = (metric) => [
 /** @type {import('../parts/table.js').Columns<ClusterCard>} */
 const COLUMNS = [
   ['Cluster', ({ cluster }) => html`<strong><${ClusterLink} name=${cluster} /></strong>`, '', 'name'],
-  ['State', ({ state }) => html`<${Status} state=${state} />`, '', 'state'],
+  ['State', ({ label }) => html`<${Status} state=${label} />`, '', 'state'],
   [
     'Tier',
     ({ tier, region }) => html`<${Tier} tier=${tier} />${region && html`<span class="muted"> · ${region}</span>`}`,

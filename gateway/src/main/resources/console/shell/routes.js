@@ -1,19 +1,21 @@
-import { EventsPage } from '../activity/events.js';
-import { MovesPage } from '../activity/moves.js';
-import { AdvicePage } from '../advice/page.js';
-import { ApplicationList } from '../applications/list.js';
-import { ApplicationPage } from '../applications/page.js';
-import { ClusterList } from '../clusters/list.js';
-import { ClusterPage } from '../clusters/page.js';
-import { ComponentPage } from '../components/page.js';
-import { FindingsPage } from '../findings/page.js';
 import { html } from '../lib/html.js';
 import { OverviewPage } from '../overview/page.js';
 import { Empty, PageHead } from '../parts/layout.js';
-import { RunbookPage } from '../runbook/page.js';
-import { SavingsPage } from '../savings/page.js';
-import { SourceList } from '../sources/list.js';
-import { TenantList } from '../tenants/list.js';
+import { lazy } from './lazy.js';
+
+const EventsPage = lazy(async () => (await import('../activity/events.js')).EventsPage);
+const MovesPage = lazy(async () => (await import('../activity/moves.js')).MovesPage);
+const AdvicePage = lazy(async () => (await import('../advice/page.js')).AdvicePage);
+const ApplicationList = lazy(async () => (await import('../applications/list.js')).ApplicationList);
+const ApplicationPage = lazy(async () => (await import('../applications/page.js')).ApplicationPage);
+const ClusterList = lazy(async () => (await import('../clusters/list.js')).ClusterList);
+const ClusterPage = lazy(async () => (await import('../clusters/page.js')).ClusterPage);
+const ComponentPage = lazy(async () => (await import('../components/page.js')).ComponentPage);
+const FindingsPage = lazy(async () => (await import('../findings/page.js')).FindingsPage);
+const RunbookPage = lazy(async () => (await import('../runbook/page.js')).RunbookPage);
+const SavingsPage = lazy(async () => (await import('../savings/page.js')).SavingsPage);
+const SourceList = lazy(async () => (await import('../sources/list.js')).SourceList);
+const TenantList = lazy(async () => (await import('../tenants/list.js')).TenantList);
 
 /** The entries of the navigation. */
 export const SECTIONS = [

@@ -6,12 +6,14 @@ import { mustSignIn, session, sessionError } from '../lib/session.js';
 import { useStore } from '../lib/store.js';
 import { Icon, Logo } from '../parts/icon.js';
 import { Loaded, Notice } from '../parts/layout.js';
-import { WhatIfPanel } from '../whatif/panel.js';
 import { Freshness, StaleBanner } from './freshness.js';
+import { lazy } from './lazy.js';
 import { Account, LoginOutagePage, NoRightsPage, SignInPage, SignInPrompt } from './login.js';
 import { pageAt, SECTIONS } from './routes.js';
 import { Search } from './search.js';
 import { Toast } from './toast.js';
+
+const WhatIfPanel = lazy(async () => (await import('../whatif/panel.js')).WhatIfPanel);
 
 /** The frame around every page. When a login expires, the page stays behind the prompt with what was typed into it. */
 export function Shell() {

@@ -19,22 +19,26 @@ import java.util.stream.Stream;
 
 /**
  * The console's page and the files that the page refers to, prepared for serving without a JavaScript bundler. The
- * files' paths contain a hash of their content, so that browsers can cache the files. The page lists all modules, so
- * that browsers fetch them in parallel instead of one import after another.
+ * files' paths contain a hash of their content, so that browsers can cache the files. The page lists the modules of
+ * the overview, so that browsers fetch them in parallel instead of one import after another. Other pages are imported
+ * when they are first shown.
  */
 public final class ConsoleBundle {
     public static final String ASSETS = "/assets/";
 
     private static final String PAGE = "index.html";
-    private static final Pattern REFERENCE = Pattern.compile("(?:from '|href=\"|src=\")(\\.\\.?/[\\w./-]+)['\"]");
+    private static final String RELATIVE_PATH = "(\\.\\.?/[\\w./-]+)['\"]";
+    private static final Pattern STATIC_REFERENCE = Pattern.compile("(?:from '|href=\"|src=\")" + RELATIVE_PATH);
+    private static final Pattern ANY_REFERENCE =
+            Pattern.compile("(?:from '|href=\"|src=\"|await import\\(')" + RELATIVE_PATH);
 
     private final Map<String, Asset> assets = new HashMap<>();
     private final String version;
     private final String importMap;
     private final Asset page;
 
-    private ConsoleBundle(Map<String, String> own) {
-        Map<String, String> texts = new LinkedHashMap<>(own);
+    private ConsoleBundle() {
+        Map<String, String> texts = readPage(ANY_REFERENCE);
         BundledModule.ALL.forEach(library -> texts.put(library.file(), library.text()));
         version = sha256(texts.toString()).substring(0, 16);
         texts.remove(PAGE);
@@ -46,7 +50,7 @@ public final class ConsoleBundle {
                         BundledModule.ALL.stream()
                                 .filter(BundledModule::preloaded)
                                 .map(BundledModule::file),
-                        own.keySet().stream().filter(name -> name.endsWith(".js")))
+                        readPage(STATIC_REFERENCE).keySet().stream().filter(name -> name.endsWith(".js")))
                 .map(name -> "\n<link rel=\"modulepreload\" href=\"./" + name + "\">")
                 .collect(Collectors.joining());
         page = new Asset(
@@ -58,19 +62,24 @@ public final class ConsoleBundle {
 
     /** Reads the console from the class path; fails if a file refers to one that is missing. */
     public static ConsoleBundle read() {
-        Map<String, String> texts = new LinkedHashMap<>();
-        loadWithReferences(PAGE, texts);
-        return new ConsoleBundle(texts);
+        return new ConsoleBundle();
     }
 
-    private static void loadWithReferences(String name, Map<String, String> texts) {
+    /** Returns the page and all files that references of one kind lead to, by name. */
+    private static Map<String, String> readPage(Pattern references) {
+        Map<String, String> texts = new LinkedHashMap<>();
+        loadWithReferences(PAGE, references, texts);
+        return texts;
+    }
+
+    private static void loadWithReferences(String name, Pattern references, Map<String, String> texts) {
         if (texts.containsKey(name)) {
             return;
         }
         String text = resource("console/" + name);
         texts.put(name, text);
-        for (Matcher reference = REFERENCE.matcher(text); reference.find(); ) {
-            loadWithReferences(URI.create(name).resolve(reference.group(1)).getPath(), texts);
+        for (Matcher reference = references.matcher(text); reference.find(); ) {
+            loadWithReferences(URI.create(name).resolve(reference.group(1)).getPath(), references, texts);
         }
     }
 

@@ -87,7 +87,7 @@ class ConsoleFileRoutesTest {
     }
 
     @Test
-    void pageNamesEveryFileAndStaysLight() throws Exception {
+    void everyFileIsServedAndTheFirstPageStaysLight() throws Exception {
         List<String> named = Pattern.compile("(?:href|src)=\"([^\"]+)\"")
                 .matcher(new String(get("/").body(), StandardCharsets.UTF_8))
                 .results()
@@ -99,8 +99,10 @@ class ConsoleFileRoutesTest {
             assertThat(files.map(file -> prefix + sources.relativize(file))
                             .filter(name -> name.matches(".*\\.(js|css)")))
                     .isNotEmpty()
-                    .isSubsetOf(named);
+                    .allSatisfy(
+                            path -> assertThat(get(path).statusCode()).as(path).isEqualTo(200));
         }
+        assertThat(named).contains(prefix + "overview/page.js").doesNotContain(prefix + "tenants/list.js");
         int bytes = 0;
         for (String path : named) {
             HttpResponse<byte[]> file = get(path, "Accept-Encoding", "gzip");
