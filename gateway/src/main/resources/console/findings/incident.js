@@ -9,6 +9,7 @@ import { byReason } from './targets.js';
 
 /** With more cards than this, each takes less room, so that more of them fit the screen. */
 const ROOMY_CARDS = 2;
+const COUNTED_AT_A_GLANCE = 6;
 
 /**
  * A card for each finding that has an impact. None is ever folded.
@@ -63,7 +64,7 @@ const Victims = ({ why, victims }) => html`
             </li>`,
         )}
       </ul>
-      <p class="muted">${victims.length > 3 && `${count(victims.length, 'component')}. `}${capital(why)}.</p>
+      <p class="muted">${victims.length > COUNTED_AT_A_GLANCE && `${count(victims.length, 'component')}. `}${capital(why)}.</p>
     </div>
   </div>`;
 

@@ -27,7 +27,7 @@ function Group({ harm, level, findings: [first, ...others], count, open }) {
     <li>
       <details class="group finding" open=${open || level === 'problem' || harm === 'degraded'}>
         <summary>
-          <span class="level"><${HarmBadge} harm=${harm} /></span>
+          <span class="level"><${HarmBadge} harm=${harm} level=${level} /></span>
           <span class="grow"><${Sentence} text=${first.found} /></span>
           ${count > 1 && html`<span class="chip">+${number(count - 1)}</span>`}
         </summary>

@@ -12,10 +12,11 @@ export const HARMS = {
   operator: { name: 'Note', tone: 'neutral' },
 };
 
-/** @param {{harm: Harm}} props */
-export function HarmBadge({ harm }) {
-  const { name, tone } = HARMS[harm];
-  return html`<span class="status pill ${tone}"><${Icon} name=${harm === 'operator' ? 'info' : tone} />${name}</span>`;
+/** @param {{harm: Harm, level?: string}} props */
+export function HarmBadge({ harm, level }) {
+  const { name, tone } =
+    harm === 'operator' && level === 'problem' ? { name: 'Problem', tone: 'warning' } : HARMS[harm];
+  return html`<span class="status pill ${tone}"><${Icon} name=${tone === 'neutral' ? 'info' : tone} />${name}</span>`;
 }
 
 /** @param {{finding: Finding, primary?: boolean}} props */

@@ -34,7 +34,7 @@ export function remedyLink({ kind, subject }) {
     edit: [`Edit ${name}`, `${page}?do=edit`],
     rollBack: [`Roll ${name} back`, `${page}/versions`],
     explain: ['Why no cluster fits', whyPath(subject.application ?? '', subject.name)],
-    inspect: [subject.kind === 'component' ? 'See its pods' : `Open ${name}`, page],
+    inspect: [subject.kind === 'component' ? 'See its pods' : `Look at ${name}`, page],
   };
   return Object.hasOwn(links, kind) ? { label: links[kind][0], href: links[kind][1] } : null;
 }

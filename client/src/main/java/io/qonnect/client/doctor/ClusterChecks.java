@@ -175,7 +175,7 @@ final class ClusterChecks {
 
     private static String components(ClusterStatus cluster) {
         return cluster.copies() == 0
-                ? "No component is placed there."
+                ? "It is empty."
                 : "It has " + DisplayFormatter.count(cluster.copies(), "component") + ".";
     }
 }

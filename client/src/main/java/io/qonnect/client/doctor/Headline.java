@@ -9,7 +9,6 @@ import io.qonnect.planner.status.HealthCause;
 import io.qonnect.planner.status.HealthStatus;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -68,7 +67,7 @@ public record Headline(String text, @Nullable Harm harm, List<String> facts) {
             return new Headline(sentence(down, "down"), Harm.down, facts);
         }
         if (platform.isPresent()) {
-            return new Headline(Objects.requireNonNull(platform.get().impact()).title(), Harm.atRisk, facts);
+            return new Headline("Nothing can move or fail over", Harm.atRisk, facts);
         }
         List<String> inDoubt =
                 names(diagnosis, finding -> finding.harm() == Harm.degraded && finding.impact() != null, any -> true);

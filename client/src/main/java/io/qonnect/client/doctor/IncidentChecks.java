@@ -9,8 +9,10 @@ import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Outage;
 import io.qonnect.kb.name.AppKey;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -21,7 +23,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Turns an {@link Incident} into one finding with all its clusters and victims. */
 final class IncidentChecks {
-    private static final int MAX_ACTIONS = 2;
+    private static final int MAX_ACTIONS = 3;
+    private static final int MAX_REMEDIES = 2;
     private static final int MAX_NAMED = 3;
 
     private final DiagnosisInput snapshot;
@@ -76,8 +79,7 @@ final class IncidentChecks {
                 incident.recoveredCount(),
                 incident.longestWaitSeconds(),
                 // a card needs no command for a step that has a button
-                incident.actions().stream()
-                        .limit(MAX_ACTIONS)
+                actions()
                         .map(action ->
                                 action.kind() == Incident.Action.Kind.ConfirmGone ? withCommand(action) : action.text())
                         .toList());
@@ -104,11 +106,9 @@ final class IncidentChecks {
                                         .map(Subject::of),
                                 Subject.clusters(clusters).stream())
                         .toList())
-                .withRemedies(Stream.concat(
-                                incident.actions().stream().limit(MAX_ACTIONS).flatMap(IncidentChecks::remedy),
-                                Stream.of(inspect))
+                .withRemedies(Stream.concat(actions().flatMap(this::remedy), Stream.of(inspect))
                         .distinct()
-                        .limit(MAX_ACTIONS)
+                        .limit(MAX_REMEDIES)
                         .toList());
     }
 
@@ -174,7 +174,7 @@ final class IncidentChecks {
                         + DisplayFormatter.span(Duration.ofMillis(Math.round(wait * 1000))) + ".";
     }
 
-    /** Returns the first few actions. Each of them helps by itself. */
+    /** Returns what to do, in sentences. */
     private String action() {
         if (incident.actions().isEmpty()) {
             String restore = incident.clusterBack() ? "" : ClusterChecks.restore(snapshot, incident.cluster());
@@ -182,13 +182,10 @@ final class IncidentChecks {
                     ? restore
                     : ("Wait: QONNECT starts the components again by itself. " + restore).strip();
         }
-        return incident.actions().stream()
-                .limit(MAX_ACTIONS)
-                .map(this::withCommand)
-                .collect(Collectors.joining(" "));
+        return actions().map(this::withCommand).collect(Collectors.joining(" "));
     }
 
-    private static Stream<Remedy> remedy(Incident.Action action) {
+    private Stream<Remedy> remedy(Incident.Action action) {
         Stream<Subject> cluster = Stream.ofNullable(action.cluster()).map(Subject::cluster);
         Stream<Subject> application = Stream.ofNullable(action.application()).map(Subject::of);
         return switch (action.kind()) {
@@ -196,8 +193,11 @@ final class IncidentChecks {
             case Uncordon -> cluster.map(subject -> new Remedy(Remedy.Kind.uncordon, subject));
             case Retry -> application.map(subject -> new Remedy(Remedy.Kind.retry, subject));
             case Relax -> application.map(subject -> new Remedy(Remedy.Kind.edit, subject));
-            case AddRoom, RestoreCluster, ConfirmGone ->
-                cluster.map(subject -> new Remedy(Remedy.Kind.inspect, subject));
+            case RestoreCluster ->
+                Stream.of(new Remedy(
+                        Remedy.Kind.inspect,
+                        Subject.cluster(Objects.requireNonNullElse(action.cluster(), incident.cluster()))));
+            case AddRoom, ConfirmGone -> cluster.map(subject -> new Remedy(Remedy.Kind.inspect, subject));
         };
     }
 
@@ -206,5 +206,15 @@ final class IncidentChecks {
                 ? action.text()
                 : OutageSentences.clause(action.text()) + " (`"
                         + snapshot.commands().of(action.command()) + "`).";
+    }
+
+    /** Returns the few actions that help most components. Those that may lose data, or run a component twice, come last. */
+    private Stream<Incident.Action> actions() {
+        return incident.actions().stream()
+                .sorted(Comparator.comparing(
+                                (Incident.Action action) -> action.kind() == Incident.Action.Kind.ConfirmGone
+                                        || action.kind() == Incident.Action.Kind.ResumeFailovers)
+                        .thenComparing(Incident.Action::helps, Comparator.reverseOrder()))
+                .limit(MAX_ACTIONS);
     }
 }

@@ -17,7 +17,7 @@ final class KafkaChecks {
 
     private static final Impact AWAY = Impact.withoutVictims(
             "QONNECT cannot reach Kafka",
-            "Applications keep running where they are, except those with strict fencing. Nothing moves or fails over, and new outages are not seen.");
+            "Its parts talk only through Kafka, so it decides nothing and sees no new outage. Applications keep running, except those with strict fencing.");
 
     private KafkaChecks() {}
 

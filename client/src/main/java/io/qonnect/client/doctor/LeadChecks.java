@@ -28,7 +28,7 @@ final class LeadChecks {
 
     private static final Impact AWAY = Impact.withoutVictims(
             "QONNECT makes no decisions",
-            "No lead is at work. Applications keep running where they are, but nothing starts, moves or fails over.");
+            "No lead is at work, the process that chooses clusters. Applications keep running where they are.");
 
     private LeadChecks() {}
 

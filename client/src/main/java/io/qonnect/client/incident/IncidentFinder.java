@@ -124,7 +124,7 @@ public final class IncidentFinder {
                 : view.silences().isLost(victim.cluster())
                         ? "it stays in " + victim.cluster() + " for its tolerationSeconds"
                         : halted
-                                ? "it stays in " + victim.cluster() + " while failovers are halted"
+                                ? "nothing leaves " + victim.cluster() + " while failovers are halted"
                                 : "it is replaced if " + victim.cluster() + " stays silent";
         return new Incident.Down(
                 key.application(),

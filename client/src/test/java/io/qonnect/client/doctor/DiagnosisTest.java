@@ -154,7 +154,7 @@ class DiagnosisTest {
         fixture.etcdIs(new DiagnosisInput.Etcd("http://etcd-1", null, "3.6.16", 3, 1, 0, List.of(), 0, null, Map.of()));
         assertThat(fixture.complaints())
                 .containsExactly(
-                        "problem lead: QONNECT makes no decisions. No lead is at work. Applications keep running where they are, but nothing starts, moves or fails over. [TermEnded]",
+                        "problem lead: QONNECT makes no decisions. No lead is at work, the process that chooses clusters. Applications keep running where they are. [TermEnded]",
                         "problem etcd: etcd is new, or was restored to an older state, so no lead may decide. [epoch-floor]");
         assertThat(fixture.details())
                 .containsExactly(

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.gateway.fixture.ApiClient;
+import io.qonnect.gateway.fixture.ClusterLosses;
 import io.qonnect.gateway.fixture.Outages;
 import io.qonnect.gateway.fixture.RecordedGateway;
 import io.qonnect.gateway.fixture.Scene;
@@ -21,12 +22,12 @@ class FindingsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             LOST         | bookinfo and paper-bookinfo are down | The cluster fog-energy is lost | 180 | uncordon
-            LOST_TIER    | bookinfo, connected, paper-bookinfo and tie are down | All edge clusters are lost | 720 |
-            MASS_FAILURE | bookinfo, connected, paper-bookinfo and tie may be down | 4 clusters are silent | 120 | resumeFailovers
+            LOST_TIER    | bookinfo, connected, paper-bookinfo and tie are down | All edge clusters are lost | 720 | inspect
+            MASS_FAILURE | bookinfo, connected, paper-bookinfo and tie may be down | 4 clusters are silent | 120 | inspect
             CRASHING     | hello is down | The new version of hello does not work | 240 | rollBack
             NO_FIT       | till is down | till cannot start | 420 | uncordon
-            KAFKA_AWAY   | QONNECT cannot reach Kafka | QONNECT cannot reach Kafka | 300 |
-            LEAD_AWAY    | QONNECT makes no decisions | QONNECT makes no decisions | 360 |
+            KAFKA_AWAY   | Nothing can move or fail over | QONNECT cannot reach Kafka | 300 |
+            LEAD_AWAY    | Nothing can move or fail over | QONNECT makes no decisions | 360 |
             """)
     void anOutageIsTheOnlyProblemAndComesFirst(
             Scene scene, String headline, String title, long seconds, @Nullable String remedy) {
@@ -46,6 +47,27 @@ class FindingsTest {
             if (remedy != null) {
                 assertThat(first.at("/remedies/0/kind").asText()).isEqualTo(remedy);
             }
+        }
+    }
+
+    @Test
+    void theStepThatHelpsMostComesFirstAndARiskyOneLast() {
+        try (RecordedGateway tier = Outages.lostTier();
+                RecordedGateway many = ClusterLosses.massFailure()) {
+            String first = "/items/0/findings/0";
+
+            assertThat(tier.as("admin")
+                            .get("/findings")
+                            .json()
+                            .at(first + "/impact/options/0")
+                            .asText())
+                    .startsWith("Bring edge-cost back");
+            assertThat(many.as("admin")
+                            .get("/findings")
+                            .json()
+                            .at(first + "/remedies/1/kind")
+                            .asText())
+                    .isEqualTo("resumeFailovers");
         }
     }
 
