@@ -1,5 +1,5 @@
 import { useParameter } from '../lib/address.js';
-import { causeName, reasonAfter, span } from '../lib/format.js';
+import { capital, causeName, span } from '../lib/format.js';
 import { html } from '../lib/html.js';
 import { Empty, PageHead } from '../parts/layout.js';
 import { ComponentLink, NONE, Route, Time } from '../parts/links.js';
@@ -10,7 +10,7 @@ const COLUMNS = [
   ['Time', ({ at }) => html`<span class="muted"><${Time} at=${at} /></span>`, 'short'],
   ['Component', (move) => html`<${ComponentLink} ...${move} />`, 'short'],
   ['Move', (move) => html`<${Route} ...${move} />`, 'wide'],
-  ['Why', ({ cause, why }) => html`${causeName(cause)}<p class="muted small">${reasonAfter(why, cause)}</p>`, 'prose'],
+  ['Why', ({ cause, why }) => html`${causeName(cause)}<p class="muted small">${capital(why)}</p>`, 'prose'],
   ['Took', ({ at, arrived }) => (arrived ? span((Date.parse(arrived) - Date.parse(at)) / 1000) : NONE), 'number minor'],
   ['Users waited', ({ waitedSeconds }) => (waitedSeconds == null ? NONE : span(waitedSeconds)), 'number'],
 ];

@@ -1,5 +1,5 @@
 import { setParameters, useParameter } from '../lib/address.js';
-import { causeName, moment, reasonAfter, span } from '../lib/format.js';
+import { capital, causeName, moment, span } from '../lib/format.js';
 import { html } from '../lib/html.js';
 import { useNow } from '../lib/resource.js';
 import { useClusterColour } from '../parts/cluster-colour.js';
@@ -116,5 +116,5 @@ const Reason = ({ stay: { component, cluster, from, until, cause, why, lost }, n
       ${lost && html`<span class="muted">, until the cluster fell silent</span>`}
       ${cause && html` <span class="chip">${causeName(cause)}</span>`}
     </p>
-    <p><${Sentence} text=${reasonAfter(why ?? '', cause ?? '') || 'The reason is no longer known.'} /></p>
+    <p><${Sentence} text=${capital(why ?? '') || 'The reason is no longer known.'} /></p>
   </footer>`;

@@ -121,13 +121,12 @@ export const words = (code) => capital(code.replace(/(?<=[a-z])[A-Z]/g, (letter)
 export const capital = (text) => text.charAt(0).toUpperCase() + text.slice(1);
 
 /**
- * Returns a reason without a start that the page shows in its own way, such as `web -> edge-1: ` or a cause.
+ * Returns a reason without a start that the page shows in its own way, such as `web -> edge-1: `.
  * @param {string} why
  * @param {string} start
  */
 export function reasonAfter(why, start) {
-  const rest = why.startsWith(`${start}: `) ? why.slice(start.length + 2) : why;
-  return /^[a-z]+ decides\b/.test(rest) ? capital(rest) : rest;
+  return why.startsWith(`${start}: `) ? capital(why.slice(start.length + 2)) : why;
 }
 
 /** @type {Record<string, string>} */

@@ -1,5 +1,5 @@
 // What the path chart says in words: its title, its moves, and all its values for readers who cannot see it.
-import { causeName, count, metricName, moment, quantity, reasonAfter } from '../lib/format.js';
+import { capital, causeName, count, metricName, moment, quantity } from '../lib/format.js';
 import { html } from '../lib/html.js';
 import { Sentence } from '../parts/code.js';
 import { ClusterLink } from '../parts/links.js';
@@ -45,7 +45,7 @@ export function foreseenTime(at, now) {
 }
 
 /** @param {{why?: string, cause?: string}} move */
-export const reasonOf = ({ why = '', cause = '' }) => reasonAfter(why, cause) || 'The reason is no longer known.';
+export const reasonOf = ({ why = '' }) => capital(why) || 'The reason is no longer known.';
 
 /**
  * Says where the component goes next, or that it stays.

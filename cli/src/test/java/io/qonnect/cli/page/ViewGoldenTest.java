@@ -401,6 +401,18 @@ class ViewGoldenTest {
     }
 
     @Test
+    void wideListSaysWhyTheClusterWasChosen() {
+        put(Topics.APPLICATIONS, "bookinfo/bookinfo", Bookinfo.wish(7, Objective.cost));
+        barrier();
+        decide(7, List.of(copy("details", "fog-cost", CopyState.Serving, 7, 1)), List.of());
+        available("fog-cost", "details", 1);
+
+        assertThat(table(ResourceListings.COMPONENTS, true))
+                .contains("cost decides.")
+                .doesNotContain("as decided", "->");
+    }
+
+    @Test
     void explainsWithSentencesOfTheDecision() {
         put(Topics.APPLICATIONS, "bookinfo/bookinfo", Bookinfo.wish(7, Objective.cost));
         barrier();
