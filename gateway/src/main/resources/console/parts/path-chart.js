@@ -36,7 +36,7 @@ function PathCard({ application, component, components = [], featured }) {
   /** @type {ComponentPath | undefined} */
   const path = resource.data;
   const untouched = !measure && !asked;
-  if (featured && untouched && !(path && varies(path))) return null;
+  if (featured && untouched && (resource.error ? !path : path && !varies(path))) return null;
   const measures = [...new Set(path ? [...path.measures, path.measure] : [])];
   const periods = Object.entries(PERIODS).map(([period, name]) => ({
     name,
@@ -52,7 +52,7 @@ function PathCard({ application, component, components = [], featured }) {
   const name = featured ? `${applicationName(application)} / ${component}` : component;
   return html`
     <${Card} title="Where ${name} runs, and why" aside=${choices}>
-      <${Loaded} resource=${resource}>${(/** @type {ComponentPath} */ data) => html`<${Path} path=${data} />`}<//>
+      ${!path && !resource.error ? html`<div class="path awaited"><${Loaded} resource=${resource} /></div>` : html`<${Loaded} resource=${resource}>${(/** @type {ComponentPath} */ data) => html`<${Path} path=${data} />`}<//>`}
     <//>`;
 }
 

@@ -105,7 +105,7 @@ class ConsolePathIT {
     void staysLightWithAHundredClustersThatHaveCalendars() {
         try (RecordedGateway gateway = SunAndWind.over(RecordedGateway.large())) {
             new PageTimes(browser, "5,000 components on 102 clusters with calendars")
-                    .firstPage(address(gateway), ".plot .bold");
+                    .firstPage(address(gateway), ".plot");
 
             browser.awaitText(".plot", "94 others");
             assertThat(browser.count(".map .tile, .map .dot")).isEqualTo(102);
