@@ -12,6 +12,13 @@ import {
   valueTicks,
 } from '../../main/resources/console/path/geometry.js';
 
+import { withoutDetails } from '../../main/resources/console/path/words.js';
+
+test('only the brackets at the end of a reason are left out', () => {
+  assert.equal(withoutDetails('Cost (weight 2) decides (a against b).'), 'Cost (weight 2) decides.');
+  assert.equal(withoutDetails('It (alone) fits.'), 'It (alone) fits.');
+});
+
 const same = (value) => value;
 
 test('the axis of values is round, encloses negative prices, and does not flatten close values', () => {

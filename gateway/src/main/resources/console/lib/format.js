@@ -39,6 +39,12 @@ export function moment(at) {
 export const versionName = ({ generation, at }) => `version of ${at ? moment(at) : `generation ${generation}`}`;
 
 /**
+ * Returns a moment without its seconds.
+ * @param {string | number} at
+ */
+export const minute = (at) => moment(at).replace(/(:\d\d):\d\d$/, '$1');
+
+/**
  * Returns `shop` for `shop/shop`, and other keys as they are.
  * @param {string} key
  */

@@ -1,7 +1,7 @@
 // The value by which the map is coloured, with its legend and its time slider.
 import { useState } from 'preact/hooks';
 import { setParameters, useParameter, withQuery } from '../lib/address.js';
-import { metricName, moment, number, quantity } from '../lib/format.js';
+import { metricName, minute, number, quantity } from '../lib/format.js';
 import { html } from '../lib/html.js';
 import { never, useResource } from '../lib/resource.js';
 import { presentValues } from './map-layout.js';
@@ -80,8 +80,7 @@ const Scale = ({ ends: [low, high], unit }) =>
 /** @param {{curves: ComparedCurves, index: number, setTime: (time: number | null) => void}} props */
 function Slider({ curves: { times, now }, index, setTime }) {
   const time = times[Math.max(0, index)];
-  const text =
-    time === now ? 'Now' : `${time > now ? 'Expected at' : 'At'} ${moment(time * 1000).replace(/(:\d\d):\d\d$/, '$1')}`;
+  const text = time === now ? 'Now' : `${time > now ? 'Expected at' : 'At'} ${minute(time * 1000)}`;
   /** @param {InputOf} event */
   const slide = ({ currentTarget: { valueAsNumber } }) =>
     setTime(times[valueAsNumber] === now ? null : times[valueAsNumber]);

@@ -134,7 +134,7 @@ function Band({ by, name, clusters, sizes, show }) {
     .filter((label) => label !== 'Ready')
     .map((label) => `, ${number(dots.filter((one) => one.label === label).length)} ${words(label).toLowerCase()}`);
   // The band asks for the room of its clusters in one row, counted in tiles, so that small groups share a row.
-  const width = tiles.length + Math.max(tiles.length ? 0 : 0.8, cells.length * 0.6);
+  const width = tiles.length + Math.max(tiles.length ? 0 : 0.8, cells.length * 0.7);
   return html`
     <section class="band ${tiles.length === 4 ? 'in-pairs' : ''}" style=${{ '--tiles': width }} aria-label=${name ? `${words(by)} ${name}` : 'No region'}>
       <header>

@@ -127,7 +127,7 @@ export function ClusterCell(props) {
                 ? html`<${Status} state="${number(card.degraded)} degraded" tone="warning" plain />`
                 : html`<span>${load}</span>`
         }
-        ${value != null && html`<span>${number(value)}<span class="unseen"> ${unitName(colouring?.unit ?? '')}</span></span>`}
+        ${value != null && html`<span>${quantity(value, colouring?.unit ?? '')}</span>`}
       </span>
       ${card.components > 0 && html`<i style=${{ width: `${Math.round(100 * card.reserved.cpu)}%` }} />`}
     </a>`;

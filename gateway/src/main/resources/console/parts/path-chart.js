@@ -1,7 +1,6 @@
 // The chart of a component's path through the prices or emissions of its clusters, with its last and its next move.
 import { useState } from 'preact/hooks';
 import { applicationPath, here, setParameters, useParameter, withQuery } from '../lib/address.js';
-import { applicationName } from '../lib/format.js';
 import { html } from '../lib/html.js';
 import { never, ofApplication, useResource } from '../lib/resource.js';
 import { varies } from '../path/geometry.js';
@@ -9,6 +8,7 @@ import { legId, Plot } from '../path/plot.js';
 import { Arrival, captionOf, measureName, NextMove, PathTables } from '../path/words.js';
 import { useClusterColour } from './cluster-colour.js';
 import { Card, Empty, Loaded, Tabs } from './layout.js';
+import { ApplicationLink } from './links.js';
 
 const PERIODS = { '1h': 'Hour', '24h': '24 hours', '7d': '7 days' };
 
@@ -49,10 +49,9 @@ function PathCard({ application, component, components = [], featured }) {
       <${Choice} label="Value of the lines" parameter="measure" options=${measures} chosen=${path?.measure} nameOf=${measureName} />
       <${Tabs} label="Period of the path" kind="segments" items=${periods} />
     </div>`;
-  const name = featured ? `${applicationName(application)} / ${component}` : component;
   return html`
-    <${Card} title="Where ${name} runs, and why" aside=${choices}>
-      ${!path && !resource.error ? html`<div class="path awaited"><${Loaded} resource=${resource} /></div>` : html`<${Loaded} resource=${resource}>${(/** @type {ComponentPath} */ data) => html`<${Path} path=${data} />`}<//>`}
+    <${Card} title="Where ${component} runs, and why" aside=${choices}>
+      ${!path && !resource.error ? html`<div class="path awaited"><${Loaded} resource=${resource} /></div>` : html`<${Loaded} resource=${resource}>${(/** @type {ComponentPath} */ data) => html`<${Path} path=${data} featured=${featured} />`}<//>`}
     <//>`;
 }
 
@@ -65,8 +64,8 @@ const Choice = ({ label, parameter, options, chosen, nameOf = String }) =>
       ${options.map((option) => html`<option value=${option}>${nameOf(option)}</option>`)}
     </select>`;
 
-/** @param {{path: ComponentPath}} props */
-function Path({ path }) {
+/** @param {{path: ComponentPath, featured?: boolean}} props */
+function Path({ path, featured }) {
   const colour = useClusterColour();
   const [chosen, choose] = useState('');
   const [tables, showTables] = useState(false);
@@ -79,14 +78,14 @@ function Path({ path }) {
   const label = `Chart of the path of ${path.component}. The tables below it have its values and moves.`;
   return html`
     <div class="path ${varies(path) ? '' : 'constant'}">
-      ${path.lines.length > 0 && html`<p class="caption muted small">${captionOf(path)}</p>`}
+      ${path.lines.length > 0 && html`<p class="caption muted small">${featured && html`<${ApplicationLink} application=${path.application} /> · `}${captionOf(path)}</p>`}
       ${
         path.lines.length
           ? html`<${Plot} path=${path} label=${label} colour=${colour} selected=${selected} select=${select} />`
           : html`<${Empty} icon="savings" title="No cluster has this value">Declare prices or carbon with <code>qonnect set cluster</code>, or let a source publish them.<//>`
       }
       <dl class="path-moves">
-        ${told && html`<${Arrival} title=${title} leg=${told} before=${before} now=${path.now} />`}
+        ${told && html`<${Arrival} title=${title} leg=${told} before=${before} now=${path.now} brief=${!selected} />`}
         <${NextMove} path=${path} />
       </dl>
       <details onToggle=${(/** @type {{currentTarget: HTMLDetailsElement}} */ event) => showTables(event.currentTarget.open)}>

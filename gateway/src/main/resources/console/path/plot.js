@@ -21,7 +21,7 @@ import { reasonOf } from './words.js';
 /** @typedef {import('./geometry.js').Scale} Scale */
 /** @typedef {{path: ComponentPath, x: Scale, y: Scale, colour: (cluster: string) => string, slope: number}} Drawing */
 
-const TOP = 26;
+const TOP = 44;
 const LABEL_HEIGHT = 15;
 const LETTER_WIDTH = 6.7;
 const NARROW = 560;
@@ -46,7 +46,7 @@ export function Plot({ path, label, colour, selected, select }) {
   }, []);
   const { times, lines, others, now } = path;
   const narrow = width < NARROW;
-  const bottom = TOP + Math.max(varies(path) ? (narrow ? 190 : 250) : 110, (lines.length + 1) * LABEL_HEIGHT);
+  const bottom = TOP + Math.max(varies(path) ? (narrow ? 190 : 236) : 110, (lines.length + 1) * LABEL_HEIGHT);
   const values = [...lines.map((line) => line.values), others?.low ?? [], others?.high ?? []].flatMap(known);
   const ticks = valueTicks(values);
   const longest = Math.max(9, ...lines.map(({ cluster }) => cluster.length));
@@ -84,8 +84,8 @@ export function Plot({ path, label, colour, selected, select }) {
         ${others && html`<${Others} ...${drawing} low=${others.low} high=${others.high} />`}
         <${Lines} ...${drawing} />
         <path class="now" d="M${x(now)} ${TOP - 6}V${bottom}" />
-        <text class="strong" x=${x(now)} y=${TOP - 12} text-anchor="middle">now</text>
-        ${right - x(now) > 110 && path.outlook !== 'None' && html`<text x=${right} y=${TOP - 12} text-anchor="end">forecast</text>`}
+        <text class="strong" x=${x(now)} y=${TOP - 10} text-anchor="middle">now</text>
+        ${right - x(now) > 110 && path.outlook !== 'None' && html`<text x=${right} y=${TOP - 10} text-anchor="end">forecast</text>`}
         <${Legs} ...${drawing} selected=${selected} select=${select} bottom=${bottom} />
         <${Labels} ...${drawing} letters=${letters} bottom=${bottom} />
         ${pointed != null && times[pointed] && html`<path class="pointer" d="M${x(times[pointed])} ${TOP}V${bottom}" />`}
@@ -132,7 +132,7 @@ const extentOf = ({ from, until }, { times }) => [
 ];
 
 /**
- * Returns the words beside the marks, by the index of the stay. Where words would overlap, the next move goes first,
+ * Returns the words above the marks, by the index of the stay. Where words would overlap, the next move goes first,
  * then the moves that were forced, then the newest.
  * @param {Drawing} drawing
  */
@@ -178,14 +178,14 @@ function Legs({ selected, select, bottom, ...drawing }) {
     const [arrival, departure] = [parts[index].whole[0]?.[1], parts[index - 1]?.whole.at(-1)?.[1]];
     if (!leg.from || arrival == null || seconds(leg.from) < path.times[0]) return [];
     const [across, down] = [x(parts[index].from), y(arrival)];
-    const [note, above] = [notes.get(index), y(Math.max(arrival, departure ?? arrival)) - 13];
+    const note = notes.get(index);
     return html`
       <g class="mark ${colour(leg.cluster)} ${leg.foreseen ? 'coming' : ''}" onClick=${() => select(leg)}>
         <title>${moment(leg.from)}, to ${leg.cluster}. ${reasonOf(leg)}</title>
+        ${note && html`<path class="leader" d="M${across} 17V${down}" /><text x=${across} y="12" text-anchor="middle">${note}</text>`}
         ${departure != null && html`<path d="M${across} ${y(departure)}V${down}" />`}
         ${leg === selected && html`<circle class="halo" cx=${across} cy=${down} r="10" />`}
         <circle cx=${across} cy=${down} r="4.5" />
-        ${note && html`<text x=${across} y=${above > TOP + 10 ? above : down + 19} text-anchor="middle">${note}</text>`}
       </g>`;
   });
   const outages = outagesOf(legs.filter(({ foreseen }) => !foreseen)).map(({ from, until }) => {

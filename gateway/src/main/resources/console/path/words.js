@@ -1,5 +1,5 @@
 // What the path chart says in words: its title, its moves, and all its values for readers who cannot see it.
-import { capital, causeName, count, metricName, moment, quantity } from '../lib/format.js';
+import { capital, causeName, count, metricName, minute, moment, quantity } from '../lib/format.js';
 import { html } from '../lib/html.js';
 import { Sentence } from '../parts/code.js';
 import { ClusterLink } from '../parts/links.js';
@@ -48,6 +48,12 @@ export function foreseenTime(at, now) {
 export const reasonOf = ({ why = '' }) => capital(why) || 'The reason is no longer known.';
 
 /**
+ * Returns a sentence without the brackets at its end. A selected move and the tables have the whole sentence.
+ * @param {string} sentence
+ */
+export const withoutDetails = (sentence) => sentence.replace(/ \([^()]*\)\.$/, '.');
+
+/**
  * Says where the component goes next, or that it stays.
  * @param {{path: ComponentPath}} props
  */
@@ -55,7 +61,7 @@ export function NextMove({ path: { nextMove, foreseenUntil, remark, now } }) {
   const none = foreseenUntil
     ? `None is foreseen in the next ${Math.round((seconds(foreseenUntil) - now) / 3600)} hours`
     : 'Not known';
-  const why = nextMove ? nextMove.why : remark;
+  const why = nextMove ? withoutDetails(nextMove.why) : remark;
   return html`
     <div class="next-move">
       <dt>Next move</dt>
@@ -70,20 +76,19 @@ export function NextMove({ path: { nextMove, foreseenUntil, remark, now } }) {
 
 /**
  * Says when and why the component came to a cluster.
- * @param {{title: string, leg: PathLeg, before?: PathLeg, now: number}} props
+ * @param {{title: string, leg: PathLeg, before?: PathLeg, now: number, brief: boolean}} props
  */
-export function Arrival({ title, leg, before, now }) {
-  const when = leg.from && (leg.foreseen ? foreseenTime(leg.from, now) : `at ${moment(leg.from)}`);
+export function Arrival({ title, leg, before, now, brief }) {
+  const when = leg.from && (leg.foreseen ? foreseenTime(leg.from, now) : `at ${minute(leg.from)}`);
   const route = before ? html`From ${before.cluster} to ` : 'In ';
   return html`
     <div class="arrival" aria-live="polite">
-      <dt>${title}</dt>
+      <dt>${title}${before && leg.cause && ` · ${causeName(leg.cause)}`}</dt>
       <dd>
         <p>
-          <strong>${route}<${ClusterLink} name=${leg.cluster} /> ${before ? when : leg.from && `since ${moment(leg.from)}`}</strong>
-          ${before && leg.cause && html` <span class="chip">${causeName(leg.cause)}</span>`}
+          <strong>${route}<${ClusterLink} name=${leg.cluster} /> ${before ? when : leg.from && `since ${minute(leg.from)}`}</strong>
         </p>
-        ${leg.from && html`<p class="muted"><${Sentence} text=${reasonOf(leg)} /></p>`}
+        ${leg.from && html`<p class="muted"><${Sentence} text=${brief ? withoutDetails(reasonOf(leg)) : reasonOf(leg)} /></p>`}
       </dd>
     </div>`;
 }
