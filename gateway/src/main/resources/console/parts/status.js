@@ -16,7 +16,6 @@ const TONES = {
     'NotUpYet',
     'Starting',
     'RollingOut',
-    'CleaningUp',
   ],
   warning: [
     'Degraded',
@@ -66,7 +65,7 @@ export const ActivityBadge = ({ activity }) =>
  * @param {{status: {health: Health, activity: string, pause?: object}}} props
  */
 export const ApplicationState = ({ status: { health, activity, pause } }) => html`
-  <span class="chips">
+  <span class="chips health">
     <${HealthBadge} health=${health} />
     <${ActivityBadge} activity=${activity} />
     ${pause && html`<${Status} state="Paused" tone="warning" plain />`}

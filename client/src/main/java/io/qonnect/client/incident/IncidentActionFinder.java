@@ -140,7 +140,7 @@ final class IncidentActionFinder {
                         .isPresent())
                 .toList();
         String check = clusters.size() > 1
-                ? "look for what they share, such as their way to Kafka"
+                ? "look for what they share, such as a network link"
                 : view.silences()
                         .of(clusters.get(0))
                         .map(silence -> silence.heard() ? "check its API server" : "check its agent and its network")
