@@ -8,17 +8,29 @@ import { ApplicationState, Status } from '../parts/status.js';
 import { Table } from '../parts/table.js';
 import { Timeline } from './timeline.js';
 
+/**
+ * Returns what is known of the pods of a copy. The last count of a cluster that does not report is left out.
+ * @type {(copy: CopyStatus, health: Health) => string}
+ */
+function podsOf({ state, ready, idle }, { cause }) {
+  if (state === 'Stranded' || cause === 'ClusterSilent' || ready === '-') return '';
+  return idle ? ' · idle' : ` · ${ready} pods`;
+}
+
 /** @param {ComponentStatus} status */
-const copiesOf = ({ copies, pending }) => html`
-  ${copies.map(
-    ({ cluster, state, ready, idle, message }) => html`
-      <p>
-        <${ClusterLink} name=${cluster} />
-        <span class="muted">${copies.length > 1 && ` · ${words(state)}`}${idle ? ' · idle' : ready !== '-' && ` · ${ready} pods`}</span>
-      </p>
-      ${message && html`<p class="muted small prose">${message}</p>`}`,
-  )}
-  ${pending && html`<p class="muted small">${pending}</p>`}`;
+function copiesOf({ copies, pending, health }) {
+  const reason = health.status === 'Up' ? undefined : health.reason;
+  return html`
+    ${copies.map(
+      (copy) => html`
+        <p>
+          <${ClusterLink} name=${copy.cluster} />
+          <span class="muted">${copies.length > 1 && ` · ${words(copy.state)}`}${podsOf(copy, health)}</span>
+        </p>
+        ${!reason && copy.message && html`<p class="muted small prose">${copy.message}</p>`}`,
+    )}
+    ${(reason ?? pending) && html`<p class="muted small prose">${reason ?? pending}</p>`}`;
+}
 
 /** @type {import('../parts/table.js').Columns<ComponentStatus>} */
 const COMPONENTS = [

@@ -31,7 +31,7 @@ export function Copy({ copy: { cluster, state, knowledge, lastHeard, addresses, 
     <section class="card copy" aria-label="In ${cluster}">
       <header>
         <h2>In <${ClusterLink} name=${cluster} /></h2>
-        ${state !== 'Serving' && html`<span class="muted">${words(state)}</span>`}
+        ${state !== 'Serving' && !outdated && html`<span class="muted">${words(state)}</span>`}
       </header>
       ${
         !current &&

@@ -1,6 +1,6 @@
 // A component down to its pods, in each cluster that it is in.
 import { applicationPath, whyPath } from '../lib/address.js';
-import { applicationName, capital } from '../lib/format.js';
+import { applicationName } from '../lib/format.js';
 import { html } from '../lib/html.js';
 import { ofApplication, useResource } from '../lib/resource.js';
 import { Sentence } from '../parts/code.js';
@@ -37,7 +37,7 @@ const HealthReason = ({ health: { label, since, reason } }) =>
   reason && ['warning', 'bad'].includes(toneOf(label))
     ? html`
       <${Notice} tone=${toneOf(label)}>
-        <p><${Sentence} text=${capital(reason)} /></p>
+        <p><${Sentence} text=${reason} /></p>
         ${since && html`<p class="muted small">It began <${Age} at=${since} />.</p>`}
       <//>`
     : null;
