@@ -903,6 +903,7 @@ components:
       type: object
       required: [unit, share, perMonth]
       properties:
+        tradeOff: {type: string, description: "the unit of the money or carbon of which the change adds more than a trifle; absent = there is none"}
         unit: {type: string, description: "of the quantity for which the change is advised: a currency, `Wh` or `g`"}
         share: {type: number, description: the part of that quantity that the changed applications would save}
         perMonth: {$ref: "#/components/schemas/Consumption", description: a loss is negative}

@@ -546,7 +546,7 @@ interface Advice {
   detail: string;
   applications: string[];
   cluster?: string;
-  saving?: { unit: string; share: number; perMonth: Consumption };
+  saving?: { unit: string; share: number; perMonth: Consumption; tradeOff?: string };
   change: string;
   commands: string[];
   question?: AdviceQuestion;

@@ -16,7 +16,7 @@ export function adviceId({ kind, cluster, applications, question, title }) {
 /** @param {{advice: Advice}} props */
 export function Emblem({ advice: { kind, saving } }) {
   const [tone, icon] = saving
-    ? ['good', 'savings']
+    ? [saving.tradeOff ? 'neutral' : 'good', 'savings']
     : kind === 'IdleWeight'
       ? ['neutral', 'weights']
       : ['warning', 'cluster'];
@@ -28,8 +28,9 @@ export function Emblem({ advice: { kind, saving } }) {
  * @param {{advice: Advice}} props
  */
 export function Stake({ advice: { kind, saving } }) {
+  if (saving?.tradeOff) return html`<span class="muted">Trade-off</span>`;
   if (saving) {
-    return html`<span class="difference good">${quantity(amountIn(saving.perMonth, saving.unit) ?? 0, saving.unit)} a month</span>`;
+    return html`<span class="difference good">Saves ${quantity(amountIn(saving.perMonth, saving.unit) ?? 0, saving.unit)} a month</span>`;
   }
   const sort = { ClusterLoss: 'Risk: single point of failure', IdleWeight: 'Missing value' }[kind] ?? 'No place now';
   return html`<span class="muted">${sort}</span>`;

@@ -1,6 +1,6 @@
 import { count, quantity, span } from '../lib/format.js';
 import { html } from '../lib/html.js';
-import { Difference, measuresOf, savingText } from '../parts/consumption.js';
+import { Difference, measuresOf } from '../parts/consumption.js';
 import { Icon } from '../parts/icon.js';
 import { Card, Empty } from '../parts/layout.js';
 
@@ -11,12 +11,13 @@ import { Card, Empty } from '../parts/layout.js';
 export function SavedCard({ line }) {
   const rate = line.perMonth;
   const measures = rate ? measuresOf(rate.used).filter(({ of }) => of(rate.savedByChoice) != null) : [];
-  const note = rate && `Per month, estimated from ${rate.rough ? 'only ' : 'the last '}${span(rate.countedSeconds)}`;
+  const note =
+    rate && `Against never moving. Estimated from ${rate.rough ? 'only ' : 'the last '}${span(rate.countedSeconds)}`;
   return html`
     <${Card} title="What moving saves" note=${note} aside=${html`<a href="/savings">Details</a>`}>
       ${
         rate && measures.length
-          ? html`<div class="body"><dl class="comparison">${measures.map((measure) => html`<${Rate} measure=${measure} rate=${rate} />`)}</dl></div>`
+          ? html`<div class="body"><dl class="saved">${measures.map((measure) => html`<${Rate} measure=${measure} rate=${rate} />`)}</dl></div>`
           : html`<${Empty} icon="savings" title="Nothing is counted yet">The first sums come some minutes after an application starts in a cluster with a price or power.<//>`
       }
       ${line.outagesAvoided > 0 && html`<footer><${Outages} line=${line} /></footer>`}
@@ -28,9 +29,8 @@ function Rate({ measure: { name, unit, of }, rate }) {
   const [saved, baseline] = [of(rate.savedByChoice) ?? 0, of(rate.baseline) ?? 0];
   return html`
     <div>
-      <dt>${name}</dt>
-      <dd>${saved ? html`<strong>${savingText(saved, unit)}</strong>` : html`<span>${quantity(of(rate.used) ?? 0, unit)} used</span>`}</dd>
-      <dd><${Difference} amount=${baseline - saved} reference=${baseline} /></dd>
+      <dt>${name} ${saved < 0 ? 'added' : 'saved'} a month</dt>
+      <dd class="row spread"><span class="figure">${quantity(Math.abs(saved), unit)}</span><${Difference} amount=${baseline - saved} reference=${baseline} /></dd>
     </div>`;
 }
 

@@ -55,7 +55,7 @@ record Benefit(WhatIfAnswer answer, @Nullable Saving saving) {
                                 : saving.phrase())
                         + whose + (saving == null ? "" : saving.price()),
                 AdviceWords.moves(answer.moves()) + (saving == null ? "" : " " + saving.sentence()),
-                saving == null ? scope.shareOf(placed(answer)) : saving.shareOf(scope.perHour()),
+                saving == null ? scope.shareOf(placed(answer)) : saving.netShareOf(scope.perHour()),
                 answer.moves().size(),
                 applications,
                 cluster,

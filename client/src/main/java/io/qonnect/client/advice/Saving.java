@@ -10,10 +10,13 @@ import java.math.MathContext;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.ToDoubleFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a change would save if the present values held for a month.
@@ -21,8 +24,13 @@ import java.util.function.Predicate;
  * @param unit the unit of the quantity for which the change is advised: a currency, {@code Wh} or {@code g}
  * @param share the part of that quantity that the changed applications would save
  * @param perMonth the saving in every quantity; a loss is negative
+ * @param tradeOff the unit of the money, or else the carbon, of which the change adds more than a trifle; null = there is none
  */
-public record Saving(String unit, double share, EstimatedConsumption perMonth) {
+public record Saving(
+        String unit,
+        double share,
+        EstimatedConsumption perMonth,
+        @Nullable String tradeOff) {
     /** The share of an application's use below which a saving is a trifle. */
     private static final double MIN_SHARE = 0.02;
 
@@ -45,12 +53,19 @@ public record Saving(String unit, double share, EstimatedConsumption perMonth) {
         // a move between currencies would look like a saving of the whole price in one of them
         boolean oneCurrency =
                 saved.money().values().stream().filter(amount -> amount != 0).count() <= 1;
+        String tradeOff = saved.byUnit().entrySet().stream()
+                .filter(amount -> !amount.getKey().equals(EstimatedConsumption.WATT_HOURS)
+                        && isLarge(amount.getKey(), -amount.getValue())
+                        && -amount.getValue() >= MIN_SHARE * used.getOrDefault(amount.getKey(), 0.0))
+                .map(Map.Entry::getKey)
+                .findFirst()
+                .orElse(null);
         return saved.byUnit().entrySet().stream()
                 .filter(amount -> oneCurrency || !saved.money().containsKey(amount.getKey()))
                 .filter(amount -> counts(amount.getKey(), amount.getValue(), weighed)
                         && used.getOrDefault(amount.getKey(), 0.0) > 0)
-                .map(amount ->
-                        new Saving(amount.getKey(), amount.getValue() / used.getOrDefault(amount.getKey(), 0.0), saved))
+                .map(amount -> new Saving(
+                        amount.getKey(), amount.getValue() / used.getOrDefault(amount.getKey(), 0.0), saved, tradeOff))
                 .filter(saving -> saving.share >= MIN_SHARE)
                 .max(Comparator.comparingDouble(Saving::share));
     }
@@ -70,10 +85,14 @@ public record Saving(String unit, double share, EstimatedConsumption perMonth) {
         return monthly >= Objects.requireNonNull(MIN_AMOUNTS.get(EstimatedConsumption.quantityOf(unit)));
     }
 
-    /** Returns the part of a use per hour that is saved, from 0 to 1. */
-    double shareOf(EstimatedConsumption perHour) {
-        double saved = perMonth.byUnit().getOrDefault(unit, 0.0);
-        return saved / Math.max(saved, MonthlyRate.ofHour(perHour).byUnit().getOrDefault(unit, 0.0));
+    /** Returns the part of a use per hour that is saved, less the part of its money or carbon that is added; from 0 to 1. */
+    double netShareOf(EstimatedConsumption perHour) {
+        Map<String, Double> used = MonthlyRate.ofHour(perHour).byUnit();
+        ToDoubleFunction<String> share = of -> {
+            double amount = Math.abs(perMonth.byUnit().getOrDefault(of, 0.0));
+            return amount / Math.max(amount, used.getOrDefault(of, 0.0));
+        };
+        return Math.max(0, share.applyAsDouble(unit) - (tradeOff == null ? 0 : share.applyAsDouble(tradeOff)));
     }
 
     /** Returns words such as {@code saves 31 % of the carbon}. */
@@ -82,20 +101,19 @@ public record Saving(String unit, double share, EstimatedConsumption perMonth) {
         return "saves " + Math.round(100 * share) + " % of the " + (quantity.equals("money") ? "cost" : quantity);
     }
 
-    /** Returns words such as {@code , but adds 20 EUR a month} for a loss of money or else of carbon that is no trifle; otherwise nothing. */
+    /** Returns words such as {@code , but adds 20 EUR a month} for a trade-off; otherwise nothing. */
     String price() {
-        return perMonth.byUnit().entrySet().stream()
-                .filter(amount -> !amount.getKey().equals(EstimatedConsumption.WATT_HOURS)
-                        && isLarge(amount.getKey(), -amount.getValue()))
-                .findFirst()
-                .map(amount -> ", but adds " + text(amount.getKey(), amount.getValue()) + " a month")
-                .orElse("");
+        return tradeOff == null
+                ? ""
+                : ", but adds " + text(tradeOff, perMonth.byUnit().getOrDefault(tradeOff, 0.0)) + " a month";
     }
 
     private String text(String other, double amount) {
-        return EstimateFormat.amount(
-                        BigDecimal.valueOf(Math.abs(amount)).round(DIGITS).doubleValue(), other)
-                + (perMonth.money().containsKey(other) ? "" : " of " + EstimatedConsumption.quantityOf(other));
+        double size = BigDecimal.valueOf(Math.abs(amount)).round(DIGITS).doubleValue();
+        if (!perMonth.money().containsKey(other)) {
+            return EstimateFormat.amount(size, other) + " of " + EstimatedConsumption.quantityOf(other);
+        }
+        return size < 1000 ? EstimateFormat.amount(size, other) : String.format(Locale.ROOT, "%,.0f %s", size, other);
     }
 
     /** Returns a sentence with the monthly amounts. It names every loss, and the further savings that are no trifles. */

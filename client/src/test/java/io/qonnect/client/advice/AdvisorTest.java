@@ -383,4 +383,19 @@ class AdvisorTest {
 
         assertThat(Saving.of(answer, any -> true)).isEmpty();
     }
+
+    @Test
+    void aTradeOffRanksByWhatIsLeftOfItsSaving() {
+        federation
+                .cluster("edge-1", Tier.edge, 10, "price=20 EUR/h", "power=100 W", "carbon=5 g/kWh")
+                .register("edge-1", ClusterRegistration::asCordoned)
+                .set("cloud-1", "carbon=100 g/kWh");
+        run("team/green", "qos: {weights: {carbon: 1}}", 4000, "");
+        run("team/shop", COST, 1000, "tier: fog");
+
+        assertThat(advice()).extracting(Advice::kind).containsSubsequence(Advice.Kind.Tier, Advice.Kind.Uncordon);
+        assertThat(only(Advice.Kind.Uncordon).title())
+                .matches(
+                        "Uncordoning edge-1 saves 95 % of the carbon of team/green, but adds [0-9],[0-9]{3} EUR a month");
+    }
 }
