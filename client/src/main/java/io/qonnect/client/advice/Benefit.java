@@ -46,7 +46,11 @@ record Benefit(WhatIfAnswer answer, @Nullable Saving saving) {
             Instant at) {
         List<AppKey> applications =
                 answer.moves().stream().map(WhatIfAnswer.Move::application).toList();
-        String whose = " of " + AdviceWords.applications(applications);
+        String whose = " of "
+                + AdviceWords.applications(answer.moves().stream()
+                        .filter(move -> saving != null || move.from() == null)
+                        .map(WhatIfAnswer.Move::application)
+                        .toList());
         return new Advice(
                 kind,
                 action + " "

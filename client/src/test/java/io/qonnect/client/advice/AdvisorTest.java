@@ -398,4 +398,15 @@ class AdvisorTest {
                 .matches(
                         "Uncordoning edge-1 saves 95 % of the carbon of team/green, but adds [0-9],[0-9]{3} EUR a month");
     }
+
+    @Test
+    void aTitleOnPlacesCountsNoApplicationThatMerelyMoves() {
+        federation.register("cloud-1", ClusterRegistration::asCordoned);
+        run("team/free", COST, 2000, "");
+        run("team/shop", COST, 2000, "tier: cloud");
+
+        assertThat(only(Advice.Kind.Uncordon).title())
+                .isEqualTo("Uncordoning cloud-1 finds a place for 1 component of team/shop");
+        assertThat(only(Advice.Kind.Uncordon).preview().moves()).hasSize(2);
+    }
 }
