@@ -202,10 +202,11 @@ final class IncidentChecks {
     }
 
     private String withCommand(Incident.Action action) {
-        return action.command() == null
+        String arguments = action.command();
+        return arguments == null
                 ? action.text()
                 : OutageSentences.clause(action.text()) + " (`"
-                        + snapshot.commands().of(action.command()) + "`).";
+                        + snapshot.commands().of(arguments) + "`).";
     }
 
     /** Returns the few actions that help most components. Those that may lose data, or run a component twice, come last. */
