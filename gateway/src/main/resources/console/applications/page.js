@@ -5,13 +5,14 @@ import { OrderButton } from '../changes/orders.js';
 import { weightsText } from '../changes/weights.js';
 import { RefusedNotice } from '../findings/refused.js';
 import { applicationPath } from '../lib/address.js';
+import { words } from '../lib/format.js';
 import { html } from '../lib/html.js';
 import { ofApplication, useResource } from '../lib/resource.js';
 import { Sentence } from '../parts/code.js';
 import { Facts, Loaded, Notice, PageHead, Tabs } from '../parts/layout.js';
-import { Age, NamespaceLink, NONE } from '../parts/links.js';
+import { Age, NamespaceLink, NONE, Time } from '../parts/links.js';
 import { PathChart } from '../parts/path-chart.js';
-import { ApplicationState } from '../parts/status.js';
+import { ApplicationState, toneOf } from '../parts/status.js';
 import { Labels } from '../parts/table.js';
 import { Placement } from './placement.js';
 import { Versions } from './versions.js';
@@ -66,6 +67,7 @@ const Summary = ({ detail: { status, author, publishedAt, owner } }) => html`
     ['Method', status.algorithm ?? NONE],
     ['Published', html`<${Age} at=${publishedAt} />${author && ` by ${author}`}`],
   ]} />
+  <${Harm} health=${status.health} />
   <${RefusedNotice} status=${status} />
   ${owner && html`<${Notice}><p>This application belongs to its Application resource in ${owner}. Preview changes here, and make them there.</p><//>`}
   ${status.pause && html`<${Pause} ...${status.pause} />`}
@@ -74,6 +76,16 @@ const Summary = ({ detail: { status, author, publishedAt, owner } }) => html`
     ...(status.undoneWork ?? []).map(({ component, cluster, message }) => `${component} in ${cluster}: ${message}`),
     ...(status.risks ?? []).map(({ message }) => message),
   ]} />`;
+
+/** @param {{health: Health}} props */
+const Harm = ({ health: { status, label, since, reason } }) =>
+  status !== 'Up' &&
+  reason &&
+  html`
+    <${Notice} tone=${toneOf(label)}>
+      <strong>${words(label)}${since && html` since <${Time} at=${since} />`}</strong>
+      <p><${Sentence} text=${reason} /></p>
+    <//>`;
 
 /** @param {{since: string, author?: string}} props */
 const Pause = ({ since, author }) => html`
