@@ -67,24 +67,24 @@ const Summary = ({ detail: { status, author, publishedAt, owner } }) => html`
     ['Method', status.algorithm ?? NONE],
     ['Published', html`<${Age} at=${publishedAt} />${author && ` by ${author}`}`],
   ]} />
-  <${Harm} health=${status.health} />
+  <${Harm} health=${status.health} troubles=${status.troubles ?? []} />
   <${RefusedNotice} status=${status} />
   ${owner && html`<${Notice}><p>This application belongs to its Application resource in ${owner}. Preview changes here, and make them there.</p><//>`}
   ${status.pause && html`<${Pause} ...${status.pause} />`}
   <${Warnings} texts=${[
-    ...(status.troubles ?? []),
+    ...(status.health.status === 'Up' ? (status.troubles ?? []) : []),
     ...(status.undoneWork ?? []).map(({ component, cluster, message }) => `${component} in ${cluster}: ${message}`),
     ...(status.risks ?? []).map(({ message }) => message),
   ]} />`;
 
-/** @param {{health: Health}} props */
-const Harm = ({ health: { status, label, since, reason } }) =>
+/** @param {{health: Health, troubles: string[]}} props */
+const Harm = ({ health: { status, label, since, reason }, troubles }) =>
   status !== 'Up' &&
-  reason &&
   html`
     <${Notice} tone=${toneOf(label)}>
       <strong>${words(label)}${since && html` since <${Time} at=${since} />`}</strong>
-      <p><${Sentence} text=${reason} /></p>
+      ${reason && html`<p><${Sentence} text=${reason} /></p>`}
+      ${troubles.length > 0 && html`<details><summary>By component</summary>${troubles.map((text) => html`<p><${Sentence} text=${text} /></p>`)}</details>`}
     <//>`;
 
 /** @param {{since: string, author?: string}} props */
