@@ -48,6 +48,15 @@ export function Difference({ amount, reference }) {
 }
 
 /**
+ * Returns the reference to show beside an amount, or their difference if both would be written alike.
+ * @type {(amount: number, reference: number, unit: string) => string}
+ */
+export const beside = (amount, reference, unit) =>
+  quantity(amount, unit) === quantity(reference, unit)
+    ? savingText(reference - amount, unit)
+    : `instead of ${quantity(reference, unit)}`;
+
+/**
  * Compares money, energy and carbon with a reference.
  * @param {{amount?: Consumption, reference?: Consumption}} props
  */
@@ -59,7 +68,7 @@ export const Comparison = ({ amount, reference }) => html`
       return html`
         <div>
           <dt>${name}</dt>
-          <dd><strong>${quantity(value, unit)}</strong>${value !== other && html`<span class="muted small">instead of ${quantity(other, unit)}</span>`}</dd>
+          <dd><strong>${quantity(value, unit)}</strong>${Math.abs(value - other) > Math.abs(other) * 1e-9 && html`<span class="muted small">${beside(value, other, unit)}</span>`}</dd>
           <dd><${Difference} amount=${value} reference=${other} /></dd>
         </div>`;
     })}
