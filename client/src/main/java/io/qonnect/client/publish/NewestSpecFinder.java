@@ -97,9 +97,12 @@ public final class NewestSpecFinder {
                             .version(request.key().name())
                             .filter(version -> version.generation() >= entry.offset())
                             .isEmpty())
-                    .ifPresent(request -> ChangeAdmission.decide(request, namespace, tenant, kept, entry.offset(), null)
-                            .newVersions()
-                            .forEach(wish -> namespace.put(CurrentVersion.of(wish))));
+                    .ifPresent(request ->
+                            ChangeAdmission.decide(request, namespace, tenant, kept, entry.offset(), null)
+                                    .newVersions()
+                                    .stream()
+                                    .filter(wish -> !changesOnlyMetadata(namespace, wish))
+                                    .forEach(wish -> namespace.put(CurrentVersion.of(wish))));
         }
         return new NewestSpec(
                 namespace
@@ -158,6 +161,22 @@ public final class NewestSpecFinder {
                 || key.isEmpty()
                 || keyOf(entry)
                         .filter(application -> application.namespace().equals(namespace))
+                        .isPresent();
+    }
+
+    /**
+     * Whether a version differs from the one before only in labels or moves by hand. An earlier release of Streams has
+     * passed over such a record without a trace, so its generation may never come. If the record does still wait, Streams
+     * refuses the next change for its outdated generation, and nothing is undone.
+     */
+    private static boolean changesOnlyMetadata(NamespaceState namespace, Wish next) {
+        ApplicationSpec spec = next.spec();
+        return spec != null
+                && namespace
+                        .version(next.application().name())
+                        .filter(version -> version.hash().equals(next.hash()))
+                        .flatMap(version -> version.wish().get().wanted())
+                        .filter(before -> !before.hasSameMetadata(spec))
                         .isPresent();
     }
 }

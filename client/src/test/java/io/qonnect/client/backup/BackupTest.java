@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.admission.application.ApplicationReader;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.TopicRecord;
+import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.name.AppKey;
@@ -20,6 +21,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
@@ -115,5 +117,32 @@ class BackupTest {
                 .forEach((name, value) -> sent.add(name, value.getBytes(StandardCharsets.UTF_8)));
 
         assertThat(RecordHeaders.change(sent).needConsent()).containsExactly("db.bank", "vault.bank");
+    }
+
+    @Test
+    void keepsLabelsAndMovesByHand() throws IOException {
+        FederationView view = released();
+        Wish wish = view.wishes().values().stream()
+                .filter(one -> !one.deleted())
+                .findFirst()
+                .orElseThrow();
+        ApplicationSpec plain = wish.wanted().orElseThrow();
+        ApplicationSpec spec = plain.withLabels(Map.of("team", "retail"))
+                .withMovesByHand(Map.of(plain.components().get(0).name(), "fog-2"));
+        view.accept(new TopicRecord(
+                Topics.APPLICATIONS,
+                0,
+                1000,
+                0,
+                wish.application().toString(),
+                Json.bytes(new Application(wish.application(), spec).wish(1000))));
+
+        JsonNode document = Objects.requireNonNull(
+                Backup.parse(Backup.of(view).text()).applications().get(wish.application()));
+        assertThat(ApplicationReader.read(Json.bytes(document))
+                        .orElseThrow()
+                        .spec()
+                        .hasSameMetadata(spec))
+                .isTrue();
     }
 }

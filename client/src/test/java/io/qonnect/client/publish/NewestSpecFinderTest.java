@@ -25,6 +25,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class NewestSpecFinderTest {
     private static final AppKey SHOP = new AppKey("shop", "shop");
@@ -166,5 +168,17 @@ class NewestSpecFinderTest {
                           metadata: {labels: {app: web}}
                           spec: {containers: [{name: web, image: "%s"}]}
                 """.formatted(image).getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** An earlier release of Streams calls such a record unchanged, and no later one reads it again. */
+    @ParameterizedTest
+    @ValueSource(strings = {"labels: {team: retail}", "annotations: {move.qonnect.io/web: fog-2}"})
+    void expectsNoGenerationForARecordThatChangesOnlyMetadata(String metadata) {
+        byte[] document = new String(document("web:1"), StandardCharsets.UTF_8)
+                .replace("{name: shop}", "{name: shop, " + metadata + "}")
+                .getBytes(StandardCharsets.UTF_8);
+        inbox.add(new TopicRecord(Topics.SPECS, 0, 8, 0, "shop", document));
+        assertThat(NewestSpecFinder.newest(view, SHOP, inbox, KeptVersions.NONE).expected())
+                .isEqualTo(ExpectedGeneration.of(7));
     }
 }
