@@ -77,13 +77,17 @@ record AdmissionReview(
     }
 
     /**
-     * Returns the resource if its spec is new or changed. Any other update must pass: an invalid resource may have been
+     * Returns the resource if its spec or one of its moves by hand is new or changed. Any other update must pass: an invalid resource may have been
      * stored while the webhook was down, and the gateway must still be able to add and remove its finalizer.
      */
     Optional<HubResource> changed() {
         return Optional.ofNullable(resource)
-                .filter(next ->
-                        next.deletedAt() == null && (old == null || !old.spec().equals(next.spec())));
+                .filter(next -> next.deletedAt() == null
+                        && (old == null
+                                || !old.spec().equals(next.spec())
+                                || !old.moves()
+                                        .entrySet()
+                                        .containsAll(next.moves().entrySet())));
     }
 
     byte[] reply(Verdict verdict) {

@@ -48,6 +48,7 @@ final class ResourceContentCache {
                 resource.uid(),
                 resource.spec(),
                 resource.moves(),
+                resource.labels(),
                 model.read(state -> TenantLimitPredictor.tenant(state.view(), resource.namespace())));
         Entry known = entries.get(resource.id());
         if (known == null || !known.version().equals(version)) {

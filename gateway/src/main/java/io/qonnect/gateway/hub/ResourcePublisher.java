@@ -64,7 +64,7 @@ final class ResourcePublisher {
         AppKey key = resource.key().orElseThrow();
         if (sent == null
                 || !sent.isOf(resource)
-                || hasNewMetadata(resource, content)
+                || hasNewMetadata(resource, content, sent)
                 || isWorthRepeating(resource, state(resource, hash, sent))) {
             Application application = resource.read().orElseThrow();
             Optional<Wish> current = context.current(key)
@@ -121,12 +121,12 @@ final class ResourcePublisher {
     }
 
     /** Whether the resource differs from its application only in labels or moves by hand that have not been sent. */
-    private boolean hasNewMetadata(HubResource resource, ResourceContentCache.Content content) {
+    private boolean hasNewMetadata(HubResource resource, ResourceContentCache.Content content, Publication sent) {
         return resource.key()
                 .flatMap(context::owned)
                 .filter(wish -> wish.hash().equals(content.hash()))
                 .flatMap(Wish::wanted)
-                .filter(inForce -> metadata.hasChanged(resource, inForce))
+                .filter(inForce -> metadata.hasChanged(resource, sent.offset(), inForce))
                 .isPresent();
     }
 
@@ -189,7 +189,7 @@ final class ResourcePublisher {
         long offset = context.changes()
                 .send(ApplicationChange.publishing(application, resource.document(), headers))
                 .offset();
-        metadata.noteSent(resource);
+        metadata.noteSent(resource, offset);
         offered.compute(resource.id(), (id, old) -> offers.givers().isEmpty() ? null : offers);
         return offset;
     }

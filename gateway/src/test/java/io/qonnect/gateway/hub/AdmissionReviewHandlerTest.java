@@ -96,4 +96,16 @@ class AdmissionReviewHandlerTest {
         assertThat(answer(deletion.formatted("{deletionPolicy: Orphan}")).has("warnings"))
                 .isFalse();
     }
+
+    @Test
+    void checksANewMoveByHandAndLetsAnyMoveBeRemoved() throws IOException {
+        String plain = application("ledger", "accounts").replace("kind: {kind: Application}, object: ", "");
+        String moved = plain.replace("name: ledger}", "name: ledger, annotations: {move.qonnect.io/wbe: fog-2}}");
+        String update = "kind: {kind: Application}, oldObject: %s, object: %s";
+        assertAnswer(update.formatted(plain, moved), false, "names no component");
+        assertThat(answer(update.formatted(moved, moved)).path("allowed").asBoolean())
+                .isTrue();
+        assertThat(answer(update.formatted(moved, plain)).path("allowed").asBoolean())
+                .isTrue();
+    }
 }

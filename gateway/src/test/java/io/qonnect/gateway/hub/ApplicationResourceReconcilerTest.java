@@ -289,4 +289,23 @@ class ApplicationResourceReconcilerTest {
         hub.pass(5);
         assertThat(hub.inbox).isEmpty();
     }
+
+    @Test
+    void sendsLabelsAgainThatAnotherReplicaHasReplacedMeanwhile() throws IOException {
+        hub.apply("web", SETTINGS);
+        hub.pass(1);
+        label("retail");
+        ApplicationResourceReconciler first = hub.reconciler;
+        hub.restartGateway();
+        label("bank");
+
+        hub.reconciler = first;
+        label("retail");
+        assertThat(hub.wish("web").wanted().orElseThrow().labels()).isEqualTo(Map.of("team", "retail"));
+    }
+
+    private void label(String team) throws IOException {
+        hub.edit("web", resource -> resource.withObject("/metadata/labels").put("team", team));
+        hub.pass(2);
+    }
 }
