@@ -1,6 +1,7 @@
 package io.qonnect.agent.observe;
 
 import io.qonnect.agent.inventory.ObjectRef;
+import io.qonnect.kb.application.manifest.SecretValueRedactor;
 import io.qonnect.kb.report.ContainerExit;
 import io.qonnect.kb.report.CopyDetails;
 import io.qonnect.kb.report.ObjectReport;
@@ -133,10 +134,7 @@ public final class CopyDetailsFinder {
     private PodReport report(JudgedPod pod, boolean withLastWords) {
         PodReport report = pod.summary().report().withTroubled(pod.isTroubled()).withMessage(message(pod.issue()));
         ContainerExit exit = report.exit();
-        return exit != null && withLastWords
-                ? report.withExit(
-                        exit.withLastWords(redactor.apply(pod.summary().lastWords())))
-                : report;
+        return exit != null && withLastWords ? report.withExit(exit.withLastWords(lastWords(pod.summary()))) : report;
     }
 
     private ObjectReport object(ObjectRef ref) {
@@ -194,5 +192,12 @@ public final class CopyDetailsFinder {
 
     private @Nullable String message(@Nullable HealthIssue issue) {
         return issue == null ? null : redactor.apply(issue.message());
+    }
+
+    /** Returns the last words without Secrets. The kubelet keeps only the end of a long message, so it may begin within a value. */
+    private String lastWords(PodSummary pod) {
+        String cut = SecretValueRedactor.OMISSION;
+        String redacted = redactor.apply(cut + pod.lastWords());
+        return redacted.substring(Math.min(cut.length(), redacted.length()));
     }
 }

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the objects and pods in an agent's reports, and what they add to the number and the size of the reports. */
 class ReportedPodsTest {
@@ -276,5 +277,15 @@ class ReportedPodsTest {
         cluster.pass(Duration.ofMinutes(1));
         assertThat(cluster.report().condition()).isEqualTo(CopyCondition.Gone);
         assertThat(cluster.report().details()).isNull();
+    }
+
+    /** A logger may colour a part of a value, and the kubelet keeps only the end of a long message. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"login correct-\u001b[1mhorse\u001b[0m-battery-staple refused", "horse-battery-staple refused"})
+    void hidesASecretThatIsColouredOrHasLostItsBeginning(String words) {
+        ContainerExit exit =
+                Objects.requireNonNull(reported(crashing("web-1-b", words)).exit());
+        assertThat(exit.lastWords()).endsWith("*** refused").doesNotContain("horse");
     }
 }

@@ -1,6 +1,7 @@
 package io.qonnect.kb.reader;
 
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * Makes untrusted text safe for messages: cuts it to 80 characters, and escapes control characters and unusual spaces.
@@ -8,6 +9,9 @@ import java.util.Optional;
 public final class SafeText {
     private static final int MAX_LENGTH = 80;
     private static final int MAX_FILE_NAME_LENGTH = 160;
+
+    /** Matches the escape sequences with which programs colour their logs. */
+    private static final Pattern COLOURS = Pattern.compile("\\e\\[[0-9;]{0,32}[mK]");
 
     private SafeText() {}
 
@@ -68,5 +72,10 @@ public final class SafeText {
                     Character.UNASSIGNED -> shown.append(String.format("\\u%04x", point));
             default -> shown.appendCodePoint(point);
         }
+    }
+
+    /** Returns a program's output without the escape sequences that colour it. */
+    public static String withoutColours(String text) {
+        return COLOURS.matcher(text).replaceAll("");
     }
 }

@@ -1,5 +1,6 @@
 package io.qonnect.kb.report;
 
+import io.qonnect.kb.reader.SafeText;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -14,9 +15,6 @@ final class ReportedText {
     private static final int MAX_TAIL_LENGTH = 1000;
     private static final int MAX_TAIL_LINES = 20;
     private static final String CUT = "...";
-
-    /** Matches the escape sequences with which programs colour their logs. */
-    private static final Pattern COLOURS = Pattern.compile("\\e\\[[0-9;]{0,32}[mK]");
 
     /** Matches characters that control a terminal or the direction of text, except tabs and line feeds. */
     private static final Pattern INVISIBLE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Cs}\\p{Zl}\\p{Zp}&&[^\\t\\n]]");
@@ -54,8 +52,7 @@ final class ReportedText {
     }
 
     private static String clean(String text) {
-        String lines =
-                COLOURS.matcher(text).replaceAll("").replace("\r\n", "\n").replace('\r', '\n');
+        String lines = SafeText.withoutColours(text).replace("\r\n", "\n").replace('\r', '\n');
         return INVISIBLE.matcher(lines).replaceAll("\uFFFD");
     }
 

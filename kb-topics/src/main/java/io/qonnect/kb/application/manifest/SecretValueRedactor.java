@@ -1,6 +1,7 @@
 package io.qonnect.kb.application.manifest;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.kb.reader.SafeText;
 import io.qonnect.kb.record.Json;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -79,9 +80,10 @@ public final class SecretValueRedactor {
                 .anyMatch(form -> form.equals(text) || (text.length() >= DISTINCT_LENGTH / 2 && form.contains(text)));
     }
 
-    /** Returns a text with {@value #HIDDEN} in place of every value. */
+    /** Returns a text without colours, and with {@value #HIDDEN} in place of every value. */
     public String redact(String text) {
-        String hidden = text;
+        // a logger may colour a part of a value
+        String hidden = SafeText.withoutColours(text);
         for (String form : forms) {
             if (form.length() >= DISTINCT_LENGTH) {
                 hidden = hidden.replace(form, HIDDEN);
