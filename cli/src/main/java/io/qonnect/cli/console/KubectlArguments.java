@@ -1,6 +1,7 @@
 package io.qonnect.cli.console;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 /** Rearranges a command line that kubectl would take into the form that the parser knows. */
@@ -9,18 +10,22 @@ public final class KubectlArguments {
 
     private KubectlArguments() {}
 
-    /** Moves the options that stand before the command behind it, turns {@code get events} into {@code events}, and completes a bare {@code --dry-run} of the commands that have only one kind of dry run. */
+    /**
+     * Moves the options that stand before or within the command behind it, turns {@code get events} into {@code events},
+     * drops the kind from {@code rollout status app NAME}, and completes a bare {@code --dry-run} of the commands that have only one kind of dry run.
+     */
     public static String[] normalize(String... args) {
-        int command = 0;
-        while (command < args.length && args[command].matches("-A|--all-namespaces|-n.+|(" + WITH_VALUE + ")(=.*)?")) {
-            command += args[command].matches(WITH_VALUE) ? 2 : 1;
+        List<String> words = new ArrayList<>(List.of(args));
+        moveOptionsBehind(words, 0);
+        if (!words.isEmpty() && words.get(0).matches("get|rollout|set")) {
+            moveOptionsBehind(words, 1);
         }
-        if (command >= args.length) {
-            return args.clone();
+        // a number is the generation of an application that is called app
+        if (words.size() > 3
+                && String.join(" ", words.subList(0, 4))
+                        .matches("rollout [a-z]+ (app|application)s? (?!-|[0-9]+$).+")) {
+            words.remove(2);
         }
-        List<String> all = List.of(args);
-        List<String> words = new ArrayList<>(all.subList(command, args.length));
-        words.addAll(words.contains("--") ? words.indexOf("--") : words.size(), all.subList(0, command));
         if (words.size() > 1 && words.get(0).equals("get") && words.get(1).matches("ev|events?")) {
             words.remove(0);
             words.set(0, "events");
@@ -33,5 +38,17 @@ public final class KubectlArguments {
             }
         }
         return words.toArray(String[]::new);
+    }
+
+    /** Moves the options for the namespace and the connection that begin at an index behind the other words. */
+    private static void moveOptionsBehind(List<String> words, int from) {
+        int end = from;
+        while (end < words.size() && words.get(end).matches("-A|--all-namespaces|-n.+|(" + WITH_VALUE + ")(=.*)?")) {
+            end += words.get(end).matches(WITH_VALUE) ? 2 : 1;
+        }
+        int last = words.contains("--") ? words.indexOf("--") : words.size();
+        if (end < last) {
+            Collections.rotate(words.subList(from, last), from - end);
+        }
     }
 }

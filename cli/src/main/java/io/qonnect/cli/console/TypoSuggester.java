@@ -1,5 +1,6 @@
 package io.qonnect.cli.console;
 
+import io.qonnect.kb.reader.DidYouMean;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -91,27 +92,9 @@ public final class TypoSuggester {
         return name.replaceFirst("^-+", "");
     }
 
-    /** Returns the number of inserted, dropped, changed and swapped letters. The beginning of a name counts as one mistake. */
+    /** Returns the edit distance, except that the beginning of a name counts as one mistake. */
     private static int distance(String word, String name) {
-        if (word.length() > 2 && name.startsWith(word)) {
-            return word.equals(name) ? 0 : 1;
-        }
-        int[][] edits = new int[word.length() + 1][name.length() + 1];
-        for (int i = 0; i <= word.length(); i++) {
-            for (int j = 0; j <= name.length(); j++) {
-                edits[i][j] = i == 0 || j == 0
-                        ? i + j
-                        : Math.min(
-                                Math.min(edits[i - 1][j], edits[i][j - 1]) + 1,
-                                edits[i - 1][j - 1] + (word.charAt(i - 1) == name.charAt(j - 1) ? 0 : 1));
-                if (i > 1
-                        && j > 1
-                        && word.charAt(i - 1) == name.charAt(j - 2)
-                        && word.charAt(i - 2) == name.charAt(j - 1)) {
-                    edits[i][j] = Math.min(edits[i][j], edits[i - 2][j - 2] + 1);
-                }
-            }
-        }
-        return edits[word.length()][name.length()];
+        int edits = DidYouMean.distance(word, name);
+        return word.length() > 2 && name.startsWith(word) ? Math.min(edits, 1) : edits;
     }
 }

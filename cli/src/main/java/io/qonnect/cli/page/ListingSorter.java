@@ -38,6 +38,9 @@ public final class ListingSorter<T> {
     private final JsonPath path;
 
     public ListingSorter(ResourceListing<T> listing, String text) {
+        if (text.startsWith("-")) {
+            throw RequestFailed.usage("--sort-by has no reverse order. Leave out the minus.");
+        }
         this.listing = listing;
         this.text = text;
         String title = TIME.contains(letters(text)) ? "time" : letters(text);

@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * holds the release's exit codes, the records of a running federation, and the output of {@code get -o json} for these
  * records.
  */
-class ReleasedOutputTest {
+public class ReleasedOutputTest {
     static List<Path> releases() throws IOException {
         try (Stream<Path> folders = Files.list(Path.of("src/test/released"))) {
             return folders.sorted().toList();
@@ -174,7 +174,7 @@ class ReleasedOutputTest {
      * Reads the output of {@code kcat -J}. All partitions of the profiles topic have the same content, so their records
      * are treated as those of partition 0.
      */
-    static List<TopicRecord> records(Path release) throws IOException {
+    public static List<TopicRecord> records(Path release) throws IOException {
         List<TopicRecord> records = new ArrayList<>();
         for (JsonNode record : TopicDump.read(release)) {
             String value = record.path("payload").textValue();

@@ -97,6 +97,10 @@ class SharedOptionsTest {
                 "rollout status bookinfo",
                 "rollout undo app/shop --to-revision=3",
                 "top clusters",
+                "get -n retail events",
+                "get apps,clusters",
+                "rollout status app shop",
+                "rollout -n retail undo application shop",
                 "-n retail get apps",
                 "--namespace=retail describe app shop",
                 "get events -A --sort-by=.lastTimestamp",
@@ -125,6 +129,8 @@ class SharedOptionsTest {
         "get apps -l a=b=c, label selector",
         "get apps -o jsonpath={.a, cannot be read",
         "get leads -l a, has no labels",
+        "'get apps,pods -w', one kind",
+        "'get apps,pods -o json', one kind",
         "move shop/web, To which cluster?",
         "get apps -o go-template=x, jsonpath=TEMPLATE"
     })

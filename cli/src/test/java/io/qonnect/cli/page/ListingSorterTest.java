@@ -48,4 +48,9 @@ class ListingSorterTest {
                 .isInstanceOf(RequestFailed.class)
                 .hasMessageEndingWith("site, idle-power.");
     }
+
+    @Test
+    void doesNotIgnoreAMinusThatAsksForTheReverseOrder() {
+        assertThatThrownBy(() -> sorted("-idle-power", false)).hasMessageContaining("no reverse order");
+    }
 }

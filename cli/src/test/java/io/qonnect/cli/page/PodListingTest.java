@@ -202,4 +202,14 @@ class PodListingTest {
                 .extracting(CopyContents::knowledge, CopyContents::lastHeard)
                 .containsExactly(CopyContents.Knowledge.Outdated, NOW);
     }
+
+    @Test
+    void findsAPodByItsNameThatHasNoLogYet() {
+        reportPods(RUNNING, "{\"name\": \"web-c\", \"state\": \"Pending\", \"unstarted\": true}");
+        assertThat(PodLogsFormatter.linesOfPod(view, any -> true, "pod/web-c"))
+                .containsExactly("# \"web-c\" has no log yet: \"Pending\"");
+        assertThat(PodLogsFormatter.linesOfPod(view, any -> true, "pod/shop/shop/fog-1/web-a"))
+                .containsExactly("kubectl --context fog-1 -n shop logs web-a");
+        assertThat(PodLogsFormatter.linesOfPod(view, any -> false, "web-a")).isEmpty();
+    }
 }

@@ -43,7 +43,7 @@ public final class DidYouMean {
      * Returns the edit distance: the number of letters that are changed, added, left out or swapped with their
      * neighbour.
      */
-    private static int distance(String a, String b) {
+    public static int distance(String a, String b) {
         String left = a.toLowerCase(Locale.ROOT);
         String right = b.toLowerCase(Locale.ROOT);
         int[][] rows = new int[left.length() + 1][right.length() + 1];

@@ -6,15 +6,17 @@ import io.qonnect.cli.command.options.ArgumentParser;
 import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.command.options.NamespaceOption;
 import io.qonnect.cli.command.options.ProgressWaiter;
+import io.qonnect.cli.command.options.RefusedVersionReader;
 import io.qonnect.cli.console.ExitCode;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.text.DisplayFormatter;
-import io.qonnect.client.view.ChangeVerdict;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.OperationProgress;
+import io.qonnect.client.view.RefusedVersion;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.name.AppKey;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -88,12 +90,10 @@ public final class RolloutCommand extends BaseCommand {
             Wish newest = Optional.ofNullable(connection.newest(view, key).wish())
                     .filter(wish -> !wish.deleted())
                     .orElseThrow(() -> ApplicationName.notFound(view, key));
-            long generation = newest.generation();
-            Function<FederationView, OperationProgress> progress = now -> OperationProgress.ofSpec(
-                    now,
-                    key,
-                    generation,
-                    ChangeVerdict.of(now, key, generation, wish -> wish.hash().equals(newest.hash())));
+            RefusedVersionReader.readEventsIfNeeded(connection, view);
+            requireNotRefused(view, newest);
+            Function<FederationView, OperationProgress> progress =
+                    now -> OperationProgress.ofSpec(now, key, newest.generation(), newest.hash());
             OperationProgress end = progress.apply(view);
             if (watch && end.outcome() == OperationProgress.Outcome.Waiting) {
                 end = ProgressWaiter.until(connection, console(), limit, progress);
@@ -140,6 +140,18 @@ public final class RolloutCommand extends BaseCommand {
         public Integer call() {
             generation = generation(generation, revision);
             return super.call();
+        }
+    }
+
+    /** Fails if a change after the newest version was refused, so that a pipeline does not take the version before for its own. */
+    static void requireNotRefused(FederationView view, Wish newest) {
+        AppKey key = newest.application();
+        RefusedVersion refused = view.refusedVersion(key).orElse(null);
+        if (refused != null && newest.equals(view.wishes().get(key))) {
+            throw RequestFailed.refused(List.of(
+                    DisplayFormatter.app(key) + ": " + refused.summary() + "; generation " + newest.generation()
+                            + " stays in force.",
+                    refused.firstProblem()));
         }
     }
 }

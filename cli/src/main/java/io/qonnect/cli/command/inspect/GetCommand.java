@@ -4,9 +4,11 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.cli.command.options.ConnectionOptions.ViewTopic;
 import io.qonnect.cli.command.options.EtcdOption;
 import io.qonnect.cli.command.options.KindConverter;
+import io.qonnect.cli.command.options.RefusedVersionReader;
 import io.qonnect.cli.console.ExitCode;
 import io.qonnect.cli.page.PodListing;
 import io.qonnect.cli.page.ResourceListings;
+import io.qonnect.client.RequestFailed;
 import io.qonnect.client.doctor.DiagnosisInput;
 import io.qonnect.client.kafka.TopicFollower;
 import io.qonnect.client.pods.CopyContents;
@@ -50,11 +52,13 @@ public final class GetCommand extends ListingCommand {
 
     @Parameters(
             index = "0",
+            arity = "1",
+            split = ",",
             paramLabel = "WHAT",
             converter = ResourceType.Converter.class,
             completionCandidates = ResourceType.Converter.class,
             description = "One of ${COMPLETION-CANDIDATES}; or KIND/NAME.")
-    public KindConverter.KindAndName<ResourceType> what = new KindConverter.KindAndName<>(ResourceType.apps, null);
+    public List<KindConverter.KindAndName<ResourceType>> what = List.of();
 
     @Parameters(
             index = "1..*",
@@ -65,6 +69,9 @@ public final class GetCommand extends ListingCommand {
 
     @Mixin
     public EtcdOption etcd = new EtcdOption();
+
+    /** The kind that is being listed. */
+    private ResourceType kind = ResourceType.apps;
 
     private final LatestReadings readings = new LatestReadings();
 
@@ -116,61 +123,74 @@ public final class GetCommand extends ListingCommand {
 
     @Override
     public Integer call() {
-        List<String> names = new ResourceType.Converter().names(what, more);
-        console()
-                .suggestNext(
-                        switch (what.kind()) {
-                            case apps -> {
-                                Listed<AppStatus> listed = list(
-                                        ListedKind.ofApplications(
-                                                "app", ResourceListings.APPS, AppStatus::application, null),
-                                        names);
-                                listed.items().forEach(this::noteRefusal);
-                                yield listed.items().isEmpty() ? "publish -f FILE" : "describe app " + app(listed);
-                            }
-                            case components ->
-                                "explain "
-                                        + app(list(
-                                                ListedKind.ofApplications(
-                                                        "component",
-                                                        ResourceListings.COMPONENTS,
-                                                        ComponentStatus::application,
-                                                        ComponentStatus::component),
-                                                names));
-                            case pods -> "logs " + app(listPods(names));
-                            case claims -> {
-                                list(
-                                        ListedKind.ofApplications(
-                                                "claim", ResourceListings.CLAIMS, ClaimStatus::application, null),
-                                        names);
-                                yield "get apps";
-                            }
-                            case tenants -> {
-                                list(ListedKind.plain("tenant", ResourceListings.TENANTS), names);
-                                yield "get apps";
-                            }
-                            case clusters -> {
-                                list(ListedKind.ofClusters(ResourceListings.CLUSTERS), names);
-                                yield "describe cluster " + (names.isEmpty() ? "CLUSTER" : names.get(0));
-                            }
-                            case sources -> {
-                                list(
-                                        ListedKind.plain(
-                                                "source", ResourceListings.sources(readings, Clock.systemUTC())),
-                                        names);
-                                yield "doctor";
-                            }
-                            case leads -> {
-                                list(ListedKind.plain("lead", ResourceListings.leads(this::leaseEpoch)), names);
-                                if (!whyUnknown.isEmpty()) {
-                                    console()
-                                            .message("LedLast: it led last. Only etcd knows whether it still leads; "
-                                                    + whyUnknown + ".");
-                                }
-                                yield "events";
-                            }
-                        });
+        if (what.size() > 1 && (watch || output == Output.json || output == Output.yaml)) {
+            throw RequestFailed.usage(
+                    "--watch and the formats that are made of JSON or YAML take one kind. Run the command for each.");
+        }
+        if (what.isEmpty()) {
+            throw RequestFailed.usage("Which kind? Name one, such as apps.");
+        }
+        String next = list(what.get(0));
+        for (KindConverter.KindAndName<ResourceType> further : what.subList(1, what.size())) {
+            if (output != Output.name) {
+                console().data("");
+            }
+            view = new FederationView();
+            next = list(further);
+        }
+        console().suggestNext(next);
         return ExitCode.OK;
+    }
+
+    /** Lists one kind, and returns the command to suggest afterwards. */
+    private String list(KindConverter.KindAndName<ResourceType> typed) {
+        List<String> names = new ResourceType.Converter().names(typed, more);
+        kind = typed.kind();
+        return switch (kind) {
+            case apps -> {
+                Listed<AppStatus> listed = list(
+                        ListedKind.ofApplications("app", ResourceListings.APPS, AppStatus::application, null), names);
+                listed.items().forEach(this::noteRefusal);
+                yield listed.items().isEmpty() ? "publish -f FILE" : "describe app " + app(listed);
+            }
+            case components ->
+                "explain "
+                        + app(list(
+                                ListedKind.ofApplications(
+                                        "component",
+                                        ResourceListings.COMPONENTS,
+                                        ComponentStatus::application,
+                                        ComponentStatus::component),
+                                names));
+            case pods -> "logs " + app(listPods(names));
+            case claims -> {
+                list(
+                        ListedKind.ofApplications("claim", ResourceListings.CLAIMS, ClaimStatus::application, null),
+                        names);
+                yield "get apps";
+            }
+            case tenants -> {
+                list(ListedKind.plain("tenant", ResourceListings.TENANTS), names);
+                yield "get apps";
+            }
+            case clusters -> {
+                list(ListedKind.ofClusters(ResourceListings.CLUSTERS), names);
+                yield "describe cluster " + (names.isEmpty() ? "CLUSTER" : names.get(0));
+            }
+            case sources -> {
+                list(ListedKind.plain("source", ResourceListings.sources(readings, Clock.systemUTC())), names);
+                yield "doctor";
+            }
+            case leads -> {
+                list(ListedKind.plain("lead", ResourceListings.leads(this::leaseEpoch)), names);
+                if (!whyUnknown.isEmpty()) {
+                    console()
+                            .message("LedLast: it led last. Only etcd knows whether it still leads; " + whyUnknown
+                                    + ".");
+                }
+                yield "events";
+            }
+        };
     }
 
     /** Lists pods, and then says which pods of the same applications the table cannot show. */
@@ -194,19 +214,14 @@ public final class GetCommand extends ListingCommand {
 
     @Override
     TopicFollower follow() {
-        TopicFollower follower = what.kind() == ResourceType.sources
-                ? connection.followPresent(view, readings, what.kind().parts())
-                : connection.followPresent(view, what.kind().parts());
-        if (view.wishes().keySet().stream()
-                .anyMatch(key -> view.refusedVersion(key).isPresent())) {
-            // only an event tells that the present version was published again since; events are too many to read
-            // always
-            try (TopicFollower events = connection.follow(view, ViewTopic.Events)) {
-                connection.readToEnd(events);
-            } catch (RuntimeException failed) {
-                follower.close();
-                throw failed;
-            }
+        TopicFollower follower = kind == ResourceType.sources
+                ? connection.followPresent(view, readings, kind.parts())
+                : connection.followPresent(view, kind.parts());
+        try {
+            RefusedVersionReader.readEventsIfNeeded(connection, view);
+        } catch (RuntimeException failed) {
+            follower.close();
+            throw failed;
         }
         return follower;
     }

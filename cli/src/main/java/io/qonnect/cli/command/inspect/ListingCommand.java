@@ -73,7 +73,7 @@ abstract class ListingCommand extends BaseCommand {
             description = "Keep showing changes.")
     boolean watch;
 
-    final FederationView view = new FederationView();
+    FederationView view = new FederationView();
 
     /**
      * What was listed.
@@ -100,45 +100,47 @@ abstract class ListingCommand extends BaseCommand {
                             + " has no labels. Clusters have, and so have applications with their components, pods and claims.");
         }
         try (TopicFollower follower = follow()) {
-            ResourceListing<T> listing = kind.listing().withColumns(columnsOfLabels(kind));
-            List<ListedKind.Match<T>> matches = names.stream()
-                    .map(name -> kind.match(view, name, selection.namespace()))
-                    .toList();
-            Predicate<T> wanted = item -> kind.isSelected(view, item, selection)
-                    && (matches.isEmpty()
-                            || matches.stream().anyMatch(match -> match.test().test(item)));
-            Function<T, Object> document = item -> GetCommand.document(view, item);
-            List<T> items = order.sort(
-                    listing,
-                    listing.items().apply(view).stream().filter(wanted).toList(),
-                    document,
-                    sortsLargestFirst());
-            List<String> missing = new ArrayList<>();
-            for (int i = 0; i < names.size(); i++) {
-                if (items.stream().noneMatch(matches.get(i).test()) && !isWithoutPods(kind, matches.get(i))) {
-                    missing.add(notFound(kind, names.get(i), matches.get(i).application()));
-                }
-            }
-            ListingPrinter<T> printer = new ListingPrinter<>(console(), listing, output, document);
-            if (!items.isEmpty() || missing.isEmpty() || watch) {
-                print(
-                        kind,
-                        printer,
-                        items,
-                        matches.size() == 1 && matches.get(0).single());
-            }
-            if (watch) {
-                printer.remember(items);
-                while (!Thread.currentThread().isInterrupted()) {
-                    follower.pollMore(POLL_TIME);
-                    printer.printChanges(
-                            listing.items().apply(view).stream().filter(wanted).toList());
-                }
-            } else if (!missing.isEmpty()) {
-                throw RequestFailed.notAccepted(missing);
-            }
-            return new Listed<>(items, matches);
+            return show(kind, names, () -> follower.pollMore(POLL_TIME));
         }
+    }
+
+    /**
+     * Prints the selected items of the view.
+     *
+     * @param poll reads further records into the view, for a watch
+     */
+    final <T> Listed<T> show(ListedKind<T> kind, List<String> names, Runnable poll) {
+        ResourceListing<T> listing = kind.listing().withColumns(columnsOfLabels(kind));
+        List<ListedKind.Match<T>> matches = names.stream()
+                .map(name -> kind.match(view, name, selection.namespace()))
+                .toList();
+        Predicate<T> wanted = item -> kind.isSelected(view, item, selection)
+                && (matches.isEmpty()
+                        || matches.stream().anyMatch(match -> match.test().test(item)));
+        Function<T, Object> document = item -> GetCommand.document(view, item);
+        List<T> items = order.sort(
+                listing, listing.items().apply(view).stream().filter(wanted).toList(), document, sortsLargestFirst());
+        List<String> missing = new ArrayList<>();
+        for (int i = 0; i < names.size(); i++) {
+            if (items.stream().noneMatch(matches.get(i).test()) && !isWithoutPods(kind, matches.get(i))) {
+                missing.add(notFound(kind, names.get(i), matches.get(i).application()));
+            }
+        }
+        ListingPrinter<T> printer = new ListingPrinter<>(console(), listing, output, document);
+        if (!items.isEmpty() || missing.isEmpty() || watch) {
+            print(kind, printer, items, matches.size() == 1 && matches.get(0).single());
+        }
+        if (watch) {
+            printer.remember(items);
+            while (!Thread.currentThread().isInterrupted()) {
+                poll.run();
+                printer.printChanges(
+                        listing.items().apply(view).stream().filter(wanted).toList());
+            }
+        } else if (!missing.isEmpty()) {
+            throw RequestFailed.notAccepted(missing);
+        }
+        return new Listed<>(items, matches);
     }
 
     /** Whether pods were asked of an application that exists. It is no error that it has none, or that its agent lists none. */

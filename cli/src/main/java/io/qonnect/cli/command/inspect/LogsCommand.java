@@ -6,11 +6,9 @@ import io.qonnect.cli.command.options.ApplicationName;
 import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.command.options.NamespaceOption;
 import io.qonnect.cli.console.ExitCode;
-import io.qonnect.cli.page.PodListing;
 import io.qonnect.cli.page.PodLogsFormatter;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.context.FederationContext;
-import io.qonnect.client.pods.PodStatus;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.PublishWarnings;
@@ -133,15 +131,8 @@ public final class LogsCommand extends BaseCommand {
     private int printPodCommands(String text) {
         FederationView view =
                 connection.view(GetCommand.ResourceType.pods.parts().toArray(ConnectionOptions.ViewTopic[]::new));
-        List<PodStatus> pods = PodStatus.all(view).stream()
-                .filter(pod -> namespace.matches(pod.application())
-                        && pod.logs() != null
-                        && (pod.name().equals(text.replaceFirst("^pods?/", ""))
-                                || PodListing.PODS.name().apply(pod).equals(text)))
-                .toList();
-        List<String> lines = pods.isEmpty()
-                ? linesOfApplication(view, text)
-                : pods.stream().map(pod -> String.valueOf(pod.logs())).toList();
+        List<String> ofPod = PodLogsFormatter.linesOfPod(view, namespace::matches, text);
+        List<String> lines = ofPod.isEmpty() ? linesOfApplication(view, text) : ofPod;
         console()
                 .message(
                         lines.isEmpty()

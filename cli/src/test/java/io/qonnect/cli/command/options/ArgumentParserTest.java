@@ -37,7 +37,7 @@ class ArgumentParserTest {
     void parsesSingularAndPluralKinds(String given, GetCommand.ResourceType expected) {
         GetCommand get = new GetCommand();
         new CommandLine(get).parseArgs(given);
-        assertThat(get.what).isEqualTo(new KindConverter.KindAndName<>(expected, null));
+        assertThat(get.what).containsExactly(new KindConverter.KindAndName<>(expected, null));
     }
 
     @ParameterizedTest

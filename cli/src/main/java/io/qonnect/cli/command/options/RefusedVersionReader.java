@@ -1,0 +1,22 @@
+package io.qonnect.cli.command.options;
+
+import io.qonnect.client.kafka.TopicFollower;
+import io.qonnect.client.view.FederationView;
+
+/** Completes what a view knows of refused changes. */
+public final class RefusedVersionReader {
+    private RefusedVersionReader() {}
+
+    /**
+     * Reads the events into a view in which an application has a refused change. Only an event tells that the version in force
+     * was published again since, and events are too many to read always.
+     */
+    public static void readEventsIfNeeded(ConnectionOptions connection, FederationView view) {
+        if (view.wishes().keySet().stream()
+                .anyMatch(key -> view.refusedVersion(key).isPresent())) {
+            try (TopicFollower events = connection.follow(view, ConnectionOptions.ViewTopic.Events)) {
+                connection.readToEnd(events);
+            }
+        }
+    }
+}
