@@ -25,7 +25,7 @@ function Group({ harm, level, findings: [first, ...others], count, open }) {
   const unlisted = count - 1 - others.length;
   return html`
     <li>
-      <details class="group finding" open=${open || level === 'problem' || harm === 'degraded'}>
+      <details class="group finding" open=${open || harm === 'degraded' || (harm === 'atRisk' && level === 'problem')}>
         <summary>
           <span class="level"><${HarmBadge} harm=${harm} level=${level} /></span>
           <span class="grow"><${Sentence} text=${first.found} /></span>

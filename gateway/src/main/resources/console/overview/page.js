@@ -34,7 +34,7 @@ export function OverviewPage() {
         <${Headline} overview=${overview} />
         <${Incidents} groups=${overview.findings} />
         <${FindingList} title="Needs you" groups=${overview.findings.filter((group) => !isNote(group))} aside=${all} />
-        ${!overview.headline.harm && html`<${Purpose} overview=${overview} />`}
+        ${!overview.findings.some(({ findings }) => findings[0].impact) && html`<${Purpose} overview=${overview} />`}
         <div class="overview">
           <div class="stack"><${PathChart} /><${ClusterMap} overview=${overview} /></div>
           <div class="aside">
