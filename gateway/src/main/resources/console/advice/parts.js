@@ -32,6 +32,7 @@ export function Stake({ advice: { kind, saving } }) {
   if (saving) {
     return html`<span class="difference good">Saves ${quantity(amountIn(saving.perMonth, saving.unit) ?? 0, saving.unit)} a month</span>`;
   }
-  const sort = { ClusterLoss: 'Risk: single point of failure', IdleWeight: 'Missing value' }[kind] ?? 'No place now';
+  const sort =
+    { ClusterLoss: 'Risk: single point of failure', IdleWeight: 'Missing value' }[kind] ?? 'Ends a wait for a cluster';
   return html`<span class="muted">${sort}</span>`;
 }

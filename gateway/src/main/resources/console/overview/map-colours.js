@@ -42,7 +42,7 @@ export function useColouring(clusters) {
         </select>
         ${colouring && html`<${Scale} ...${colouring} />`}
         ${curves && html`<${Slider} curves=${curves} index=${index} setTime=${setTime} />`}
-        ${colouring && html`<button type="button" class="quiet" aria-expanded=${sliding} onClick=${toggle}>${sliding ? 'Back to now' : 'Other times'}</button>`}
+        ${colouring && html`<button type="button" aria-expanded=${sliding} onClick=${toggle}>${sliding ? 'Back to now' : 'Other times'}</button>`}
       </div>`;
   return { colouring, controls };
 }

@@ -34,18 +34,30 @@ export function OverviewPage() {
         <${Headline} overview=${overview} />
         <${Incidents} groups=${overview.findings} />
         <${FindingList} title="Needs you" groups=${overview.findings.filter((group) => !isNote(group))} aside=${all} />
-        ${!overview.findings.some(({ findings }) => findings[0].impact) && html`<${Purpose} overview=${overview} />`}
-        <div class="overview">
-          <div class="stack"><${PathChart} /><${ClusterMap} overview=${overview} /></div>
-          <div class="aside">
-            <${SavedCard} line=${overview.savings} />
-            <${AdviceCard} />
-            <${RecentMoves} groups=${overview.moves} moving=${overview.moving} incidents=${overview.incidents} period=${period} />
-          </div>
-        </div>
+        <${Work} overview=${overview} period=${period} />
         <${FindingList} title="For the operator" groups=${overview.findings.filter(isNote)} aside=${all} />`}
     <//>
     ${resuming && html`<${ResumeDialog} />`}`;
+}
+
+/**
+ * What the federation does. During an outage, the map and the moves come before the chart and the savings.
+ * @param {{overview: Overview, period: string}} props
+ */
+function Work({ overview, period }) {
+  const outage = overview.findings.some(({ findings }) => findings[0].impact);
+  const wide = [html`<${PathChart} key="path" />`, html`<${ClusterMap} key="map" overview=${overview} />`];
+  const narrow = [
+    html`<${SavedCard} key="saved" line=${overview.savings} />`,
+    html`<${AdviceCard} key="advice" />`,
+    html`<${RecentMoves} key="moves" groups=${overview.moves} moving=${overview.moving} incidents=${overview.incidents} period=${period} />`,
+  ];
+  return html`
+    ${!outage && html`<${Purpose} overview=${overview} />`}
+    <div class="overview">
+      <div class="stack">${outage ? wide.reverse() : wide}</div>
+      <div class="aside">${outage ? narrow.reverse() : narrow}</div>
+    </div>`;
 }
 
 /** @param {FindingGroup} group */
@@ -69,7 +81,10 @@ function Headline({ overview: { headline, applications, components, clusters, fi
     </header>`;
 }
 
-/** Says what the product does, in the numbers of this federation. @param {{overview: Overview}} props */
+/**
+ * Says what the product does, in the numbers of this federation.
+ * @param {{overview: Overview}} props
+ */
 const Purpose = ({ overview: { applications, clusters } }) => html`
   <p class="purpose">
     <strong>
@@ -80,7 +95,7 @@ const Purpose = ({ overview: { applications, clusters } }) => html`
   </p>`;
 
 const ResumeDialog = () => html`
-  <${ChangeDialog} title="Resume failovers" verb="Resume failovers" need="operate" request=${{ method: 'POST', path: '/resume' }}>
+  <${ChangeDialog} title="Resume failovers" verb="Resume failovers" order need="operate" request=${{ method: 'POST', path: '/resume' }}>
     <p class="muted">
       The silent clusters then count as lost, and their components start elsewhere. If the clusters still run, those
       components run twice until the clusters report again.

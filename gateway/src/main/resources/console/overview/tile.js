@@ -19,7 +19,7 @@ function lookOf({ card, colouring, supposition }) {
   const tone = card.down ? 'bad' : card.state !== 'Ready' ? toneOf(card.label) : card.degraded ? 'warning' : '';
   const trouble = supposition ? 'troubled info' : tone ? `troubled ${tone}` : 'well';
   return {
-    look: `${trouble} ${card.down ? 'harmed' : ''} ${value == null ? '' : 'coloured'}`,
+    look: `${trouble} ${card.down && card.state !== 'Ready' ? 'harmed' : ''} ${value == null || card.silentSince ? '' : 'coloured'}`,
     style: colouring && value != null ? { '--level': `${levelOf(value, colouring.ends)}%` } : {},
     value,
   };
@@ -62,7 +62,7 @@ export function ClusterTile({ guests, region, withTier, ...shown }) {
         ${METRICS.filter((metric) => metric !== colouring?.metric).map((metric) => html`<${Value} metric=${metric} ...${card.values[metric]} />`)}
         ${region && html`<div><dt class="unseen">Region</dt><dd class="muted">${region}</dd></div>`}
       </dl>
-      <div class="meters"><${Meter} label="CPU" share=${card.reserved.cpu} /><${Meter} label="Mem" share=${card.reserved.memory} /></div>
+      ${!card.silentSince && html`<div class="meters"><${Meter} label="CPU" share=${card.reserved.cpu} /><${Meter} label="Mem" share=${card.reserved.memory} /></div>`}
       <div class="chips">
         ${guests.map((guest) => html`<${GuestChip} key=${guest.application} ...${guest} />`)}
         ${others > 0 && html`<a class="chip" href=${clusterPath(card.cluster)}>${guests.length ? `+${number(others)}` : count(others, 'application')}</a>`}

@@ -1,6 +1,6 @@
-import { count, quantity, span } from '../lib/format.js';
+import { count, percent, quantity, span } from '../lib/format.js';
 import { html } from '../lib/html.js';
-import { Difference, measuresOf } from '../parts/consumption.js';
+import { measuresOf } from '../parts/consumption.js';
 import { Icon } from '../parts/icon.js';
 import { Card, Empty } from '../parts/layout.js';
 
@@ -29,7 +29,7 @@ function Rate({ measure: { name, unit, of }, rate }) {
   return html`
     <div>
       <dt>${name} ${saved < 0 ? 'added' : 'saved'} a month</dt>
-      <dd class="row spread"><span class="figure">${quantity(Math.abs(saved), unit)}</span><${Difference} amount=${baseline - saved} reference=${baseline} /></dd>
+      <dd class="row spread"><span class="figure">${quantity(Math.abs(saved), unit)}</span>${baseline > 0 && html`<span class="difference ${saved < 0 ? 'warning' : 'good'}">${percent(Math.abs(saved) / baseline)} of ${quantity(baseline, unit)}</span>`}</dd>
     </div>`;
 }
 

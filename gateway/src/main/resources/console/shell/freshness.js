@@ -10,7 +10,7 @@ const LABELS = { connecting: 'Connecting', live: 'Live', silent: 'Stale', behind
 /** @type {Record<string, string>} */
 const CAUSES = {
   silent: 'No updates arrive: the gateway is away, or a proxy buffers its event stream.',
-  behind: 'The gateway does not hear Kafka.',
+  behind: 'The gateway cannot reach Kafka.',
 };
 
 export function Freshness() {

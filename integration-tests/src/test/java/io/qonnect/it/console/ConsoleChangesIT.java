@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.gateway.fixture.Documents;
 import io.qonnect.gateway.fixture.RecordedGateway;
+import io.qonnect.gateway.fixture.Scene;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
@@ -109,6 +110,17 @@ class ConsoleChangesIT {
         browser.awaitText("tbody tr:first-child", "edge-energy");
         browser.click("Carbon");
         browser.awaitText("tbody tr:first-child", "edge-cost");
+    }
+
+    @Test
+    void resumesFailoversFromTheCardOfAMassFailure() {
+        gateway.close();
+        gateway = Scene.MASS_FAILURE.start();
+        open("/");
+        browser.click("Resume failovers");
+        browser.element("dialog .primary:enabled").click();
+
+        assertThat(awaitWritten()).contains("\"Resume\"");
     }
 
     private void open(String path) {

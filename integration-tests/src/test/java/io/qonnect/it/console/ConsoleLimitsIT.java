@@ -98,7 +98,7 @@ class ConsoleLimitsIT {
 
             gateway.pass(Duration.ofSeconds(30));
 
-            browser.awaitText("main > .notice", "stale", "does not hear Kafka");
+            browser.awaitText("main > .notice", "stale", "cannot reach Kafka");
             assertThat(browser.count("dialog footer .primary:enabled, .page-head > .row > button:enabled"))
                     .isZero();
             assertThat(gateway.written()).isEmpty();

@@ -93,8 +93,8 @@ public final class PlacementExplainer {
                         .findFirst()
                         .map(offer -> (target.terms().isEmpty()
                                         ? "it is better than " + left.cluster()
-                                        : "by the announced values, it becomes better than " + left.cluster()
-                                                + " within the hour")
+                                        : "the values for the coming hour put " + chosen + " ahead of "
+                                                + left.cluster())
                                 + ", for " + RelativeGainCalculator.text(offer.percent()) + "."));
     }
 

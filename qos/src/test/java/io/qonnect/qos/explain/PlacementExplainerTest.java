@@ -232,7 +232,7 @@ class PlacementExplainerTest {
         assertThat(PlacementExplainer.ofMove(now.with(ahead), "fog-cost", "fog-energy", open -> true)
                         .get(0))
                 .isEqualTo(
-                        "reviews -> fog-cost: by the announced values, it becomes better than fog-energy within the hour, for a gain of 31.0 %.");
+                        "reviews -> fog-cost: the values for the coming hour put fog-cost ahead of fog-energy, for a gain of 31.0 %.");
         assertThat(PlacementExplainer.ofMove(now.with(present), "fog-energy", "fog-cost", open -> true)
                         .get(0))
                 .contains("energy decides");
