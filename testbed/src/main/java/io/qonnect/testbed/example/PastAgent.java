@@ -46,6 +46,10 @@ final class PastAgent {
         tasks.put(component, new Task(copy, now.plus(copy.state().runs() ? start : STOP)));
     }
 
+    boolean isBusyWith(ComponentKey component) {
+        return tasks.containsKey(component);
+    }
+
     /** Returns when the next command is carried out; empty = none waits. */
     Optional<Instant> nextDone() {
         return tasks.values().stream().map(Task::done).min(Comparator.naturalOrder());

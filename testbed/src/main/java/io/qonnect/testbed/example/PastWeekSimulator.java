@@ -44,7 +44,10 @@ final class PastWeekSimulator implements ModelledControlPlane.Listener {
     /** The longest time between two samples that the history still counts. */
     private static final Duration SAMPLE_STEP = Duration.ofMinutes(15);
 
-    /** A step that the lead takes neither for a silent cluster nor for a pause of its own process. */
+    /** The longest step that the lead does not take for a pause of its own process, after which its timers start anew. */
+    private static final Duration MOVE_STEP = Duration.ofSeconds(5);
+
+    /** A step after which a returning cluster does not count as silent again. */
     private static final Duration SHORT_STEP = Duration.ofSeconds(2);
 
     /** How long the clock goes in short steps before and after a cluster falls silent or returns. */
@@ -135,8 +138,8 @@ final class PastWeekSimulator implements ModelledControlPlane.Listener {
         long step = LONG_STEP.toSeconds();
         List<Instant> due = new ArrayList<>(List.of(Instant.ofEpochSecond((now.getEpochSecond() / step + 1) * step)));
         nextDone().ifPresent(due::add);
-        if (!moving.isEmpty()) {
-            due.add(now.plus(SHORT_STEP));
+        if (moving.stream().anyMatch(component -> poweredAgents().noneMatch(agent -> agent.isBusyWith(component)))) {
+            due.add(now.plus(MOVE_STEP));
         }
         if (now.isBefore(end)) {
             due.add(end);

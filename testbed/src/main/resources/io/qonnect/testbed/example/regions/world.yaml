@@ -9,28 +9,28 @@ clusters:
   tier: cloud
   region: eu-central
   longitude: 9
-  nodes: {count: 16, cores: 32, gibibytes: 128, idleWatts: 110, coreWatts: 6.5, price: 0.86, spot: true}
+  nodes: {count: 8, cores: 64, gibibytes: 256, idleWatts: 220, coreWatts: 6.5, price: 1.72, spot: true}
   pue: 1.25
   grid: {carbon: 480, price: 0.21, sun: 0.35, wind: 0.35}
 - name: cloud-dublin
   tier: cloud
   region: eu-west
   longitude: -6
-  nodes: {count: 16, cores: 32, gibibytes: 128, idleWatts: 110, coreWatts: 6.5, price: 0.78, spot: true}
+  nodes: {count: 8, cores: 64, gibibytes: 256, idleWatts: 220, coreWatts: 6.5, price: 1.56, spot: true}
   pue: 1.2
   grid: {carbon: 390, price: 0.24, sun: 0.05, wind: 0.75}
 - name: cloud-madrid
   tier: cloud
   region: eu-south
   longitude: -4
-  nodes: {count: 14, cores: 32, gibibytes: 128, idleWatts: 110, coreWatts: 6.5, price: 0.74, spot: true}
+  nodes: {count: 7, cores: 64, gibibytes: 256, idleWatts: 220, coreWatts: 6.5, price: 1.48, spot: true}
   pue: 1.25
   grid: {carbon: 270, price: 0.16, sun: 0.70, wind: 0.15}
 - name: cloud-copenhagen
   tier: cloud
   region: eu-north
   longitude: 13
-  nodes: {count: 14, cores: 32, gibibytes: 128, idleWatts: 110, coreWatts: 6.5, price: 0.80, spot: true}
+  nodes: {count: 7, cores: 64, gibibytes: 256, idleWatts: 220, coreWatts: 6.5, price: 1.60, spot: true}
   pue: 1.15
   grid: {carbon: 340, price: 0.19, sun: 0.10, wind: 0.75}
 # The cleanest cluster has joined, but nobody has opened it yet.
@@ -39,7 +39,7 @@ clusters:
   region: eu-north
   longitude: 18
   cordoned: true
-  nodes: {count: 12, cores: 32, gibibytes: 128, idleWatts: 110, coreWatts: 6.5, price: 0.84, spot: true}
+  nodes: {count: 6, cores: 64, gibibytes: 256, idleWatts: 220, coreWatts: 6.5, price: 1.68, spot: true}
   pue: 1.1
   grid: {carbon: 42, price: 0.09, sun: 0.02, wind: 0.30}
 # The company's own data centres and stores: the price of a node is its write-off, and electricity comes on top.
