@@ -21,11 +21,15 @@ import io.qonnect.kb.report.ObjectReport;
 import io.qonnect.kb.report.PodReport;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the objects and pods in an agent's reports, and what they add to the number and the size of the reports. */
@@ -35,6 +39,8 @@ class ReportedPodsTest {
     private static final String BACKS_OFF = "restartCount: 3, state: {waiting: {reason: CrashLoopBackOff}}";
     private static final String READY = "phase: Running, conditions: [{type: Ready, status: 'True'}], ";
     private static final String PASSWORD = "correct-horse-battery-staple";
+    private static final String TOKEN =
+            IntStream.range(0, 80).mapToObj(index -> "horse" + index).collect(Collectors.joining());
     private static final ObjectNode WEB_SET = deployment("web", ONE);
     private static final ObjectNode SECRET =
             object("v1", "Secret", "login", "stringData: {password: " + PASSWORD + "}");
@@ -287,5 +293,30 @@ class ReportedPodsTest {
         ContainerExit exit =
                 Objects.requireNonNull(reported(crashing("web-1-b", words)).exit());
         assertThat(exit.lastWords()).endsWith("*** refused").doesNotContain("horse");
+    }
+
+    /** The message of the copy quotes the last words in one line, and leaves out their middle. */
+    @ParameterizedTest
+    @MethodSource("wordsWithPartsOfSecrets")
+    void hidesWhatIsLeftOfASecretInTheMessageOfTheCopy(String words) {
+        cluster.send(run(
+                2,
+                WEB_SET,
+                SECRET,
+                object("v1", "Secret", "more", "stringData: {token: " + TOKEN + ", phrase: 'my  horse  is brown'}")));
+        cluster.edit(WEB_SET, "metadata: {annotations: {deployment.kubernetes.io/revision: '1'}}");
+        cluster.loop.watched().replicaSet(new ReplicaSetView("shop", "web-1", "web", "1"));
+        reported(crashing("web-1-b", words));
+
+        assertThat(cluster.report().message()).contains("***").doesNotContain("horse");
+    }
+
+    static List<String> wordsWithPartsOfSecrets() {
+        return List.of(
+                "horse-battery-staple refused",
+                TOKEN.substring(100) + " refused",
+                TOKEN.substring(100) + " refused" + " again".repeat(60),
+                "x".repeat(40) + " correct-horse-bat\u001b[1mtery-staple" + " again".repeat(60),
+                "my  horse  is brown is no password");
     }
 }

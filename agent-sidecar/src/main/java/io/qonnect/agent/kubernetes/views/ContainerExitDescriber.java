@@ -3,6 +3,7 @@ package io.qonnect.agent.kubernetes.views;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.agent.observe.HealthIssue;
 import io.qonnect.kb.application.manifest.SecretValueRedactor;
+import io.qonnect.kb.reader.SafeText;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -111,7 +112,7 @@ public final class ContainerExitDescriber {
 
     /** Shortens a text by removing its middle, since the cause is usually at the beginning or the end. */
     public static String abbreviate(String text) {
-        String line = text.strip().replaceAll("\\s+", " ");
+        String line = SafeText.withoutColours(text).strip().replaceAll("\\s+", " ");
         return line.length() <= MAX_LENGTH
                 ? line
                 : line.substring(0, START_LENGTH)

@@ -21,6 +21,9 @@ public final class SecretValueRedactor {
     /** Marks where the middle of a long text was left out. The parts of a value that touch the mark are hidden too. */
     public static final String OMISSION = " ... ";
 
+    /** Precedes what a message quotes from others. */
+    private static final String QUOTATION = ": ";
+
     /** The text that replaces a value. */
     private static final String HIDDEN = "***";
 
@@ -28,7 +31,7 @@ public final class SecretValueRedactor {
     private static final int DISTINCT_LENGTH = 8;
 
     /**
-     * The strings to redact, longest first: each Secret value as plain text, as base64 and JSON-escaped, and each line
+     * The strings to redact, longest first: each Secret value as plain text, in one line, as base64 and JSON-escaped, and each line
      * of the value.
      */
     private final List<String> forms;
@@ -59,6 +62,7 @@ public final class SecretValueRedactor {
         String quoted = Json.text(value);
         forms.add(quoted.substring(1, quoted.length() - 1));
         forms.add(value.strip());
+        forms.add(value.strip().replaceAll("\\s+", " "));
         forms.add(Base64.getEncoder().encodeToString(value.getBytes(StandardCharsets.UTF_8)));
         value.lines()
                 .map(String::strip)
@@ -91,7 +95,28 @@ public final class SecretValueRedactor {
                 hidden = hidden.replaceAll("(?<![\\p{Alnum}])" + Pattern.quote(form) + "(?![\\p{Alnum}])", HIDDEN);
             }
         }
+        hidden = redactAtQuotations(hidden);
         return hidden.contains(OMISSION) ? redactAtOmissions(hidden) : hidden;
+    }
+
+    /** Hides the rest of a value with which a quotation begins. The kubelet keeps only the end of a long message. */
+    private String redactAtQuotations(String text) {
+        String hidden = text;
+        for (int colon = hidden.indexOf(QUOTATION); colon >= 0; colon = hidden.indexOf(QUOTATION, colon + 1)) {
+            int start = colon + QUOTATION.length();
+            int omission = hidden.indexOf(OMISSION, start);
+            String quoted = hidden.substring(start, omission < 0 ? hidden.length() : omission);
+            boolean cutAtBothEnds = omission >= 0 && forms.stream().anyMatch(form -> form.contains(quoted));
+            int length = cutAtBothEnds ? quoted.length() : longestFragment(quoted, SecretValueRedactor::beginsWithEnd);
+            if (length >= DISTINCT_LENGTH) {
+                hidden = hidden.substring(0, start) + HIDDEN + hidden.substring(start + length);
+            }
+        }
+        return hidden;
+    }
+
+    private static boolean beginsWithEnd(String part, String form, int length) {
+        return part.regionMatches(0, form, form.length() - length, length);
     }
 
     private String redactAtOmissions(String text) {
@@ -99,8 +124,7 @@ public final class SecretValueRedactor {
         for (int i = 1; i < parts.length; i++) {
             int before = longestFragment(
                     parts[i - 1], (part, form, length) -> part.regionMatches(part.length() - length, form, 0, length));
-            int after = longestFragment(
-                    parts[i], (part, form, length) -> part.regionMatches(0, form, form.length() - length, length));
+            int after = longestFragment(parts[i], SecretValueRedactor::beginsWithEnd);
             parts[i - 1] =
                     before == 0 ? parts[i - 1] : parts[i - 1].substring(0, parts[i - 1].length() - before) + HIDDEN;
             parts[i] = after == 0 ? parts[i] : HIDDEN + parts[i].substring(after);
