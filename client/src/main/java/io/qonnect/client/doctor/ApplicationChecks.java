@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 /** Finds what keeps a component from serving as it should. {@link HealthChecks} then says what users suffer from it. */
 final class ApplicationChecks {
 
-    private static final Duration STUCK_AFTER = Duration.ofMinutes(5);
+    static final Duration STUCK_AFTER = Duration.ofMinutes(5);
 
     private ApplicationChecks() {}
 

@@ -69,7 +69,11 @@ final class HealthChecks {
             }
         }
         if (!down.isEmpty()) {
-            findings.add(outage(down, down.size() >= status.components()));
+            Finding outage = outage(down, down.size() >= status.components());
+            findings.add(
+                    down.stream().allMatch(this::isBriefGap)
+                            ? outage.withLevel(Finding.Level.warning).withAction("Wait: its pods are being replaced.")
+                            : outage);
         }
         if (status.health().cause() == HealthCause.CallsFail) {
             findings.add(Finding.warning(
@@ -82,6 +86,21 @@ final class HealthChecks {
                     .withSubjects(Subject.of(application)));
         }
         return findings;
+    }
+
+    /** Whether a component is down only because its old pods end before its new ones start, as a StatefulSet's do. */
+    private boolean isBriefGap(ComponentStatus component) {
+        Instant since = component.health().since();
+        boolean replaced = switch (component.health().cause()) {
+            case NoReadyPod -> followsNewVersion(component);
+            case Stopped -> component.pending() == null;
+            default -> false;
+        };
+        return replaced
+                && since != null
+                && !since.plus(ApplicationChecks.STUCK_AFTER).isBefore(snapshot.at())
+                && component.copies().stream().noneMatch(ComponentStatus.CopyStatus::stalls)
+                && causes(component).isEmpty();
     }
 
     private List<Finding> causes(ComponentStatus component) {
@@ -111,17 +130,21 @@ final class HealthChecks {
 
     /** Whether the pods of a component that has served began to fail soon after a version that was not the first. */
     private boolean beganWithVersion(ComponentStatus component) {
-        Health health = component.health();
-        Instant since = health.since();
-        if (since == null || (health.cause() != HealthCause.NoReadyPod && health.cause() != HealthCause.PodsFail)) {
-            return false;
-        }
-        return snapshot.view()
-                .acceptedAt(application)
-                .filter(accepted ->
-                        !accepted.isAfter(since) && accepted.plus(SOON_AFTER).isAfter(since))
-                .filter(accepted -> hasEarlierVersion(component, accepted))
-                .isPresent();
+        HealthCause cause = component.health().cause();
+        return (cause == HealthCause.NoReadyPod || cause == HealthCause.PodsFail)
+                && followsNewVersion(component)
+                && !isBriefGap(component);
+    }
+
+    private boolean followsNewVersion(ComponentStatus component) {
+        Instant since = component.health().since();
+        return since != null
+                && snapshot.view()
+                        .acceptedAt(application)
+                        .filter(accepted -> !accepted.isAfter(since)
+                                && accepted.plus(SOON_AFTER).isAfter(since))
+                        .filter(accepted -> hasEarlierVersion(component, accepted))
+                        .isPresent();
     }
 
     /** Whether the component was placed before the newest version, or an event that has not expired tells of an earlier one. */

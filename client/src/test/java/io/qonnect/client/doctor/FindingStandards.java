@@ -31,7 +31,11 @@ final class FindingStandards {
                 assertThat(finding.runbook()).as("runbook of %s", finding).isNotNull();
             }
             if (finding.harm() == Harm.down) {
-                assertThat(finding.level()).as("level of %s", finding).isEqualTo(Finding.Level.problem);
+                boolean endsByItself = finding.area() == Finding.Area.applications
+                        && String.valueOf(finding.action()).startsWith("Wait");
+                assertThat(finding.level())
+                        .as("level of %s", finding)
+                        .isEqualTo(endsByItself ? Finding.Level.warning : Finding.Level.problem);
                 assertThat(finding.impact()).as("impact of %s", finding).isNotNull();
             }
         }

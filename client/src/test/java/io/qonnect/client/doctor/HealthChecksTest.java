@@ -141,18 +141,7 @@ class HealthChecksTest {
     @ParameterizedTest
     @CsvSource({"60, rollBack", "7200, inspect"})
     void advisesARollbackOnlySoonAfterANewVersion(long secondsBefore, Remedy.Kind remedy) {
-        fixture.accepted(Fixture.AT.minusSeconds(90_000));
-        Instant accepted = Fixture.AT.minusSeconds(secondsBefore);
-        fixture.accepted(accepted);
-        fixture.input()
-                .view()
-                .accept(new TopicRecord(
-                        Topics.APPLICATIONS,
-                        0,
-                        99,
-                        accepted.toEpochMilli(),
-                        Bookinfo.KEY.toString(),
-                        Json.bytes(Bookinfo.wish(3, Objective.cost))));
+        publishSecondVersion(Fixture.AT.minusSeconds(secondsBefore));
         fixture.report(STAMP, CopyCondition.Failed, "its pod exits with code 1");
 
         assertThat(first().remedies().get(0).kind()).isEqualTo(remedy);
@@ -186,7 +175,43 @@ class HealthChecksTest {
         return new PendingComponent(component, Map.of(code, 9), "9 of 9 clusters rejected: 9 " + code + ".");
     }
 
+    private void publishSecondVersion(Instant accepted) {
+        fixture.accepted(Fixture.AT.minusSeconds(90_000));
+        fixture.accepted(accepted);
+        fixture.input()
+                .view()
+                .accept(new TopicRecord(
+                        Topics.APPLICATIONS,
+                        0,
+                        99,
+                        accepted.toEpochMilli(),
+                        Bookinfo.KEY.toString(),
+                        Json.bytes(Bookinfo.wish(3, Objective.cost))));
+    }
+
     private Finding first() {
         return fixture.diagnosis().findings().get(0);
+    }
+
+    @Test
+    void aRollOutThatReplacesTheOnlyPodIsNoProblemUntilItHangs() {
+        publishSecondVersion(Fixture.AT.minusSeconds(2));
+        ComponentReport report = new ComponentReport(
+                Bookinfo.KEY.component("details"),
+                STAMP,
+                3,
+                CopyCondition.Progressing,
+                true,
+                0,
+                1,
+                ComponentReport.STARTING,
+                null);
+        fixture.put(Topics.reports("fog-cost"), "component/" + report.component(), Report.of("i", 2, report));
+        assertThat(first().harm()).isEqualTo(Harm.down);
+        assertThat(first().action()).startsWith("Wait");
+        assertThat(fixture.diagnosis().healthy()).isTrue();
+
+        fixture.secondsLater(600);
+        assertThat(fixture.diagnosis().healthy()).isFalse();
     }
 }
