@@ -35,17 +35,19 @@ final class ServiceCallsFormatter {
         Map<List<String>, Set<String>> callers = new LinkedHashMap<>();
         for (Call call : calls) {
             String to = Objects.requireNonNullElse(call.to(), "-");
-            String time = view.network()
-                    .connection(call.from(), to)
-                    .map(NetworkView::result)
-                    .orElse("-");
+            String connection = call.unanswered()
+                    ? "the called component is down"
+                    : view.network()
+                            .connection(call.from(), to)
+                            .map(NetworkView::result)
+                            .orElse("-");
             callers.computeIfAbsent(
                             List.of(
                                     call.from(),
                                     call.service(),
                                     DisplayFormatter.plain(to),
                                     DisplayFormatter.plain(Objects.requireNonNullElse(call.way(), "none")),
-                                    time),
+                                    connection),
                             row -> new LinkedHashSet<>())
                     .add(call.caller());
         }

@@ -39,8 +39,7 @@ final class IncidentChecks {
     private IncidentChecks(DiagnosisInput snapshot, Incident incident) {
         this.snapshot = snapshot;
         this.incident = incident;
-        clusters.add(incident.cluster());
-        clusters.addAll(incident.together());
+        clusters.addAll(incident.clusters());
         snapshot.view().silences().all().forEach((cluster, silence) -> {
             if (Duration.between(incident.silentSince(), silence.since())
                             .abs()
@@ -56,9 +55,17 @@ final class IncidentChecks {
     /** Returns a finding for each incident of the selected applications that has left a component down or a cluster lost. */
     static List<Finding> of(DiagnosisInput snapshot, Predicate<AppKey> selected) {
         return IncidentFinder.find(snapshot.view(), selected, snapshot.at()).stream()
-                .filter(incident -> incident.state() != Incident.State.Ended || !incident.clusterBack())
+                .filter(incident -> incident.state() != Incident.State.Ended
+                        || awaitedCluster(snapshot, incident).isPresent())
                 .map(incident -> new IncidentChecks(snapshot, incident).finding())
                 .toList();
+    }
+
+    /** Returns a cluster of an incident that has neither returned nor been given up. */
+    private static Optional<String> awaitedCluster(DiagnosisInput snapshot, Incident incident) {
+        return incident.clusters().stream()
+                .filter(cluster -> !incident.clusterBack() && IncidentFinder.isAwaited(snapshot.view(), cluster))
+                .findFirst();
     }
 
     private Finding finding() {
@@ -177,7 +184,9 @@ final class IncidentChecks {
     /** Returns what to do, in sentences. */
     private String action() {
         if (incident.actions().isEmpty()) {
-            String restore = incident.clusterBack() ? "" : ClusterChecks.restore(snapshot, incident.cluster());
+            String restore = awaitedCluster(snapshot, incident)
+                    .map(cluster -> ClusterChecks.restore(snapshot, cluster))
+                    .orElse("");
             return incident.down().isEmpty()
                     ? restore
                     : ("Wait: QONNECT starts the components again by itself. " + restore).strip();

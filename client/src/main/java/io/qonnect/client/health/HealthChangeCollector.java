@@ -19,27 +19,20 @@ public final class HealthChangeCollector {
 
     private record Change(HealthStatus status, Instant at) {}
 
-    /** Adds a report that the broker appended at the given time. */
     public void accept(String cluster, ComponentReport report, Instant at) {
-        Place place = new Place(cluster, Report.COMPONENT_KEY + report.component());
-        HealthStatus status = ComponentHealth.ofReport(report).status();
-        if (status == HealthStatus.Up) {
-            changes.remove(place);
-        } else {
-            // a restarted agent counts anew, and a new reader may find only the newest report, so both times count
-            Instant told = report.troubledSince();
-            changes.merge(
-                    place,
-                    new Change(status, told != null && told.isBefore(at) ? told : at),
-                    (old, now) -> old.status() == now.status() ? old : now);
-        }
+        // a restarted agent counts anew, and a new reader may find only the newest report, so both times count
+        Instant told = report.troubledSince();
+        changes.merge(
+                new Place(cluster, Report.COMPONENT_KEY + report.component()),
+                new Change(ComponentHealth.ofReport(report).status(), told != null && told.isBefore(at) ? told : at),
+                (old, now) -> old.status() == now.status() ? old : now);
     }
 
     public void acceptTombstone(String cluster, String key) {
         changes.remove(new Place(cluster, key));
     }
 
-    /** Returns since when a copy has been Degraded or Down, as it is now; empty = it is Up, or has no report. */
+    /** Returns since when a copy has had its present status; empty = it has no report. */
     public Optional<Instant> since(String cluster, ComponentKey component) {
         return Optional.ofNullable(changes.get(new Place(cluster, Report.COMPONENT_KEY + component)))
                 .map(Change::at);

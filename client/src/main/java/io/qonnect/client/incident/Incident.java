@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param state how far the incident has come
  * @param silentSince when the cluster was last heard
  * @param ended when the last component served again; null = some component is down or in doubt
- * @param clusterBack whether its clusters work again
+ * @param clusterBack whether its clusters have returned
  * @param title what happened, such as {@code fog-1 is lost}
  * @param summary what users suffer, such as {@code 3 components are down. 6 recovered after 52 s.}
  * @param unknown what cannot be known from here; null = nothing worth saying

@@ -5,13 +5,13 @@ import io.qonnect.client.incident.Incident.Action.Kind;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.PlacementBlockers;
-import io.qonnect.client.view.WaitExplainer;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.FencingDelayCalculator;
 import io.qonnect.kb.decision.PendingComponent;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.qos.explain.RejectionKind;
+import io.qonnect.qos.explain.RejectionSummary;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -102,12 +102,12 @@ final class IncidentActionFinder {
     }
 
     private Stream<Remedy> openings(Victim victim, PendingComponent pending) {
-        return WaitExplainer.fitsNowhere(pending) ? OpeningFinder.find(view, victim).stream() : Stream.empty();
+        return RejectionSummary.countsClusters(pending) ? OpeningFinder.find(view, victim).stream() : Stream.empty();
     }
 
     /** Whether a component serves again only when its cluster returns, or somebody acts. */
     private boolean awaitsCluster(Victim victim) {
-        if (IncidentFinder.isBack(view, victim)) {
+        if (!IncidentFinder.isAwaited(view, victim.cluster())) {
             return false;
         }
         PendingComponent pending = victim.decision().pending(victim.key().component());

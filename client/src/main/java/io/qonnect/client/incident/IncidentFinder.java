@@ -4,6 +4,7 @@ import io.qonnect.client.health.Silence;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.PlacementBlockers;
 import io.qonnect.client.view.WaitExplainer;
+import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.decision.Outage;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
@@ -109,9 +110,22 @@ public final class IncidentFinder {
                 clusters.subList(1, clusters.size()));
     }
 
-    /** Whether a victim's cluster works now. */
-    static boolean isBack(FederationView view, Victim victim) {
-        String cluster = victim.cluster();
+    /** Whether a cluster does not work, and has been neither removed nor given up. */
+    public static boolean isAwaited(FederationView view, String cluster) {
+        ClusterRegistration registration = view.clusters().get(cluster);
+        return registration != null && !registration.forgotten() && !works(view, cluster);
+    }
+
+    /** Whether a victim's cluster has returned. A later silence of that cluster does not concern a recovered component. */
+    private static boolean isBack(FederationView view, Victim victim) {
+        boolean silentAnew = view.silences()
+                .of(victim.cluster())
+                .filter(silence -> silence.since().isAfter(victim.since().plus(TOGETHER_WITHIN)))
+                .isPresent();
+        return works(view, victim.cluster()) || (silentAnew && !victim.suffers());
+    }
+
+    static boolean works(FederationView view, String cluster) {
         return view.heartbeat(cluster).isPresent()
                 && view.silences().of(cluster).isEmpty()
                 && !view.silences().isLost(cluster);

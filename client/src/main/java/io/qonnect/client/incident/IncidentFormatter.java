@@ -15,7 +15,10 @@ final class IncidentFormatter {
     static String title(FederationView view, List<String> clusters, boolean hasDowned, boolean back) {
         boolean one = clusters.size() == 1;
         if (back) {
-            return names(clusters) + (one ? " was lost, and is back" : " were lost, and are back");
+            boolean work = clusters.stream().allMatch(cluster -> IncidentFinder.works(view, cluster));
+            return names(clusters)
+                    + (one ? " was lost" : " were lost")
+                    + (!work ? "" : one ? ", and is back" : ", and are back");
         }
         boolean lost = hasDowned || clusters.stream().allMatch(view.silences()::isLost);
         return names(clusters) + (one ? " is " : " are ") + (lost ? "lost" : "silent");

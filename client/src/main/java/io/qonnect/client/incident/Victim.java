@@ -63,7 +63,7 @@ record Victim(
         return victims;
     }
 
-    /** Returns the end of an outage. A replacement that has only some of its pods serves before the lead says so. */
+    /** Returns the end of an outage. A replacement with a ready pod serves before the lead says so. */
     private static Incident.@Nullable Recovered recovery(
             FederationView view, ComponentStatus component, Outage outage) {
         Outage ended = outage;

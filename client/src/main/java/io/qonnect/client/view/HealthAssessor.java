@@ -57,6 +57,17 @@ final class HealthAssessor {
                 cause, view.healthChanges().since(cluster, key).orElse(null), describe(report, cause, cluster));
     }
 
+    /** Whether no pod of a component answers, for another reason than its first start. */
+    static boolean isDown(FederationView view, ComponentKey key) {
+        ComponentProgress progress = ComponentProgress.of(
+                view.wishes().get(key.application()),
+                view.decisionState().decision(key.application()).orElse(null),
+                key.component(),
+                cluster -> view.report(cluster, key).orElse(null));
+        Health health = ofComponent(view, key, progress);
+        return health.status() == HealthStatus.Down && health.needsAttention();
+    }
+
     /** Returns what is worth saying of a component that is Up; null = nothing. */
     private static @Nullable String remark(HealthCause cause, @Nullable Decision decision, ComponentKey key) {
         PendingComponent pending = decision == null ? null : decision.pending(key.component());

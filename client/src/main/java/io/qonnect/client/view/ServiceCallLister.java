@@ -40,6 +40,7 @@ public final class ServiceCallLister {
      *     obstacle
      * @param fails whether the calls are known to fail: the caller serves and is known to make these calls, but no copy
      *     receives them
+     * @param unanswered whether the called component is down, whatever the route
      */
     public record Call(
             String caller,
@@ -48,7 +49,8 @@ public final class ServiceCallLister {
             @Nullable String to,
             @Nullable String way,
             @Nullable String obstacle,
-            boolean fails) {
+            boolean fails,
+            boolean unanswered) {
 
         private String sentence() {
             return "Calls from " + from + " to " + service + " " + obstacle + ".";
@@ -99,7 +101,8 @@ public final class ServiceCallLister {
                                             c.to(),
                                             c.way(),
                                             null,
-                                            false))
+                                            false,
+                                            c.unanswered()))
                                     .forEach(calls::add)));
         });
         return calls;
@@ -167,7 +170,7 @@ public final class ServiceCallLister {
         return calls;
     }
 
-    private static Call byPlaceholder(Copy caller, Dependency dependency) {
+    private Call byPlaceholder(Copy caller, Dependency dependency) {
         Optional<ProviderBinding> binding = caller.bindings().stream()
                 .filter(one -> one.provider().equals(dependency.target()))
                 .findFirst();
@@ -180,7 +183,8 @@ public final class ServiceCallLister {
                         .orElse(null),
                 PLACEHOLDER + binding.map(one -> ": " + one.host()).orElse(""),
                 null,
-                false);
+                false,
+                HealthAssessor.isDown(view, own.key().component(dependency.target())));
     }
 
     /** Returns the calls that QONNECT routes to a Service of another application. */
@@ -215,7 +219,8 @@ public final class ServiceCallLister {
                 null,
                 fails ? null : LINKED,
                 fails ? "do not arrive. Ask an operator or the Service's owner for the reason" : null,
-                fails));
+                fails,
+                calls.stream().allMatch(Call::unanswered)));
     }
 
     /** Whether one of the application's clusters is set up for routing between clusters. */
@@ -226,15 +231,25 @@ public final class ServiceCallLister {
     /** Returns a call that QONNECT does not route. It is blocked if caller and callee are in different clusters. */
     private Optional<Call> unlinked(Copy caller, UnroutedCallDetector.UnlinkedCall call) {
         String from = caller.cluster();
-        List<String> places =
-                view.decisionState().decision(Objects.requireNonNullElse(call.application(), own.key())).stream()
-                        .flatMap(decision -> decision.choices().stream())
-                        .filter(choice -> call.providers().contains(choice.component()))
-                        .map(ClusterChoice::cluster)
-                        .toList();
+        AppKey host = Objects.requireNonNullElse(call.application(), own.key());
+        List<String> places = view.decisionState().decision(host).stream()
+                .flatMap(decision -> decision.choices().stream())
+                .filter(choice -> call.providers().contains(choice.component()))
+                .map(ClusterChoice::cluster)
+                .toList();
+        boolean unanswered = !call.providers().isEmpty()
+                && call.providers().stream()
+                        .allMatch(provider -> HealthAssessor.isDown(view, host.component(provider)));
         if (places.contains(from)) {
             return Optional.of(new Call(
-                    caller.component(), from, call.host(), from, ServiceRoute.LOCAL + ", not linked", null, false));
+                    caller.component(),
+                    from,
+                    call.host(),
+                    from,
+                    ServiceRoute.LOCAL + ", not linked",
+                    null,
+                    false,
+                    unanswered));
         }
         if (places.isEmpty() && !call.providers().isEmpty()) {
             return Optional.empty();
@@ -246,6 +261,7 @@ public final class ServiceCallLister {
                 places.isEmpty() ? null : places.get(0),
                 null,
                 "are not linked, because " + call.why(),
-                caller.state() == CopyState.Serving));
+                caller.state() == CopyState.Serving,
+                unanswered));
     }
 }

@@ -89,8 +89,9 @@ record ServiceReachabilityCheck(
         String name = service.name() + (foreign ? "." + key.namespace() : "");
         String to = route == null ? chosen : route.cluster();
         String way = route != null ? route.way() : from.equals(chosen) ? ServiceRoute.LOCAL : null;
+        boolean unanswered = HealthAssessor.isDown(view, key.component(provider.name()));
         if (chosen == null || chosen.equals(from)) {
-            return new Call(caller.component(), from, name, to, way, null, false);
+            return new Call(caller.component(), from, name, to, way, null, false, unanswered);
         }
         ComponentSpec own = calling.spec.component(caller.component()).orElseThrow();
         // calls do not count as failing if neither cluster has a connectivity driver, because the clusters may be
@@ -109,7 +110,7 @@ record ServiceReachabilityCheck(
                 : !(dropped.isPresent() && route.cluster().equals(chosen))
                         && reachability.whyUnreachable(service, from, route, 1).isEmpty();
         boolean callsFail = isCalling && obstacle != null && !arrives;
-        return new Call(caller.component(), from, name, to, way, obstacle, callsFail);
+        return new Call(caller.component(), from, name, to, way, obstacle, callsFail, unanswered);
     }
 
     private Optional<String> dropped(

@@ -10,7 +10,6 @@ import io.qonnect.kb.decision.PendingComponent;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.planner.status.ReportedCopy;
-import io.qonnect.qos.explain.RejectionKind;
 import io.qonnect.qos.explain.RejectionSummary;
 import java.util.Objects;
 import java.util.Optional;
@@ -33,7 +32,7 @@ public final class WaitExplainer {
         PendingComponent pending = decision.pending(key.component());
         if (pending != null) {
             String why = DisplayFormatter.plain(RejectionSummary.whyPending(pending));
-            return fitsNowhere(pending) ? "no cluster fits: " + why : why;
+            return RejectionSummary.countsClusters(pending) ? "no cluster fits: " + why : why;
         }
         Optional<String> starting = startingIn(decision, key.component());
         if (starting.isPresent()) {
@@ -53,12 +52,6 @@ public final class WaitExplainer {
         return exclusive && !decision.copiesOf(key.component()).isEmpty()
                 ? "it must never run twice, so it starts once its old pods have surely ended"
                 : "no cluster is chosen yet";
-    }
-
-    /** Whether a component is Pending because every cluster is ruled out, and not because something holds it. */
-    public static boolean fitsNowhere(PendingComponent pending) {
-        return !pending.reasons().isEmpty()
-                && pending.reasons().keySet().stream().allMatch(code -> RejectionKind.of(code) != RejectionKind.OTHER);
     }
 
     static Optional<String> agentMessage(ComponentReport report) {

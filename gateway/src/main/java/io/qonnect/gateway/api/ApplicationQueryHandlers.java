@@ -209,12 +209,14 @@ final class ApplicationQueryHandlers {
                         call.service(),
                         call.from(),
                         call.to(),
-                        call.fails()
+                        call.fails() || call.unanswered()
                                 ? CallState.Failing
                                 : call.obstacle() == null ? CallState.Working : CallState.Obstructed,
-                        call.obstacle() == null
-                                ? Objects.requireNonNullElse(call.way(), "")
-                                : "The calls " + call.obstacle() + "."))
+                        call.unanswered()
+                                ? "The called component is down."
+                                : call.obstacle() == null
+                                        ? Objects.requireNonNullElse(call.way(), "")
+                                        : "The calls " + call.obstacle() + "."))
                 .toList();
     }
 

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.client.doctor.Diagnosis;
+import io.qonnect.client.doctor.Finding;
 import io.qonnect.client.health.Activity;
 import io.qonnect.client.health.Health;
 import io.qonnect.client.incident.Incident;
@@ -21,9 +23,12 @@ import io.qonnect.kb.application.Constraint;
 import io.qonnect.kb.application.QosSpec;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.cluster.Capacity;
+import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.DecisionBuilder;
 import io.qonnect.kb.decision.PendingComponent;
 import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.report.ComponentReport;
+import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.planner.copies.draft.DecisionCause;
 import io.qonnect.planner.status.HealthCause;
@@ -291,5 +296,107 @@ class IncidentsTest {
                 .extracting(Health::cause, Health::since)
                 .containsExactly(HealthCause.ClusterLost, silent);
         assertThat(incident().summary()).startsWith("2 components are down.");
+    }
+
+    private List<Finding> clusterFindings() {
+        return gateway
+                .read(state -> Diagnosis.ofWorkloads(
+                        gateway.models().checkup().snapshot(state.view(), gateway.now()),
+                        List.of(),
+                        any -> true,
+                        false))
+                .stream()
+                .filter(finding -> finding.area() == Finding.Area.clusters)
+                .toList();
+    }
+
+    private ClusterLosses recoverFromLoss() {
+        ClusterLosses scene = loseFogEnergy();
+        List.of(BOOKINFO, CONNECTED, PAPER).forEach(application -> scene.replace(application, "fog-cost"));
+        scene.pass(Duration.ofSeconds(5)).serve(PAPER, "fog");
+        List.of(BOOKINFO, CONNECTED)
+                .forEach(application -> scene.serve(application, "details").serve(application, "reviews"));
+        return scene;
+    }
+
+    private void forgetFogEnergy() {
+        gateway.add(
+                Topics.CLUSTERS,
+                "fog-energy",
+                gateway.read(
+                        state -> Objects.requireNonNull(state.view().clusters().get("fog-energy"))
+                                .asForgotten()));
+    }
+
+    @Test
+    void doesNotReopenAnIncidentWhenItsClusterIsLostAgain() {
+        recoverFromLoss().restore("fog-energy").pass(Duration.ofMinutes(10));
+        loseFogEnergy();
+
+        assertThat(incident().title()).isEqualTo("fog-energy was lost");
+        assertThat(clusterFindings()).isEmpty();
+    }
+
+    @Test
+    void hasNoFindingOnceTheClusterIsGivenUpAndNothingIsDown() {
+        recoverFromLoss();
+        assertThat(clusterFindings()).hasSize(1);
+
+        forgetFogEnergy();
+        assertThat(clusterFindings()).isEmpty();
+    }
+
+    @Test
+    void doesNotAskForAClusterThatIsGivenUp() {
+        loseFogEnergy().strand(PAPER, NO_FOG);
+        forgetFogEnergy();
+
+        assertThat(incidents().get(0).down())
+                .extracting(Incident.Down::application)
+                .contains(PAPER);
+        assertThat(incident().actions()).extracting(Action::kind).doesNotContain(Kind.RestoreCluster);
+    }
+
+    @Test
+    void countsAReplacementAsRecoveredWhileItsReadyPodsAreStillOnTrial() {
+        ClusterLosses scene = loseFogEnergy().replace(PAPER, "fog-cost").pass(Duration.ofSeconds(5));
+        Copy next = gateway.read(state -> Objects.requireNonNull(
+                state.view().decisionState().decision(PAPER).orElseThrow().copy("fog", "fog-cost")));
+        scene.report(
+                "fog-cost",
+                new ComponentReport(
+                        PAPER.component("fog"),
+                        next.stamp(),
+                        next.generation(),
+                        CopyCondition.Progressing,
+                        true,
+                        1,
+                        1,
+                        null,
+                        null));
+
+        assertThat(incident().down()).extracting(Incident.Down::application).doesNotContain(PAPER);
+        assertThat(incident().longestWaitSeconds()).isEqualTo(15);
+    }
+
+    @Test
+    void showsCallsToAComponentThatIsDownAsFailing() {
+        ClusterLosses scene = loseFogEnergy().replace(CONNECTED, "cloud-cost");
+        assertThat(callsTo("details")).containsOnly("Failing");
+
+        scene.serve(CONNECTED, "details");
+        assertThat(callsTo("details")).containsOnly("Working");
+    }
+
+    private List<String> callsTo(String component) {
+        return gateway.as("admin")
+                .get("/applications/connected/connected")
+                .is(200)
+                .json()
+                .path("calls")
+                .valueStream()
+                .filter(call -> call.path("to").asText().equals(component))
+                .map(call -> call.path("state").asText())
+                .toList();
     }
 }
