@@ -46,6 +46,10 @@ final class ApiRoutes {
     private final ClientThrottle throttle;
     private final EventStreams streams;
     private final RequestQueue reads;
+
+    /** The path of a component needs a dry run. On one thread, viewers of the same application share that dry run. */
+    private final RequestQueue paths;
+
     private final RequestQueue previews;
     private final RequestQueue changes;
     private final @Nullable String example;
@@ -88,6 +92,7 @@ final class ApiRoutes {
         throttle = new ClientThrottle(limits);
         streams = new EventStreams(vertx, model, limits, clock);
         reads = new RequestQueue(vertx, "reads", 2, 1_000);
+        paths = new RequestQueue(vertx, "paths", 1, 32);
         previews = new RequestQueue(vertx, "previews", 1, 8);
         changes = new RequestQueue(vertx, "changes", 16, 32);
     }
@@ -189,11 +194,12 @@ final class ApiRoutes {
     private Future<ApiReply> run(
             ApiDescription.Operation operation, RoutingContext context, User user, Map<String, String> parameters) {
         boolean isPreview = operation.id().equals("whatIf") || "true".equals(parameters.get("dryRun"));
-        RequestQueue queue = operation.method().equals("GET") ? reads : isPreview ? previews : changes;
+        boolean isRead = operation.method().equals("GET");
+        RequestQueue queue = operation.id().equals("getPath") ? paths : isRead ? reads : isPreview ? previews : changes;
         operations.admit(operation.id(), user, queue == changes, clock.instant());
         Context loop = vertx.getOrCreateContext();
         return queue.run(
-                () -> queue == reads ? Future.succeededFuture(new byte[0]) : BodyReader.read(vertx, context.request()),
+                () -> isRead ? Future.succeededFuture(new byte[0]) : BodyReader.read(vertx, context.request()),
                 body -> operations.run(
                         operation.id(),
                         new ApiRequest(

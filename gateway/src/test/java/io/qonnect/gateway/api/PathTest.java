@@ -14,7 +14,12 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.assertj.core.data.Percentage;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -199,6 +204,34 @@ class PathTest {
                     .allSatisfy(leg -> assertThat(leg.path("points")).isNotEmpty());
             assertThat(reply.text()).hasSizeLessThan(50_000);
             assertThat(large.as("viewer").get("/overview").text()).hasSizeLessThan(150_000);
+        }
+    }
+
+    @Test
+    void pathsThatWaitDelayNoOtherReadAndAreLimited() {
+        ExecutorService viewers = Executors.newCachedThreadPool();
+        try {
+            // no path can finish while this thread holds the history
+            List<CompletableFuture<ApiClient.Reply>> paths = gateway.models()
+                    .past()
+                    .history(held -> {
+                        List<CompletableFuture<ApiClient.Reply>> sent = Stream.generate(
+                                        () -> CompletableFuture.supplyAsync(() -> api.get(PATH), viewers))
+                                .limit(33)
+                                .toList();
+                        CompletableFuture.anyOf(sent.toArray(CompletableFuture<?>[]::new))
+                                .orTimeout(20, TimeUnit.SECONDS)
+                                .join();
+                        api.get("/clusters").is(200);
+                        return sent;
+                    });
+
+            assertThat(paths)
+                    .extracting(path -> path.join().status())
+                    .containsOnly(200, 429)
+                    .containsOnlyOnce(429);
+        } finally {
+            viewers.shutdownNow();
         }
     }
 }
