@@ -39,12 +39,7 @@ public final class AdviceFormatter {
     }
 
     private static String preview(Advice advice) {
-        boolean cut = Math.max(
-                        advice.preview().moves().size(),
-                        advice.preview().unplaced().size())
-                == Advice.MAX_LISTED;
-        String text = "\n" + WhatIfAnswerFormatter.details(advice.preview(), true)
-                + (cut ? "A list ends after " + Advice.MAX_LISTED + " components; whatif --all has all.\n" : "");
+        String text = "\n" + WhatIfAnswerFormatter.details(advice.preview(), true);
         return text.lines()
                 .map(line -> (line.isEmpty() ? "" : INDENT + line) + "\n")
                 .collect(Collectors.joining());

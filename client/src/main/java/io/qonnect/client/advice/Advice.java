@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param cluster the cluster that is lost or uncordoned; null for other kinds
  * @param saving null = the advice is not about a saving
  * @param change what to do, as a sentence with commands and fields between backticks
- * @param commands the first {@link #MAX_LISTED} commands that do it
+ * @param commands the first {@link #MAX_LISTED} commands that do it; {@code change} says if there are more
  * @param question the what-if question that gives the preview; null = there is nothing to ask
  * @param preview its answer, with at most {@link #MAX_LISTED} components in each list
  */
@@ -56,7 +56,12 @@ public record Advice(
 
     public Advice {
         applications = applications.stream().distinct().limit(MAX_LISTED).toList();
-        commands = commands.stream().distinct().limit(MAX_LISTED).toList();
+        commands = commands.stream().distinct().toList();
+        if (commands.size() > MAX_LISTED) {
+            change += " These are the first " + MAX_LISTED + " of " + commands.size()
+                    + " commands. Run them, and the advice lists the next.";
+            commands = List.copyOf(commands.subList(0, MAX_LISTED));
+        }
         preview = preview.shortened(MAX_LISTED);
     }
 

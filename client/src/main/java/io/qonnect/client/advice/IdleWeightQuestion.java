@@ -133,8 +133,7 @@ record IdleWeightQuestion(Objective objective) implements AdviceQuestion {
         Missing missing = MISSING.getOrDefault(objective, new Missing("such a value", objective.name()));
         List<WhatIfQuestion.Weights> listed =
                 changes.stream().limit(Advice.MAX_LISTED).toList();
-        List<String> commands =
-                listed.stream().map(WhatIfQuestion.Weights::command).toList();
+
         return new Advice(
                 kind(),
                 "The weight " + objective + " of " + AdviceWords.applications(applications)
@@ -151,9 +150,10 @@ record IdleWeightQuestion(Objective objective) implements AdviceQuestion {
                 "Give the clusters " + missing.noun() + ", from a source or with `" + SuggestedCommandFormatter.PROGRAM
                         + " set cluster CLUSTER " + missing.field() + "=VALUE`."
                         + (listed.isEmpty() ? "" : " Or take the weight out."),
-                commands,
+                changes.stream().map(WhatIfQuestion.Weights::command).toList(),
                 listed.isEmpty() ? null : WhatIfQuestion.NONE.withWeights(listed),
-                answer.withCommands(commands),
+                answer.withCommands(
+                        listed.stream().map(WhatIfQuestion.Weights::command).toList()),
                 at);
     }
 }

@@ -7,6 +7,7 @@ import io.qonnect.kb.name.AppKey;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -110,8 +111,18 @@ public record WhatIfAnswer(
         return of(new SourceData(selected, all.remarks), commands);
     }
 
-    /** Returns the answer with at most {@code max} entries in each list of components. The sums stay those of all. */
+    /** Returns the answer with at most {@code max} entries in each list of components. A remark counts each list that is cut, and the sums stay those of all. */
     public WhatIfAnswer shortened(int max) {
+        List<String> noted = new ArrayList<>(remarks);
+        BiConsumer<List<?>, String> noteCut = (list, verdict) -> {
+            if (list.size() > max) {
+                noted.add("Of " + list.size() + " components that would " + verdict + ", the first " + max
+                        + " are listed.");
+            }
+        };
+        noteCut.accept(unplaced, "find no place");
+        noteCut.accept(blocked, "hold up the drain");
+        noteCut.accept(moves, "move");
         return new WhatIfAnswer(
                 moves.stream().limit(max).toList(),
                 unplaced.stream().limit(max).toList(),
@@ -120,7 +131,7 @@ public record WhatIfAnswer(
                 before,
                 after,
                 change,
-                remarks,
+                List.copyOf(noted),
                 commands,
                 null);
     }

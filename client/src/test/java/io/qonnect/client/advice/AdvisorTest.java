@@ -409,4 +409,34 @@ class AdvisorTest {
                 .isEqualTo("Uncordoning cloud-1 finds a place for 1 component of team/shop");
         assertThat(only(Advice.Kind.Uncordon).preview().moves()).hasSize(2);
     }
+
+    @Test
+    void adviceSaysThatItListsOnlySomeOfItsCommandsAndComponents() {
+        runInTheCloud(Advice.MAX_LISTED);
+        assertThat(only(Advice.Kind.ClusterLoss).change()).endsWith("Then nothing stays down.");
+        assertThat(only(Advice.Kind.ClusterLoss).preview().remarks()).noneMatch(remark -> remark.contains("listed"));
+
+        runInTheCloud(Advice.MAX_LISTED + 3);
+
+        assertThat(List.of(only(Advice.Kind.ClusterLoss), only(Advice.Kind.IdleWeight)))
+                .allSatisfy(advice -> {
+                    assertThat(advice.commands()).hasSize(20);
+                    assertThat(advice.change())
+                            .endsWith(
+                                    "These are the first 20 of 23 commands. Run them, and the advice lists the next.");
+                });
+        assertThat(only(Advice.Kind.ClusterLoss).preview().remarks())
+                .contains("Of 23 components that would find no place, the first 20 are listed.");
+    }
+
+    private void runInTheCloud(int applications) {
+        for (int i = 0; i < applications; i++) {
+            String name = "team/app-" + i;
+            federation.application(
+                    name,
+                    "qos: {weights: {cost: 3, water.usage: 1}}",
+                    List.of(component(name, "web", 10, "tier: cloud"), component(name, "worker", 10, "")));
+        }
+        federation.settle();
+    }
 }

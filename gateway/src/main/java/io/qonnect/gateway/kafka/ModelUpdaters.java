@@ -119,7 +119,7 @@ public final class ModelUpdaters implements AutoCloseable {
                         KeptVersions.NONE)));
     }
 
-    /** Whether all threads run. */
+    /** Whether the threads that consume Kafka run. */
     public boolean isAlive() {
         return feeds.stream().allMatch(TopicConsumerThread::isAlive);
     }

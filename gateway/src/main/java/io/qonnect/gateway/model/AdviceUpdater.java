@@ -100,7 +100,9 @@ public final class AdviceUpdater implements AutoCloseable {
             }
         } catch (RuntimeException e) {
             LOG.error(
-                    "A step of computing advice failed. Its question is listed as not examined, and is tried again later.",
+                    planning
+                            ? "The questions for advice could not be listed. The old advice stays until a later attempt succeeds."
+                            : "A question for advice failed. It is listed as not examined, and is tried again later.",
                     e);
         }
         Duration price = Duration.ofNanos(Math.round((cpuNanos.getAsLong() - before) / CPU_SHARE));
