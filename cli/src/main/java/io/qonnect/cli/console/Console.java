@@ -95,6 +95,11 @@ public record Console(PrintWriter out, PrintWriter err, SuggestedCommandFormatte
 
     /** Suggests the next command. */
     public void suggestNext(String arguments) {
-        message("Next: " + commands.of(arguments));
+        printNext(commands.of(arguments));
+    }
+
+    /** Suggests a command that is written out with the program's name. */
+    public void printNext(String command) {
+        message("Next: " + command);
     }
 }

@@ -9,6 +9,7 @@ import io.qonnect.cli.console.ExitCode;
 import io.qonnect.cli.page.PodListing;
 import io.qonnect.cli.page.ResourceListings;
 import io.qonnect.client.RequestFailed;
+import io.qonnect.client.SuggestedCommandFormatter;
 import io.qonnect.client.doctor.DiagnosisInput;
 import io.qonnect.client.kafka.TopicFollower;
 import io.qonnect.client.pods.CopyContents;
@@ -138,7 +139,7 @@ public final class GetCommand extends ListingCommand {
             view = new FederationView();
             next = list(further);
         }
-        console().suggestNext(next);
+        console().printNext(next);
         return ExitCode.OK;
     }
 
@@ -146,40 +147,41 @@ public final class GetCommand extends ListingCommand {
     private String list(KindConverter.KindAndName<ResourceType> typed) {
         List<String> names = new ResourceType.Converter().names(typed, more);
         kind = typed.kind();
+        SuggestedCommandFormatter commands = console().commands();
         return switch (kind) {
             case apps -> {
                 Listed<AppStatus> listed = list(
                         ListedKind.ofApplications("app", ResourceListings.APPS, AppStatus::application, null), names);
                 listed.items().forEach(this::noteRefusal);
-                yield listed.items().isEmpty() ? "publish -f FILE" : "describe app " + app(listed);
+                yield commands.of(listed.items().isEmpty() ? "publish -f FILE" : "describe app " + app(listed));
             }
             case components ->
-                "explain "
+                commands.of("explain "
                         + app(list(
                                 ListedKind.ofApplications(
                                         "component",
                                         ResourceListings.COMPONENTS,
                                         ComponentStatus::application,
                                         ComponentStatus::component),
-                                names));
-            case pods -> "logs " + app(listPods(names));
+                                names)));
+            case pods -> commands.of("logs " + app(listPods(names)));
             case claims -> {
                 list(
                         ListedKind.ofApplications("claim", ResourceListings.CLAIMS, ClaimStatus::application, null),
                         names);
-                yield "get apps";
+                yield commands.of("get apps");
             }
             case tenants -> {
                 list(ListedKind.plain("tenant", ResourceListings.TENANTS), names);
-                yield "get apps";
+                yield commands.of("get apps");
             }
             case clusters -> {
                 list(ListedKind.ofClusters(ResourceListings.CLUSTERS), names);
-                yield "describe cluster " + (names.isEmpty() ? "CLUSTER" : names.get(0));
+                yield commands.of("describe cluster " + (names.isEmpty() ? "CLUSTER" : names.get(0)));
             }
             case sources -> {
                 list(ListedKind.plain("source", ResourceListings.sources(readings, Clock.systemUTC())), names);
-                yield "doctor";
+                yield commands.of("doctor");
             }
             case leads -> {
                 list(ListedKind.plain("lead", ResourceListings.leads(this::leaseEpoch)), names);
@@ -188,7 +190,7 @@ public final class GetCommand extends ListingCommand {
                             .message("LedLast: it led last. Only etcd knows whether it still leads; " + whyUnknown
                                     + ".");
                 }
-                yield "events";
+                yield commands.of("events");
             }
         };
     }
