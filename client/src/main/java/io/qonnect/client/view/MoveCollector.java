@@ -91,7 +91,9 @@ public final class MoveCollector {
         }
         for (Outage outage : decision.outages()) {
             Integer index = history.open.get(outage.component());
-            if (index != null && (outage.until() == null || !outage.until().isBefore(decision.at()))) {
+            if (index != null
+                    && (outage.until() == null
+                            || !outage.until().isBefore(history.moves.get(index).at()))) {
                 history.moves.set(index, history.moves.get(index).during(outage));
             }
         }

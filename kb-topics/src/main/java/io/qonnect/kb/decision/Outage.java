@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param lost whether that cluster was lost; false = the lead stopped the copy, as it does to move an exclusive
  *     component
  * @param since when the lost cluster last showed that it works, by the broker's clock, or when the lead stopped the copy
- * @param until when a copy served again, by the lead's clock; null = none does yet
+ * @param until when the copy that serves again had its first ready pod; null = none does yet
  * @param servedIn the cluster of that copy; null = none serves yet
  */
 public record Outage(

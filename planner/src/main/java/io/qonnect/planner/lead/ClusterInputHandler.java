@@ -194,6 +194,7 @@ final class ClusterInputHandler {
             } else if (!read.old()) {
                 addIfStray(copy.component(), read.cluster(), arrival.nanos());
             }
+            clusters.noteReadyPods(read.cluster(), copy, Objects.requireNonNullElse(read.appendedAt(), arrival.at()));
             unavailableCopies.onReport(read.cluster(), copy, arrival.nanos());
             List<Event> events = new ArrayList<>(
                     read.old() ? List.of() : objectEvents.of(arrival.at(), read.cluster(), before, copy));

@@ -28,6 +28,7 @@ import io.qonnect.qos.filter.ClusterAttributes;
 import io.qonnect.qos.filter.RejectionCode;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -52,6 +53,9 @@ final class ClusterStore implements PlanningContext {
 
     /** The time of each cluster's last heartbeat that showed it to work. */
     private final Map<String, Instant> lastWorked = new TreeMap<>();
+
+    /** Since when the reports on each copy have shown a ready pod, by cluster. */
+    private final Map<String, Map<ComponentKey, Instant>> readySince = new TreeMap<>();
 
     private long nanos;
 
@@ -201,6 +205,20 @@ final class ClusterStore implements PlanningContext {
         ClusterReports clusterReports = reports.get(cluster);
         ClusterReports.Entry entry = clusterReports == null ? null : clusterReports.components.get(component);
         return entry == null ? null : entry.report();
+    }
+
+    void noteReadyPods(String cluster, ComponentReport report, Instant at) {
+        Map<ComponentKey, Instant> own = readySince.computeIfAbsent(cluster, none -> new HashMap<>());
+        if (report.readyReplicas() > 0) {
+            own.putIfAbsent(report.component(), at);
+        } else {
+            own.remove(report.component());
+        }
+    }
+
+    /** Returns since when a copy has had a ready pod; empty = it has none. */
+    Optional<Instant> readySince(String cluster, ComponentKey component) {
+        return Optional.ofNullable(readySince.getOrDefault(cluster, Map.of()).get(component));
     }
 
     void markWorking(String cluster, Instant at) {

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -29,13 +30,15 @@ final class OutageTracker {
      *
      * @param wanted the components of the newest wish
      * @param lostSince returns when a lost cluster last showed that it works; empty = the cluster is not lost
+     * @param readySince returns since when a component has had a ready pod in a cluster; empty = it has none
      */
     static List<Outage> next(
             @Nullable Decision before,
             DecisionContent next,
             List<String> wanted,
             Instant now,
-            Function<String, Optional<Instant>> lostSince) {
+            Function<String, Optional<Instant>> lostSince,
+            BiFunction<String, String, Optional<Instant>> readySince) {
         if (before == null) {
             return List.of();
         }
@@ -54,7 +57,7 @@ final class OutageTracker {
                                                 outage.component().equals(component) && isRecent(outage, now)),
                                 begun(before, component, servedIn, now, lostSince).stream())
                         .map(outage -> outage.until() == null && servedIn.isPresent()
-                                ? outage.endedAt(now, servedIn.get())
+                                ? ended(outage, servedIn.get(), readySince.apply(component, servedIn.get()), now)
                                 : outage)
                         .toList();
                 all.addAll(own.subList(Math.max(0, own.size() - MAX_PER_COMPONENT), own.size()));
@@ -84,6 +87,15 @@ final class OutageTracker {
                         .or(() -> servedIn.isPresent()
                                 ? Optional.empty()
                                 : Optional.of(new Outage(component, cluster, false, now, null, null))));
+    }
+
+    /**
+     * Ends an outage with the first ready pod of the copy that now serves. That pod gets calls seconds before its agent
+     * calls the copy Available. Pods that were ready before the outage say nothing about its end.
+     */
+    private static Outage ended(Outage outage, String cluster, Optional<Instant> readySince, Instant now) {
+        return outage.endedAt(
+                readySince.filter(ready -> ready.isAfter(outage.since())).orElse(now), cluster);
     }
 
     private static boolean isRecent(Outage outage, Instant now) {

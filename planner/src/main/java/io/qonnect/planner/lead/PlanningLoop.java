@@ -329,7 +329,8 @@ final class PlanningLoop {
                         change.content(),
                         wantedComponents(state),
                         arrival.at(),
-                        cluster -> clusters.lostSince(cluster, arrival.at())))
+                        cluster -> clusters.lostSince(cluster, arrival.at()),
+                        (component, cluster) -> clusters.readySince(cluster, state.key.component(component))))
                 .build();
     }
 

@@ -10,6 +10,7 @@ import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.kb.report.Heartbeat;
 import io.qonnect.kb.report.Report;
 import io.qonnect.planner.status.HealthCause;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -62,6 +63,19 @@ class OutageTest {
         assertThat(lead.decision().outages())
                 .containsExactly(new Outage(
                         "front", "a", true, LAST_HEARD, lead.decision().at(), "b"));
+    }
+
+    @Test
+    void endsWithTheFirstReadyPodOfTheReplacement() {
+        serve(ShopWishes.one(), "front a=0.9 b=0.5");
+        lead.silence("a");
+        Instant decided = lead.decision().at();
+        lead.hasReady("front", "b", 1);
+        lead.pass(Duration.ofSeconds(3));
+        lead.says("front", "b", CopyCondition.Available);
+
+        assertThat(lead.decision().outages().get(0).until())
+                .isBetween(decided, lead.decision().at().minusSeconds(3));
     }
 
     @Test
