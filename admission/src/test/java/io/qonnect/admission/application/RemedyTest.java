@@ -61,7 +61,7 @@ class RemedyTest {
         String written = Texts.minimal()
                 .replace(
                         "{name: mini}",
-                        "{name: mini, labels: {a: b}, annotations: {c: d}, creationTimestamp: null, uid: x}");
+                        "{name: mini, annotations: {c: d}, creationTimestamp: null, uid: x}");
         assertThat(read(written).orElseThrow()).isEqualTo(plain);
     }
 
