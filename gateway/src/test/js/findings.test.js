@@ -7,7 +7,7 @@ import {
   subjectName,
   subjectPath,
 } from '../../main/resources/console/findings/targets.js';
-import { outcome } from '../../main/resources/console/overview/recent-moves.js';
+import { outcome, titleOf } from '../../main/resources/console/overview/recent-moves.js';
 
 const component = { kind: 'component', name: 'web', application: 'till/till' };
 
@@ -41,4 +41,10 @@ test('the story of a loss has its victims, and counts from the silence', () => {
   assert.equal(outcome(group, [incident]), '3 components still down; 6 recovered');
   assert.equal(outcome({ ...group, longestWaitSeconds: 52 }, []), '6 moved; users waited up to 52 s');
   assert.equal(outcome(group, []), '6 moved');
+});
+
+test('moves for gain are named by what went where, and other moves by their cause', () => {
+  const moves = [{ component: 'web', to: 'fog-1' }];
+  assert.equal(titleOf({ cause: 'BetterOffer', count: 3, moves }), 'web to fog-1, and 2 more');
+  assert.equal(titleOf({ cause: 'ClusterLost', cluster: 'fog-2', count: 1, moves }), 'fog-2 lost');
 });

@@ -11,6 +11,16 @@ const MOVES = 4;
 const causeOf = ({ cause, cluster }) =>
   cluster ? `${cluster} ${cause === 'ClusterLost' ? 'lost' : 'drained'}` : causeName(cause);
 
+/**
+ * Names a group by its cause. Moves for gain are the usual ones, and are named by what went where.
+ * @param {MoveGroup} group
+ */
+export function titleOf(group) {
+  const [first] = group.moves;
+  if (group.cause !== 'BetterOffer' || !first) return causeOf(group);
+  return `${first.component} to ${first.to}${group.count > 1 ? `, and ${group.count - 1} more` : ''}`;
+}
+
 /** @param {Transfer[]} moves */
 const routes = (moves) =>
   moves
@@ -49,7 +59,7 @@ export const RecentMoves = ({ groups, moving, incidents, period }) => html`
           <li key=${group.at + group.cause}>
             <details class="group">
               <summary>
-                <span class="grow"><strong>${causeOf(group)}</strong><br />${outcome(group, incidents)}</span>
+                <span class="grow"><strong>${titleOf(group)}</strong><br />${outcome(group, incidents)}</span>
                 <span class="small"><${Time} at=${group.at} /></span>
               </summary>
               <div class="stack tight">${routes(group.moves)}</div>

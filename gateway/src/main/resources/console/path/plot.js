@@ -224,10 +224,11 @@ function Labels({ letters, bottom, ...drawing }) {
 }
 
 /**
- * Cuts the start off a name, because the names of clusters often differ only at their end.
+ * Cuts the start off a name, at a hyphen if enough is left, because the names of clusters often differ only at their end.
  * @type {(name: string, letters: number) => string}
  */
-const shortened = (name, letters) => (name.length <= letters ? name : `…${name.slice(1 - letters)}`);
+const shortened = (name, letters) =>
+  name.length <= letters ? name : `…${name.slice(1 - letters).replace(/^[^-]*-(?=.{4})/, '')}`;
 
 /**
  * The stays as a row of buttons below the axis, by which a keyboard reaches the reason of each move.

@@ -59,9 +59,7 @@ class RemedyTest {
     void passesOverWhatOtherToolsWriteOnEveryObject() {
         Application plain = read(Texts.minimal()).orElseThrow();
         String written = Texts.minimal()
-                .replace(
-                        "{name: mini}",
-                        "{name: mini, annotations: {c: d}, creationTimestamp: null, uid: x}");
+                .replace("{name: mini}", "{name: mini, annotations: {c: d}, creationTimestamp: null, uid: x}");
         assertThat(read(written).orElseThrow()).isEqualTo(plain);
     }
 

@@ -79,9 +79,7 @@ public record Headline(String text, @Nullable Harm harm, List<String> facts) {
             return new Headline(sentence(degraded, "degraded"), Harm.degraded, facts);
         }
         return new Headline(
-                share,
-                diagnosis.healthy() ? null : Harm.atRisk,
-                List.of(DisplayFormatter.count(applications.size(), "application"), ready));
+                share, diagnosis.healthy() ? null : Harm.atRisk, List.of(applicationCount(applications.size()), ready));
     }
 
     /** Returns the applications of some findings, in their order. One that is not affected as a whole is named so. */
@@ -100,8 +98,10 @@ public record Headline(String text, @Nullable Harm harm, List<String> facts) {
     }
 
     private static String list(List<String> names) {
-        return names.size() > MAX_NAMED
-                ? String.format(Locale.ROOT, "%,d applications", names.size())
-                : OutageSentences.list(names);
+        return names.size() > MAX_NAMED ? applicationCount(names.size()) : OutageSentences.list(names);
+    }
+
+    private static String applicationCount(int count) {
+        return String.format(Locale.ROOT, count == 1 ? "%,d application" : "%,d applications", count);
     }
 }
