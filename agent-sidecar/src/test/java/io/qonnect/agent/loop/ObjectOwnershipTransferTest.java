@@ -43,10 +43,12 @@ class ObjectOwnershipTransferTest {
         api.writes().clear();
 
         loop.onCommand(run("db", 2, claim("data"), service("db"), deployment("db")));
-        loop = AgentFixture.started(api, threads, reports);
+        // the timers of the first agent end with its process
+        SimulatedThreads restarted = new SimulatedThreads();
+        loop = AgentFixture.started(api, restarted, reports);
         loop.onCommand(old);
         loop.onCommand(stop("old", 3, Command.Action.Stop, true));
-        threads.pass(60_000);
+        restarted.pass(60_000);
 
         assertThat(api.writes()).noneMatch(write -> write.startsWith("delete"));
         assertThat(OwnershipLabeler.ownerOf(live(claim("data"))).component()).isEqualTo("db");

@@ -23,7 +23,7 @@ class CloudEstimatesQuestionTest {
         WhatIfAnswer answer = WhatIfEvaluator.answer(federation.state(), QUESTION, SettledFederation.NOW);
         assertThat(answer.moves())
                 .singleElement()
-                .satisfies(move -> assertThat(move.why()).contains("(estimate)", "of frankfurt"));
+                .satisfies(move -> assertThat(move.why()).contains("(estimate)", "in frankfurt"));
         assertThat(answer.remarks()).anyMatch(remark -> remark.contains("QONNECT_CLOUD_ESTIMATES=true"));
     }
 
