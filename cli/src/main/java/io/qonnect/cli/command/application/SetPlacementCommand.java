@@ -30,7 +30,7 @@ import picocli.CommandLine.Parameters;
             "",
             "Examples:",
             "  qonnect set placement bookinfo --component reviews --tier fog,cloud",
-            "  qonnect set placement bookinfo --tier any --dry-run=server   # what would it move?",
+            "  qonnect set placement bookinfo --tier any --dry-run=server",
             "  qonnect set placement bookinfo --no-constraint latency --wait"
         })
 public final class SetPlacementCommand extends BaseCommand {
