@@ -65,8 +65,9 @@ class ReleasedTopicsIT {
                                 .filter(record -> record.path("topic").asText().equals(Topics.CLUSTERS))
                                 .toList());
                 Operator operator = new Operator(broker.bootstrapServers());
-                eventually(() ->
-                        assertThat(operator.get("components")).containsExactlyElementsOf(release.shown("components")));
+                eventually(() -> assertThat(operator.get("components"))
+                        .map(ReleasedTopicsIT::withoutAddedFields)
+                        .containsExactlyElementsOf(release.shown("components")));
 
                 operator.run("adopt-etcd", "qonnect", "--etcd", federation.etcdEndpoints());
                 // Start the lead only after Streams has caught up. The recorded topics include no Streams state, so
@@ -124,6 +125,11 @@ class ReleasedTopicsIT {
                         .toList()
                         .toString())
                 .toList();
+    }
+
+    /** Returns a component without the fields that no release has shown. */
+    private static JsonNode withoutAddedFields(JsonNode component) {
+        return component.<ObjectNode>deepCopy().remove(List.of("health", "activity", "why"));
     }
 
     private static JsonNode withoutNotes(JsonNode component) {
