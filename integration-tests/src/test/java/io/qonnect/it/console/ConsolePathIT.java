@@ -43,6 +43,15 @@ class ConsolePathIT {
     }
 
     @Test
+    void drawsTheValuesOfAClusterThatChange() {
+        try (RecordedGateway gateway = SunAndWind.over(new RecordedGateway())) {
+            browser.open(address(gateway) + "/clusters/cloud-cost");
+
+            assertThat(browser.element(".chart canvas").getSize().getWidth()).isPositive();
+        }
+    }
+
+    @Test
     void tellsThePathInLinesAndInTablesAndKeepsAReasonAsText() {
         try (RecordedGateway gateway = SunAndWind.over(new RecordedGateway())) {
             HistoryRecord.Move move = new HistoryRecord.Move(

@@ -153,7 +153,7 @@ class ConsoleIT {
 
         browser.click("Savings");
 
-        browser.awaitText("tbody", "console-past 0 10 EUR ↓ 25 % less −500 Wh ↑ 25 % more");
+        browser.awaitText("tbody", "console-past 0", "EUR saved 25 %", "MWh more 25 %");
     }
 
     @Test
@@ -162,7 +162,6 @@ class ConsoleIT {
         browser.press("/");
         browser.element("[role=combobox]").sendKeys("cloud-cos", Keys.ENTER);
         browser.awaitText("[aria-label='What runs here']", "console-shop / web");
-        browser.element(".chart canvas");
         browser.click("lost");
         browser.awaitText("[aria-label=Answer]", "would move", "console-shop / web cloud-cost");
         browser.assertAccessible();
