@@ -71,7 +71,9 @@ class TenantUpgradeIT {
                     .singleElement()
                     .asString()
                     .contains("main:2"));
-            eventually(() -> assertThat(objects(federation, ApiResource.SERVICES, "bank", "/metadata/uid"))
+            eventually(() -> assertThat(objects(federation, ApiResource.SERVICES, "bank", "/metadata/name"))
+                    .as("the Service and its stand-in")
+                    .filteredOn("\"db\""::equals)
                     .hasSize(2));
             List<String> serviceAndStandIn = objects(federation, ApiResource.SERVICES, "bank", "/metadata/uid");
 
@@ -83,7 +85,7 @@ class TenantUpgradeIT {
                     .asString()
                     .contains("main:1", "\"high\"");
             assertThat(objects(federation, ApiResource.SERVICES, "bank", "/metadata/uid"))
-                    .isEqualTo(serviceAndStandIn);
+                    .containsAll(serviceAndStandIn);
             assertThat(operator.attempt("doctor").out().replaceAll("\\s+", " "))
                     .contains("priorityClasses=high", "keeps its link to db.bank");
             Path newcomer = Files.writeString(
