@@ -1,6 +1,14 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { applicationName, count, metricName, number, quantity, span } from '../../main/resources/console/lib/format.js';
+import {
+  applicationName,
+  capital,
+  count,
+  metricName,
+  number,
+  quantity,
+  span,
+} from '../../main/resources/console/lib/format.js';
 
 test('a number has three significant digits, and a whole number loses none', () => {
   assert.deepEqual([0.54628, 16.44, 12_345.6, -0.047, -0].map(number), ['0.546', '16.4', '12,346', '−0.047', '0']);
@@ -39,4 +47,9 @@ test('a count agrees with its noun', () => {
 
 test('an application is named with its namespace only if the two differ', () => {
   assert.deepEqual(['shop/shop', 'retail/shop'].map(applicationName), ['shop', 'retail/shop']);
+});
+
+test('a sentence that begins with a name keeps the name as it is', () => {
+  const texts = ['no cluster fits', 'dc-hamburg is lost', 'shop/web waits', 'fog1 is full'];
+  assert.deepEqual(texts.map(capital), ['No cluster fits', ...texts.slice(1)]);
 });

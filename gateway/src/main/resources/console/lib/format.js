@@ -123,8 +123,11 @@ export const metricName = (id) => (Object.hasOwn(METRICS, id) ? METRICS[id] : id
  */
 export const words = (code) => capital(code.replace(/(?<=[a-z])[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`));
 
-/** @param {string} text */
-export const capital = (text) => text.charAt(0).toUpperCase() + text.slice(1);
+/**
+ * Begins a text with a capital, unless its first word looks like a name, such as `edge-1` or `shop/web`.
+ * @param {string} text
+ */
+export const capital = (text) => (/^\w*([-/\d]|\.\w)/.test(text) ? text : text.charAt(0).toUpperCase() + text.slice(1));
 
 /**
  * Returns a reason without a start that the page shows in its own way, such as `web -> edge-1: `.

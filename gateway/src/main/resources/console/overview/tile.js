@@ -19,7 +19,7 @@ function lookOf({ card, colouring, supposition }) {
   const tone = card.down ? 'bad' : card.state !== 'Ready' ? toneOf(card.label) : card.degraded ? 'warning' : '';
   const trouble = supposition ? 'troubled info' : tone ? `troubled ${tone}` : 'well';
   return {
-    look: `${trouble} ${card.down && card.state !== 'Ready' ? 'harmed' : ''} ${value == null || card.silentSince ? '' : 'coloured'}`,
+    look: `${trouble} ${card.down && card.label !== 'Ready' ? 'harmed' : ''} ${value == null || card.silentSince ? '' : 'coloured'}`,
     style: colouring && value != null ? { '--level': `${levelOf(value, colouring.ends)}%` } : {},
     value,
   };

@@ -48,8 +48,10 @@ public record Headline(String text, @Nullable Harm harm, List<String> facts) {
                         + String.format(Locale.ROOT, "%,d", causes.size())
                         + (causes.size() == 1 ? " component is up" : " components are up");
         String ready = clusters.stream()
-                        .filter(cluster -> cluster.state() == ClusterStatus.State.Ready)
-                        .count() + " of " + DisplayFormatter.count(clusters.size(), "cluster") + " ready";
+                        .filter(cluster ->
+                                cluster.state() == ClusterStatus.State.Ready && cluster.silentSince() == null)
+                        .count()
+                + " of " + DisplayFormatter.count(clusters.size(), "cluster") + " ready";
         List<String> facts = List.of(share, ready);
         Optional<Finding> platform = diagnosis.findings().stream()
                 .filter(finding -> finding.impact() != null && finding.area().compareTo(Finding.Area.lead) <= 0)

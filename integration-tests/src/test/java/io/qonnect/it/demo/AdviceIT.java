@@ -72,7 +72,7 @@ class AdviceIT {
 
     @Test
     void eachKindComesTrue() throws Exception {
-        run("up", "--example", "regions", "--leads", "1", "--streams", "1");
+        run("up", "--example", "regions");
         FederationContext context =
                 FederationContext.read(FederationContext.DEFAULT_NAME, Map.of("XDG_STATE_HOME", state.toString()));
         System.out.println(run("advise"));

@@ -42,8 +42,7 @@ class ExampleIT {
     @Test
     void continuesThePastWeek() throws Exception {
         Instant started = Instant.now();
-        assertThat(run(0, "up", "--example", "regions", "--leads", "1", "--streams", "1"))
-                .contains("the applications are ready", "This is an example");
+        assertThat(run(0, "up", "--example", "regions")).contains("the applications are ready", "This is an example");
         FederationContext context =
                 FederationContext.read(FederationContext.DEFAULT_NAME, Map.of("XDG_STATE_HOME", state.toString()));
         assertThat(session(context).path("example").asText()).startsWith("This is an example");

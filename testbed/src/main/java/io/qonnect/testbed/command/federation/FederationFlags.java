@@ -36,7 +36,7 @@ public final class FederationFlags {
     @Option(
             names = "--leads",
             paramLabel = "N",
-            description = "Number of leads; default 3. At most one for each real cluster.")
+            description = "Number of leads; default 3, or 1 in an example. At most one for each real cluster.")
     @Nullable
     Integer leads;
 
@@ -51,7 +51,7 @@ public final class FederationFlags {
     @Option(
             names = "--streams",
             paramLabel = "N",
-            description = "Number of Streams instances; default 2. Not with real clusters.")
+            description = "Number of Streams instances; default 2, or 1 in an example. Not with real clusters.")
     @Nullable
     Integer streams;
 
@@ -193,8 +193,10 @@ public final class FederationFlags {
         return optionValue != null ? optionValue : hasRealClusters() ? "default" : "fast";
     }
 
-    /** Selects the simulated clusters of an example, and by default the time limits for wide areas. */
+    /** Selects the simulated clusters of an example, and by default the time limits for wide areas and no standby processes. */
     void useExample(ExampleWorld world) {
+        leads = Objects.requireNonNullElse(leads, 1);
+        useOneStreamsInstance();
         if ((clusters != null && clusters != ClusterKind.sim)
                 || (members != null && members != world.clusters().size())) {
             throw RequestFailed.usage("--example " + world.name() + " has its own "
