@@ -37,7 +37,7 @@ test('victims are grouped by reason, and none is left out', () => {
 
 test('the story of a loss has its victims, and counts from the silence', () => {
   const group = { cause: 'ClusterLost', cluster: 'fog-1', count: 6, served: 6, longestSeconds: 12 };
-  const incident = { state: 'Ongoing', cluster: 'fog-2', together: ['fog-1'], downCount: 3 };
+  const incident = { state: 'Ongoing', cluster: 'fog-2', together: ['fog-1'], downCount: 3, recoveredCount: 6 };
   assert.equal(outcome(group, [incident]), '3 components still down; 6 recovered');
   assert.equal(outcome({ ...group, longestWaitSeconds: 52 }, []), '6 moved; users waited up to 52 s');
   assert.equal(outcome(group, []), '6 moved');

@@ -35,7 +35,8 @@ const routes = (moves) =>
 export function outcome({ cause, cluster = '', count: moved, served, longestSeconds, longestWaitSeconds }, incidents) {
   const lost = cause === 'ClusterLost';
   const ongoing = incidents.find((one) => one.state === 'Ongoing' && [one.cluster, ...one.together].includes(cluster));
-  if (lost && ongoing) return `${count(ongoing.downCount, 'component')} still down; ${served} recovered`;
+  if (lost && ongoing)
+    return `${count(ongoing.downCount, 'component')} still down; ${ongoing.recoveredCount} recovered`;
   if (served < moved) return `${moved} moved; ${served} arrived`;
   const upTo = moved > 1 ? 'up to ' : '';
   if (longestWaitSeconds != null) return `${moved} moved; users waited ${upTo}${span(longestWaitSeconds)}`;

@@ -50,7 +50,7 @@ function PathCard({ application, component, components = [], featured }) {
       <${Tabs} label="Period of the path" kind="segments" items=${periods} />
     </div>`;
   return html`
-    <${Card} title="Where ${component} runs, and why" aside=${choices}>
+    <${Card} title="${component}: where it runs, and why" aside=${choices}>
       ${!path && !resource.error ? html`<div class="path awaited"><${Loaded} resource=${resource} /></div>` : html`<${Loaded} resource=${resource}>${(/** @type {ComponentPath} */ data) => html`<${Path} path=${data} featured=${featured} />`}<//>`}
     <//>`;
 }

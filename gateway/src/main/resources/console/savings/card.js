@@ -11,7 +11,7 @@ import { Card, Empty } from '../parts/layout.js';
 export function SavedCard({ line }) {
   const rate = line.perMonth;
   const measures = rate ? measuresOf(rate.used).filter(({ of }) => of(rate.savedByChoice) != null) : [];
-  const note = rate && `Against never moving. Estimated from ${rate.rough ? 'only ' : ''}${span(rate.countedSeconds)}`;
+  const note = rate && `Against never moving; estimate from ${rate.rough ? 'only ' : ''}${span(rate.countedSeconds)}`;
   return html`
     <${Card} title="What moving saves" note=${note} aside=${html`<a href="/savings">Details</a>`}>
       ${
