@@ -97,7 +97,7 @@ class StolenDeviceIT {
             eventually(() -> assertThat(commands(federation)).contains("password-of-mine"));
 
             // a drain leaves components with data where they are
-            assertThat(attempt(federation, "drain", CLUSTER).out()).contains("DataKept");
+            assertThat(attempt(federation, "drain", CLUSTER).out()).contains("shop db can go nowhere now");
             run(federation, "publish", "-f", file("shop", "", "second-password"));
             eventually(() -> assertThat(commands(federation)).contains("second-password"));
 
