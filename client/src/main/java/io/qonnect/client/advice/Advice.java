@@ -38,7 +38,7 @@ public record Advice(
         Instant examinedAt) {
     public static final int MAX_LISTED = 20;
 
-    /** What a piece of advice is about. */
+    /** The subject of a piece of advice. */
     public enum Kind {
         /** Components would be down if one cluster were lost. */
         ClusterLoss,

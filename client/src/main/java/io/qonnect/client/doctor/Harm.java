@@ -1,6 +1,6 @@
 package io.qonnect.client.doctor;
 
-/** What the users of applications suffer from a finding, worst first. */
+/** The harm that a finding means for the users of applications, worst first. */
 public enum Harm {
     /** A component does not serve. */
     down,

@@ -33,7 +33,7 @@ public final class SilenceCollector {
     /** Whether any event was read. Commands that only list do not read the events, which are many. */
     private boolean readsEvents;
 
-    /** What the topics say of one cluster. Times are the broker's, in ms since 1970; 0 = never. */
+    /** The signs of life of one cluster. Times are the broker's, in ms since 1970; 0 = never. */
     private static final class Signs {
         long heardAt;
         long allowedMillis;

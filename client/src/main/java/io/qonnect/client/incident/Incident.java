@@ -74,7 +74,7 @@ public record Incident(
         Ongoing,
         /** The cluster is silent and does not count as lost, so its components stay, and their state is not known. */
         Unconfirmed,
-        /** Nothing is down any more. The cluster may still be lost. */
+        /** The incident has no component that is down. The cluster may still be lost. */
         Ended
     }
 

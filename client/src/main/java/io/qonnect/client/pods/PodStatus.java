@@ -40,7 +40,7 @@ public record PodStatus(
         @Nullable String message,
         @Nullable ContainerExit exit,
         @Nullable String logs) {
-    /** What the state of a pod means for users. */
+    /** The meaning of a pod's state for users. */
     public enum Condition {
         Ready,
         /** The pod starts or stops, and no fault is known. */

@@ -8,7 +8,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** What every finding must meet. The tests of all checks pass their findings through this class. */
+/** The rules for every finding. The tests of all checks pass their findings through this class. */
 final class FindingStandards {
     private static final Pattern INNER_WORDS = Pattern.compile(
             "(?i)\\b(terms?|epochs?|offsets?|records?|topics?|specs|stranded|copy|copies|wish|wishes|generations?|barriers?|lease|consumer group|dead letters?|inbox)\\b");

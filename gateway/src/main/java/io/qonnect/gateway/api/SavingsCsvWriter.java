@@ -44,7 +44,7 @@ final class SavingsCsvWriter {
 
     private final List<List<String>> rows = new ArrayList<>(List.of(HEADER));
 
-    /** What a row stands for. */
+    /** The subject of a row. */
     enum Grouping {
         application,
         namespace,

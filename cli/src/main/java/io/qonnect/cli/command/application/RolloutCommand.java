@@ -133,7 +133,7 @@ public final class RolloutCommand extends BaseCommand {
         @Option(
                 names = "--to-revision",
                 paramLabel = "GENERATION",
-                description = "The version to go back to; 0 = the one before that in force.")
+                description = "The version to go back to; 0 = the previous one.")
         long revision;
 
         @Override

@@ -25,7 +25,7 @@ public final class ApplicationName {
     private static final Pattern KIND = Pattern.compile("^(apps?|applications?(\\.qonnect\\.io)?|components?)/");
     private static final int MAX_NAMED = 5;
 
-    /** What a name may stand for. */
+    /** The kinds of things that a name may stand for. */
     public enum Form {
         Application,
         ApplicationOrComponent,
