@@ -37,6 +37,7 @@ import org.jspecify.annotations.Nullable;
  *     linked unless the owner forbids it
  * @param labels the application's {@code metadata.labels}. They only serve to select applications, and are no part of the
  *     hash
+ * @param rollout the waves in which a new version reaches spread components; null = all copies get it at once
  */
 @Value.Builder
 @RecordStyle
@@ -51,7 +52,8 @@ public record ApplicationSpec(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, ClaimPolicy> claims,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean followsUse,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> callsNeedingConsent,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> labels)
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> labels,
+        @Nullable RolloutSpec rollout)
         implements WithApplicationSpec {
     public ApplicationSpec {
         components = List.copyOf(components);
@@ -83,7 +85,8 @@ public record ApplicationSpec(
                 claims,
                 followsUse,
                 List.of(),
-                Map.of());
+                Map.of(),
+                null);
     }
 
     /** Creates a specification that says nothing of claims. */
@@ -218,5 +221,10 @@ public record ApplicationSpec(
     /** Whether both have the same labels and moves by hand. A document states these in its metadata, and the hash leaves them out. */
     public boolean hasSameMetadata(ApplicationSpec other) {
         return labels.equals(other.labels) && movesByHand().equals(other.movesByHand());
+    }
+
+    /** Whether any component has the field {@code spread}. */
+    public boolean hasSpread() {
+        return components.stream().anyMatch(component -> component.spread() != null);
     }
 }

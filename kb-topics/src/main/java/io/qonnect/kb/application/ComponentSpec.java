@@ -37,6 +37,7 @@ import org.jspecify.annotations.Nullable;
  * @param ignoreDifferences the fields that QONNECT sets once and then leaves to others
  * @param movedTo the cluster to which somebody moved the component by hand; null = none. It ranks before all other
  *     clusters as long as it can take the component, and allows nothing that the other fields forbid
+ * @param spread in how many clusters the component runs; null = in one. {@code replicas} counts for each cluster
  */
 @Value.Builder
 @RecordStyle
@@ -58,7 +59,8 @@ public record ComponentSpec(
         @Nullable EntrySpec entry,
         @Nullable ServiceLevel serviceLevel,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<IgnoredFields> ignoreDifferences,
-        @Nullable String movedTo)
+        @Nullable String movedTo,
+        @Nullable Spread spread)
         implements WithComponentSpec {
     public ComponentSpec {
         tiers = List.copyOf(tiers);
@@ -102,6 +104,7 @@ public record ComponentSpec(
                 null,
                 null,
                 List.of(),
+                null,
                 null);
     }
 
@@ -166,5 +169,10 @@ public record ComponentSpec(
     public Resources totalRequest() {
         Resources all = perReplica().times(replicas);
         return requestOnce == null ? all : all.plus(requestOnce);
+    }
+
+    /** Whether the component runs in every cluster that its tiers and affinity allow. */
+    public boolean runsAtAllSites() {
+        return spread != null && spread.isAll();
     }
 }

@@ -1,6 +1,7 @@
 package io.qonnect.kb.decision;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  *     started again until its manifests change. Null = the component has work to do
  * @param byDistance whether the round-trip times between components influenced the choice. If so, they keep counting
  *     even when none is known any more, so that components that were placed together stay together
+ * @param slotId see {@link Slot#id()}. Sites have no choice
  */
 public record ClusterChoice(
         String component,
@@ -25,7 +27,8 @@ public record ClusterChoice(
         double total,
         List<String> why,
         @Nullable String done,
-        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean byDistance) {
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean byDistance,
+        @JsonProperty("slot") @Nullable String slotId) {
     public ClusterChoice {
         why = List.copyOf(why);
     }
@@ -35,11 +38,32 @@ public record ClusterChoice(
         this(component, cluster, previous, total, why, null, false);
     }
 
+    /** Creates a choice for the first slot of a component. */
+    public ClusterChoice(
+            String component,
+            String cluster,
+            @Nullable String previous,
+            double total,
+            List<String> why,
+            @Nullable String done,
+            boolean byDistance) {
+        this(component, cluster, previous, total, why, done, byDistance, null);
+    }
+
     /**
      * Returns a copy that records that all Jobs of the component have completed, so that they are not run again.
      * {@code manifests} identifies the version of the manifests that completed; null = the component still has to run.
      */
     public ClusterChoice withDone(@Nullable String manifests) {
-        return new ClusterChoice(component, cluster, previous, total, why, manifests, byDistance);
+        return new ClusterChoice(component, cluster, previous, total, why, manifests, byDistance, slotId);
+    }
+
+    /** Returns the slot that the cluster was chosen for. */
+    public Slot slot() {
+        return new Slot(component, slotId);
+    }
+
+    public ClusterChoice forSlot(Slot slot) {
+        return new ClusterChoice(component, cluster, previous, total, why, done, byDistance, slot.id());
     }
 }

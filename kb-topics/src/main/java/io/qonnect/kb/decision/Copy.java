@@ -7,7 +7,10 @@ import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.report.BuiltImage;
 import io.qonnect.kb.report.ReportPosition;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.immutables.value.Value;
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +48,8 @@ import org.jspecify.annotations.Nullable;
  * @param jobs hash of the Jobs in the copy's generation; null = it has none, or an earlier release decided the copy
  * @param scaled what the pods that really run request together, if an autoscaler has changed their number; null = the
  *     pods of the manifests run
+ * @param slotId see {@link Slot#id()}. A copy may change its slot without a new command
+ * @param clusterValues the values of the {@code ${cluster.*}} placeholders in its manifests, by name
  */
 @Value.Builder
 @RecordStyle
@@ -74,12 +79,18 @@ public record Copy(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> usedClaims,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean paused,
         @Nullable String jobs,
-        @Nullable Resources scaled) {
+        @Nullable Resources scaled,
+        @JsonProperty("slot") @Nullable String slotId,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> clusterValues) {
+
     public Copy {
         bindings = bindings == null ? List.of() : List.copyOf(bindings);
         images = images == null ? List.of() : List.copyOf(images);
         usedClaims = usedClaims == null ? List.of() : List.copyOf(usedClaims);
         request = request == null ? Resources.ZERO : request;
+        clusterValues = clusterValues == null || clusterValues.isEmpty()
+                ? Map.of()
+                : Collections.unmodifiableMap(new TreeMap<>(clusterValues));
     }
 
     /** Returns a builder in which all other fields are empty, 0 or false. */
@@ -101,7 +112,8 @@ public record Copy(
                 .unannounced(false)
                 .images(List.of())
                 .usedClaims(List.of())
-                .paused(false);
+                .paused(false)
+                .clusterValues(Map.of());
     }
 
     /** Returns the replica count and total resource request of the copy. */
@@ -120,5 +132,10 @@ public record Copy(
     /** Returns the names of the CronJobs that stay suspended because somebody suspended them in an earlier copy. */
     public List<String> suspendedByHand() {
         return schedules == null ? List.of() : schedules.byHand();
+    }
+
+    /** Returns the slot that the copy fills. */
+    public Slot slot() {
+        return new Slot(component, slotId);
     }
 }

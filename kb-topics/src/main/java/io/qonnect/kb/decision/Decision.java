@@ -12,6 +12,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.immutables.value.Value;
 import org.jspecify.annotations.Nullable;
 
@@ -47,12 +48,13 @@ import org.jspecify.annotations.Nullable;
  * @param failureCauses the cause of each entry of {@code failures}; absent in decisions of releases that recorded only
  *     the sentence
  * @param objects the objects of the copies and of the claims left behind, ordered by component, then cluster
- * @param moves for each component, when it last changed its cluster and how long its moves take
+ * @param moves for each {@link Slot#key() slot}, when it last changed its cluster and how long its moves take
  * @param trials the moves that were tried for components that missed their service levels, by component
  * @param pause the order that has paused the application; null = it is not paused
  * @param traffic the valid measurements of the traffic between components
  * @param undeclared the copies that clusters report outside their components' declarations, ordered by component, then cluster
  * @param outages the outages that go on or ended lately, the oldest of each component first; absent in decisions of earlier releases
+ * @param rollout how far the wish has reached the spread components; null = the application has none
  */
 @Value.Builder
 @RecordStyle
@@ -82,7 +84,8 @@ public record Decision(
         @Nullable Pause pause,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<MeasuredTraffic> traffic,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<UndeclaredCopy> undeclared,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Outage> outages) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Outage> outages,
+        @Nullable Rollout rollout) {
     /** Kinds of decision records. */
     public enum Kind {
         /**
@@ -229,7 +232,35 @@ public record Decision(
         return copies.stream().filter(c -> c.component().equals(component)).toList();
     }
 
-    /** Returns the cluster chosen for a component, with reasons; null = none is chosen. */
+    /** Returns the copies in one slot, ordered by cluster. */
+    public List<Copy> copiesOf(Slot slot) {
+        return copies.stream().filter(c -> c.slot().equals(slot)).toList();
+    }
+
+    /** Returns the slots of a component that have a copy, a choice or a reason to wait, in order. */
+    public List<Slot> slotsOf(String component) {
+        return Stream.of(
+                        copies.stream().map(Copy::slot),
+                        choices.stream().map(ClusterChoice::slot),
+                        pending.stream().map(PendingComponent::slot))
+                .flatMap(slots -> slots)
+                .filter(slot -> slot.component().equals(component))
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    /** Returns the clusters chosen for the numbered slots of a component, in the order of the slots. */
+    public List<ClusterChoice> choicesOf(String component) {
+        return choices.stream().filter(c -> c.component().equals(component)).toList();
+    }
+
+    /** Returns the cluster chosen for a slot, with reasons; null = none is chosen, or the slot is a site. */
+    public @Nullable ClusterChoice choice(Slot slot) {
+        return choices.stream().filter(c -> c.slot().equals(slot)).findFirst().orElse(null);
+    }
+
+    /** Returns the first of {@link #choicesOf}; null = no cluster is chosen. */
     public @Nullable ClusterChoice choice(String component) {
         return choices.stream()
                 .filter(c -> c.component().equals(component))
@@ -242,7 +273,12 @@ public record Decision(
      * the latest time at which the component can have moved.
      */
     public LastMove lastMove(String component) {
-        return moves.getOrDefault(component, new LastMove(at, null, false));
+        return lastMove(Slot.first(component));
+    }
+
+    /** Returns the last move of a slot, as {@link #lastMove(String)} does for the first one. */
+    public LastMove lastMove(Slot slot) {
+        return moves.getOrDefault(slot.key(), new LastMove(at, null, false));
     }
 
     /** Returns the outage of a component that has not ended; null = it has none. */
@@ -253,7 +289,12 @@ public record Decision(
                 .orElse(null);
     }
 
-    /** Returns why a component is pending; null = it is not. */
+    /** Returns why a slot is pending; null = it is not. */
+    public @Nullable PendingComponent pending(Slot slot) {
+        return pending.stream().filter(p -> p.slot().equals(slot)).findFirst().orElse(null);
+    }
+
+    /** Returns why a component is pending, for the first of its slots that is; null = none is. */
     public @Nullable PendingComponent pending(String component) {
         return pending.stream()
                 .filter(p -> p.component().equals(component))

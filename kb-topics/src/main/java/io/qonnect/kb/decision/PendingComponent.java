@@ -1,10 +1,12 @@
 package io.qonnect.kb.decision;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.qonnect.kb.event.EventReasons;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A component that fits no cluster now. It is placed as soon as one has room.
@@ -13,12 +15,14 @@ import java.util.TreeMap;
  * @param reasons number of clusters by reason code
  * @param message one sentence
  * @param wording the {@link #WORDING} of the lead that wrote the message; 0 = it did not say
+ * @param slotId see {@link Slot#id()}. The other slots of a spread component may run
  */
 public record PendingComponent(
         String component,
         Map<String, Integer> reasons,
         String message,
-        @JsonInclude(JsonInclude.Include.NON_DEFAULT) int wording) {
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) int wording,
+        @JsonProperty("slot") @Nullable String slotId) {
     /**
      * The edition of the messages that this version writes. Raise it with every release that rewords one of them, so
      * that a lead does not take the new words for news; see {@link #isRewordingOf}.
@@ -61,6 +65,12 @@ public record PendingComponent(
      */
     public static final String NO_NETWORK_PATH = "NoWay";
 
+    /** Reason code: the cluster has another copy of the component, or the label value of such a cluster. */
+    public static final String NOT_APART = "NotApart";
+
+    /** Reason code: further copies wait until leads of earlier releases have learnt that they must not lead. */
+    public static final String SPREAD_AWAITED = "SpreadAwaited";
+
     public PendingComponent {
         reasons = reasons == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(reasons));
     }
@@ -75,8 +85,23 @@ public record PendingComponent(
         this(component, reasons, message, WORDING);
     }
 
+    /** Creates a record for the first slot of a component. */
+    public PendingComponent(String component, Map<String, Integer> reasons, String message, int wording) {
+        this(component, reasons, message, wording, null);
+    }
+
+    /** Creates a record whose message has this version's wording. */
+    public PendingComponent(Slot slot, Map<String, Integer> reasons, String message) {
+        this(slot.component(), reasons, message, WORDING, slot.id());
+    }
+
     /** Whether another version has recorded the same reasons for this component, in its own words. */
     public boolean isRewordingOf(PendingComponent other) {
-        return wording != other.wording && component.equals(other.component) && reasons.equals(other.reasons);
+        return wording != other.wording && slot().equals(other.slot()) && reasons.equals(other.reasons);
+    }
+
+    /** Returns the slot that has no cluster. */
+    public Slot slot() {
+        return new Slot(component, slotId);
     }
 }

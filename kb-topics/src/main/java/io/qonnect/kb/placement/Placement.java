@@ -65,7 +65,19 @@ public record Placement(
      * @param generation the application version it runs
      * @param replicas replicas in this cluster
      * @param reason why it is in this state, one sentence
+     * @param slot see {@link Slot#id()}; two running copies with the same value are a move
      */
     public record PlacedCopy(
-            String cluster, CopyState state, Stamp stamp, long generation, int replicas, String reason) {}
+            String cluster,
+            CopyState state,
+            Stamp stamp,
+            long generation,
+            int replicas,
+            String reason,
+            @Nullable String slot) {
+        /** Creates a copy in the first slot. */
+        public PlacedCopy(String cluster, CopyState state, Stamp stamp, long generation, int replicas, String reason) {
+            this(cluster, state, stamp, generation, replicas, reason, null);
+        }
+    }
 }

@@ -1,5 +1,6 @@
 package io.qonnect.kb.score;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  *     to being feasible; at most 8
  * @param offers the only moves for a better score that may be made; null = the leader works them out from the
  *     candidates' scores
+ * @param slotOffers for a spread component, the offers from each cluster that has one of its numbered slots
  */
 public record ComponentScores(
         String component,
@@ -25,7 +27,8 @@ public record ComponentScores(
         int feasible,
         Map<String, Integer> reasons,
         List<ClusterRejection> rejections,
-        @Nullable MoveProposals offers) {
+        @Nullable MoveProposals offers,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<MoveProposals> slotOffers) {
 
     /** Creates scores without proposed moves to better-scoring clusters, so that the lead evaluates moves itself. */
     public ComponentScores(
@@ -37,14 +40,34 @@ public record ComponentScores(
         this(component, candidates, feasible, reasons, rejections, null);
     }
 
+    /** Creates the scores of a component that runs in one cluster. */
+    public ComponentScores(
+            String component,
+            List<CandidateCluster> candidates,
+            int feasible,
+            Map<String, Integer> reasons,
+            List<ClusterRejection> rejections,
+            @Nullable MoveProposals offers) {
+        this(component, candidates, feasible, reasons, rejections, offers, List.of());
+    }
+
+    /** Returns the offers that count for a copy in a cluster; null = the leader works them out. */
+    public @Nullable MoveProposals offersFrom(@Nullable String cluster) {
+        return slotOffers.stream()
+                .filter(proposals -> proposals.from().equals(cluster))
+                .findFirst()
+                .orElse(offers);
+    }
+
     /** Returns a copy with the moves to better-scoring clusters that were found worthwhile. */
     public ComponentScores with(@Nullable MoveProposals evaluatedOffers) {
-        return new ComponentScores(component, candidates, feasible, reasons, rejections, evaluatedOffers);
+        return new ComponentScores(component, candidates, feasible, reasons, rejections, evaluatedOffers, slotOffers);
     }
 
     public ComponentScores {
         candidates = List.copyOf(candidates);
         reasons = Collections.unmodifiableMap(new TreeMap<>(reasons));
         rejections = List.copyOf(rejections);
+        slotOffers = slotOffers == null ? List.of() : List.copyOf(slotOffers);
     }
 }

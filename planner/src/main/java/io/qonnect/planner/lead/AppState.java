@@ -32,6 +32,10 @@ final class AppState {
     @Nullable
     ClaimUsage claims;
 
+    /** The record of the topic {@code baselines}; null = there is none. */
+    @Nullable
+    Wish baseline;
+
     /** Monotonic time at which the wish was read. */
     long wishReadAt;
 

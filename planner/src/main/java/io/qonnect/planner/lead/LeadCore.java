@@ -76,6 +76,8 @@ public final class LeadCore {
     private boolean applyRecord(InputArrival arrival, LeadInput input) {
         if (input instanceof LeadInput.WishRead read) {
             onWish(arrival, read);
+        } else if (input instanceof LeadInput.BaselineRead read) {
+            onBaseline(arrival, read);
         } else if (input instanceof LeadInput.SheetRead read) {
             onSheet(arrival, read);
         } else if (input instanceof LeadInput.RegistrationRead read) {
@@ -152,6 +154,16 @@ public final class LeadCore {
             ReservationUpdater.followWish(clusters.ledger(), state).forEach(applications::markWaitingDirty);
             state.failures = Map.of();
             state.omittedClusters = Map.of();
+            touch(state, arrival);
+        }
+    }
+
+    private void onBaseline(InputArrival arrival, LeadInput.BaselineRead read) {
+        AppState state = read.baseline() == null
+                ? applications.find(read.application())
+                : applications.state(read.application(), arrival.nanos());
+        if (state != null) {
+            state.baseline = read.baseline();
             touch(state, arrival);
         }
     }

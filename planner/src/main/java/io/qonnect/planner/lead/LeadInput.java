@@ -22,6 +22,9 @@ public sealed interface LeadInput {
     /** An accepted version of an application, or its deletion, read from the {@code applications} topic. */
     record WishRead(int partition, Wish wish) implements LeadInput {}
 
+    /** The last wish of an application that was rolled out completely, read from the {@code baselines} topic; null = there is none. */
+    record BaselineRead(AppKey application, @Nullable Wish baseline) implements LeadInput {}
+
     /** A cluster's registration, read from the {@code clusters} topic; null = the cluster was removed. */
     record RegistrationRead(String cluster, @Nullable ClusterRegistration registration) implements LeadInput {}
 

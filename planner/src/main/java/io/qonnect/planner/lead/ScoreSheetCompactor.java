@@ -64,6 +64,7 @@ final class ScoreSheetCompactor {
                 scores.feasible(),
                 scores.reasons(),
                 scores.rejections(),
-                scores.offers());
+                scores.offers(),
+                scores.slotOffers());
     }
 }

@@ -17,7 +17,10 @@ public final class PlacementRenderer {
         String component = key.component();
         List<Copy> copies = decision.copiesOf(component);
         PendingComponent pending = decision.pending(component);
-        boolean wanted = pending != null || decision.choice(component) != null;
+        boolean wanted = pending != null
+                || decision.choice(component) != null
+                || copies.stream()
+                        .anyMatch(copy -> copy.slot().isSite() && copy.state().runs());
         if (!wanted && copies.isEmpty()) {
             return null;
         }
@@ -39,6 +42,12 @@ public final class PlacementRenderer {
 
     private static Placement.PlacedCopy placed(Copy copy) {
         return new Placement.PlacedCopy(
-                copy.cluster(), copy.state(), copy.stamp(), copy.generation(), copy.replicas(), copy.reason());
+                copy.cluster(),
+                copy.state(),
+                copy.stamp(),
+                copy.generation(),
+                copy.replicas(),
+                copy.reason(),
+                copy.slotId());
     }
 }

@@ -76,6 +76,11 @@ public interface PlanningContext {
      */
     boolean isCaughtUp(String cluster);
 
+    /** Returns the monotonic time from which a component may get a second slot. Until then, a standby lead of an earlier release may not know yet that it must not lead. */
+    default long siblingsAllowedFrom() {
+        return Long.MIN_VALUE;
+    }
+
     /** Returns the tier and the labels of a cluster; empty = it is not registered. */
     Optional<ClusterAttributes> attributes(String cluster);
 

@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * The input of one planning step for one application.
  *
  * @param wish the newest accepted version of the application
+ * @param baseline the stored wish that was last rolled out completely; null = there is none
  * @param claimUsage the claims that the components of that version use; null = the application is deleted
  * @param current the newest decision; null = none
  * @param sheet the newest ranking of clusters for each component; null = none yet
@@ -45,6 +46,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record PlanningInput(
         Wish wish,
+        @Nullable Wish baseline,
         @Nullable ClaimUsage claimUsage,
         @Nullable Decision current,
         @Nullable ScoreSheet sheet,

@@ -1,0 +1,52 @@
+package io.qonnect.kb.decision;
+
+import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How far the newest wish has reached the spread components of an application. The copies that have the wish are those
+ * of its generation.
+ *
+ * @param baseline the generation of the last wish that was rolled out completely; null = there is none yet
+ * @param generation the wish that is being rolled out
+ * @param wave the present wave, from 1; 0 = the wish goes to all copies at once
+ * @param waves the number of waves, including the last one, which takes the remaining copies
+ * @param components the components that get the wish in waves, sorted; all others got it at once
+ * @param message what the roll-out waits for, or why it has stopped; null = nothing is unusual
+ */
+public record Rollout(
+        State state,
+        @Nullable Long baseline,
+        long generation,
+        int wave,
+        int waves,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> components,
+        @Nullable String message) {
+    /** The states of a roll-out. */
+    public enum State {
+        /** The wish is on its way, and has not proved itself yet. */
+        Progressing,
+        /** The wish has proved itself, and is the baseline. */
+        Complete,
+        /** A copy failed with the wish. Copies that have the wish keep it, and no others get it. */
+        Halted,
+        /** A copy failed with the wish, and all copies are to run the baseline. */
+        RolledBack,
+        /** A state that only a newer release knows. */
+        @JsonEnumDefaultValue
+        UNKNOWN
+    }
+
+    public Rollout {
+        components = components == null ? List.of() : List.copyOf(components);
+    }
+
+    /** Whether the roll-out goes on only after {@code qonnect resume} or with a new wish. */
+    @JsonIgnore
+    public boolean isStalled() {
+        return state != State.Progressing && state != State.Complete;
+    }
+}
