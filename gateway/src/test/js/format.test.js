@@ -53,3 +53,26 @@ test('a sentence that begins with a name keeps the name as it is', () => {
   const texts = ['no cluster fits', 'dc-hamburg is lost', 'shop/web waits', 'fog1 is full'];
   assert.deepEqual(texts.map(capital), ['No cluster fits', ...texts.slice(1)]);
 });
+
+test('a name that looks like a word keeps its small letter', () => {
+  const texts = [
+    'berlin is lost',
+    'till fits nowhere',
+    'no is lost',
+    'a has no room',
+    'it-milan is full',
+    'berlin',
+    '',
+  ];
+  assert.deepEqual(texts.map(capital), texts);
+});
+
+test('a sentence that begins with plain English gets a capital', () => {
+  const texts = ['it is replaced', 'cost decides: 1 EUR/h', 'its agent is silent', 'a copy failed'];
+  assert.deepEqual(texts.map(capital), [
+    'It is replaced',
+    'Cost decides: 1 EUR/h',
+    'Its agent is silent',
+    'A copy failed',
+  ]);
+});

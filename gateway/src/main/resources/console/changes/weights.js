@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks';
-import { capital, percent } from '../lib/format.js';
+import { percent, words } from '../lib/format.js';
 import { html } from '../lib/html.js';
 
 const OBJECTIVES = ['energy', 'cost', 'performance', 'carbon', 'latency'];
@@ -54,7 +54,7 @@ export function WeightSliders({ weights, onChange }) {
       ${[...new Set([...OBJECTIVES, ...Object.keys(first)])].map(
         (name) => html`
           <label>
-            <span>${OBJECTIVES.includes(name) ? capital(name) : name}</span>
+            <span>${OBJECTIVES.includes(name) ? words(name) : name}</span>
             <input type="range" name=${name} min="0" max=${max} step=${max / 20} value=${weights[name] ?? 0}
               style=${{ '--filled': `${(100 * (weights[name] ?? 0)) / max}%` }}
               onInput=${(/** @type {InputOf} */ event) => onChange({ ...weights, [name]: Number(event.currentTarget.value) })} />

@@ -1,4 +1,4 @@
-import { capital, number } from '../lib/format.js';
+import { number } from '../lib/format.js';
 import { html } from '../lib/html.js';
 import { Sentence } from '../parts/code.js';
 import { Card } from '../parts/layout.js';
@@ -51,7 +51,7 @@ function Help({ finding, known }) {
   const { action, since, subjects, detail } = finding;
   return html`
     <div class="stack tight">
-      ${action && action !== known && html`<p class="muted"><strong>What to do: </strong><${Sentence} text=${capital(action)} /></p>`}
+      ${action && action !== known && html`<p class="muted"><strong>What to do: </strong><${Sentence} text=${action} /></p>`}
       <div class="row small">
         <${Subjects} subjects=${subjects} />
         <${Remedies} finding=${finding} />

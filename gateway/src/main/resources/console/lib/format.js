@@ -121,13 +121,27 @@ export const metricName = (id) => (Object.hasOwn(METRICS, id) ? METRICS[id] : id
  * Returns `Failing over` for `FailingOver`.
  * @param {string} code
  */
-export const words = (code) => capital(code.replace(/(?<=[a-z])[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`));
+export const words = (code) => upperFirst(code.replace(/(?<=[a-z])[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`));
+
+/** @param {string} text */
+const upperFirst = (text) => text.charAt(0).toUpperCase() + text.slice(1);
+
+/** English words that open sentences, and the objectives. Any other word may be a name that a user chose. */
+const OPENERS = new Set(
+  `a after all an another both each every it its neither no nobody none nothing one only several some somebody that the their
+  there these they this those with without container pod carbon cost energy latency performance`.split(/\s+/),
+);
 
 /**
- * Begins a text with a capital, unless its first word looks like a name, such as `edge-1` or `shop/web`.
+ * Begins a sentence of the gateway with a capital if its first word is plain English. Names such as `berlin` look like
+ * words, so an unknown word stays as it is, and so does a known one that acts as a name, as in `no is lost`.
  * @param {string} text
  */
-export const capital = (text) => (/^\w*([-/\d]|\.\w)/.test(text) ? text : text.charAt(0).toUpperCase() + text.slice(1));
+export function capital(text) {
+  const [first, second] = text.split(' ');
+  const named = /^(is|has|was)$/.test(second) && !/^(it|nobody|none|nothing|one|somebody|that|there|this)$/.test(first);
+  return OPENERS.has(first) && !named ? upperFirst(text) : text;
+}
 
 /**
  * Returns a reason without a start that the page shows in its own way, such as `web -> edge-1: `.
