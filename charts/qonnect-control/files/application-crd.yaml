@@ -179,6 +179,31 @@ spec:
                     replicas:
                       description: Of each of its Deployments and StatefulSets; when absent, each has those of its manifest.
                       type: integer
+                    spread:
+                      description: Runs the component in several clusters at once. Its replicas count for each cluster.
+                      type: object
+                      x-kubernetes-preserve-unknown-fields: true
+                      properties:
+                        clusters:
+                          description: A number from 1 to 8 for the best clusters, or All for every cluster that tier and
+                            placement allow, future ones too.
+                          x-kubernetes-preserve-unknown-fields: true
+                        across:
+                          description: 'With a number: the key of a cluster label, such as zone, whose value differs between
+                            the chosen clusters.'
+                          type: string
+                        overrides:
+                          description: 'With All: other replicas for the sites with certain labels. The first match counts.'
+                          type: array
+                          items:
+                            type: object
+                            x-kubernetes-preserve-unknown-fields: true
+                            properties:
+                              matchLabels:
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
+                              replicas:
+                                type: integer
                     manifests:
                       description: Kubernetes objects.
                       type: array
@@ -332,6 +357,26 @@ spec:
                 description: 'What deleting the Application resource in a hub does: Delete deletes the application, Orphan
                   leaves it running without an owner. One of Delete, Orphan.'
                 type: string
+              rollout:
+                description: 'The waves in which a new version reaches the copies of components with spread. When absent:
+                  all copies get it at once.'
+                type: object
+                x-kubernetes-preserve-unknown-fields: true
+                properties:
+                  waves:
+                    description: 'How many copies of each component have the version after each wave: a number, or a share
+                      such as 25%. A last wave takes the rest.'
+                    type: array
+                    items:
+                      x-kubernetes-preserve-unknown-fields: true
+                  soak:
+                    description: 'How long the copies of a wave must be Available before the next wave begins: a span of time
+                      with its unit.'
+                    x-kubernetes-preserve-unknown-fields: true
+                  onFailure:
+                    description: 'What follows when a copy fails with the version. Rollback: the updated copies go back to
+                      the last complete version. Pause: they keep the version, and no others get it. One of Rollback, Pause.'
+                    type: string
               qos:
                 type: object
                 x-kubernetes-preserve-unknown-fields: true

@@ -225,6 +225,7 @@ public final class ApplicationReader {
                         "qos",
                         "failover",
                         "rescheduling",
+                        "rollout",
                         "deletionPolicy"),
                 UnimplementedFields.SPEC);
         // only validate deletionPolicy, without storing it: it matters only when an Application custom resource is
@@ -254,15 +255,16 @@ public final class ApplicationReader {
                 .map(spans::seconds)
                 .orElse(0L);
         return Optional.of(new ApplicationSpec(
-                components,
-                qos,
-                failover.tolerationSeconds(),
-                fencing,
-                improvement,
-                cooldown,
-                null,
-                ClaimPolicyReader.read(at, checks),
-                true));
+                        components,
+                        qos,
+                        failover.tolerationSeconds(),
+                        fencing,
+                        improvement,
+                        cooldown,
+                        null,
+                        ClaimPolicyReader.read(at, checks),
+                        true)
+                .withRollout(new RolloutReader(checks).read(at).orElse(null)));
     }
 
     private List<UnresolvedComponent> drafts(LocatedValue spec, Optional<AppKey> key) {
@@ -312,6 +314,7 @@ public final class ApplicationReader {
                             draft.adopt().orElse(adopt))
                     .withIgnoreDifferences(new IgnoredFieldsReader(checks, draft, fencing == Fencing.Strict).read())
                     .withServiceLevel(draft.serviceLevel().orElse(null))
+                    .withSpread(draft.spread().orElse(null))
                     .withForeignServices(connectivity.foreignServices(draft))
                     .withAddresses(connectivity.addresses(draft)));
         }

@@ -24,11 +24,13 @@ final class ComponentReader {
     /** Problem text for a component without objects. */
     static final String EMPTY = "is empty";
 
-    private static final int MAX_REPLICAS = 1000;
+    static final int MAX_REPLICAS = 1000;
+
     private static final List<String> FIELDS = List.of(
             "name",
             "tier",
             "replicas",
+            "spread",
             "manifests",
             "manifestFiles",
             "connectivity",
@@ -78,6 +80,7 @@ final class ComponentReader {
                 new TimeSpanReader(checks).startDeadline(at),
                 adopt(at, checks),
                 new ServiceLevelReader(checks).read(at),
+                new SpreadReader(checks).read(at),
                 objects);
     }
 

@@ -8,13 +8,9 @@ import java.util.List;
  */
 final class UnimplementedFields {
     static final List<String> DOCUMENT = List.of("status");
-    static final List<String> SPEC = List.of(
-            "disconnection",
-            "rollout",
-            "syncStrategy",
-            "schedulePriority",
-            "suspension",
-            "preserveResourcesOnDeletion");
+    static final List<String> SPEC =
+            List.of("disconnection", "syncStrategy", "schedulePriority", "suspension", "preserveResourcesOnDeletion");
+
     static final List<String> COMPONENT =
             List.of("propagateDeps", "dependsOn", "resourceSelectors", "helm", "integrationRef");
     static final List<String> EDGE = List.of("minBandwidth");

@@ -4,6 +4,7 @@ import io.qonnect.admission.manifest.ComponentResourceRequest;
 import io.qonnect.admission.manifest.Manifest;
 import io.qonnect.kb.application.ClusterAffinity;
 import io.qonnect.kb.application.ServiceLevel;
+import io.qonnect.kb.application.Spread;
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.reader.LocatedValue;
 import java.util.List;
@@ -28,9 +29,10 @@ record UnresolvedComponent(
         Optional<Integer> startDeadline,
         Optional<Boolean> adopt,
         Optional<ServiceLevel> serviceLevel,
+        Optional<Spread> spread,
         List<Manifest> manifests) {
     UnresolvedComponent withManifests(List<Manifest> others) {
         return new UnresolvedComponent(
-                at, name, tiers, replicas, requested, affinity, startDeadline, adopt, serviceLevel, others);
+                at, name, tiers, replicas, requested, affinity, startDeadline, adopt, serviceLevel, spread, others);
     }
 }

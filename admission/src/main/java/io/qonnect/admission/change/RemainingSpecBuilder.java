@@ -136,6 +136,7 @@ final class RemainingSpecBuilder {
                 .withEntry(entry(component))
                 .withServiceLevel(component.serviceLevel())
                 .withMovedTo(component.movedTo())
+                .withSpread(component.spread())
                 .withIgnoreDifferences(component.ignoreDifferences().stream()
                         .filter(fields -> mayMatch(fields, component))
                         .toList());

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.admission.application.ApplicationReader;
 import io.qonnect.admission.application.EntryFieldWriter;
 import io.qonnect.admission.application.MoveAnnotations;
+import io.qonnect.admission.application.SpreadFieldWriter;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.TenantLimitPredictor;
 import io.qonnect.kb.application.ApplicationSpec;
@@ -85,6 +86,7 @@ public final class ApplicationExporter {
         body.putObject("rescheduling")
                 .put("minImprovementPercent", spec.minImprovementPercent())
                 .put("cooldown", spec.cooldownSeconds() + "s");
+        SpreadFieldWriter.writeRollout(body, spec.rollout());
         return document;
     }
 
@@ -105,6 +107,7 @@ public final class ApplicationExporter {
         if (!component.tiers().isEmpty()) {
             writeTexts(at, "tier", component.tiers().stream().map(Tier::name).toList());
         }
+        SpreadFieldWriter.writeSpread(at, component.spread());
         if (!component.connectivity().isEmpty()
                 || !component.foreignServices().isEmpty()
                 || !component.addresses().isEmpty()) {

@@ -25,6 +25,14 @@ public record RolloutSpec(List<Wave> waves, long soakSeconds, OnFailure onFailur
     public record Wave(
             int amount,
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean percent) {
+        /** The last wave of every roll-out, which {@link RolloutSpec#waves} does not list. */
+        public static final Wave ALL = new Wave(100, true);
+
+        /** Returns the wave as a document writes it, such as {@code 1} or {@code 25%}. */
+        public String text() {
+            return amount + (percent ? "%" : "");
+        }
+
         /** Returns the number of copies that this wave stands for, at least 1. A share is rounded up. */
         public int of(int copies) {
             return Math.max(1, Math.min(copies, percent ? (copies * amount + 99) / 100 : amount));

@@ -23,6 +23,9 @@ public record Spread(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ReplicaOverride> overrides) {
     public static final int MAX_CLUSTERS = 8;
 
+    /** What a document writes under {@code clusters} for every matching cluster. */
+    public static final String ALL = "All";
+
     /** The replicas for the sites that have all of these labels. */
     public record ReplicaOverride(Map<String, String> matchLabels, int replicas) {
         public ReplicaOverride {

@@ -185,6 +185,11 @@ public final class ErrorCodes {
             remedy = "Change the object as the message says, or remove `fencing`.")
     public static final String CANNOT_BE_FENCED = "CANNOT_BE_FENCED";
 
+    @Doc(
+            meaning = "`spread` or `rollout` is combined with something that cannot work in several clusters.",
+            remedy = "Change what the message names, or remove `spread` from the component.")
+    public static final String CANNOT_BE_SPREAD = "CANNOT_BE_SPREAD";
+
     // Codes for errors in manifests
 
     @Doc(
