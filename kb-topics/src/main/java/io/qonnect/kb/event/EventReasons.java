@@ -47,6 +47,7 @@ public final class EventReasons {
     public static final String DELETION_HELD = "DeletionHeld";
     public static final String DELETE_STARTED = "DeleteStarted";
     public static final String DELETED = "Deleted";
+    public static final String BASELINE_NOT_STORED = "BaselineNotStored";
     public static final String DECISION_TOO_LARGE = "DecisionTooLarge";
     public static final String DECISIONS_DO_NOT_REST = "DecisionsDoNotRest";
 

@@ -41,6 +41,9 @@ public final class Topics {
     /** The last accepted versions of each application; see {@link VersionTopicKeys}. */
     public static final String VERSIONS = "qonnect.versions.v1";
 
+    /** For each application with spread components, the last wish that was rolled out completely. */
+    public static final String BASELINES = "qonnect.baselines.v1";
+
     /** The limits of namespaces, after validation. */
     public static final String TENANTS = "qonnect.tenants.v1";
 

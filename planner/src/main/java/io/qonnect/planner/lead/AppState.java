@@ -6,6 +6,7 @@ import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.Failure;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.score.ScoreSheet;
+import io.qonnect.planner.baseline.RolloutWishes;
 import io.qonnect.planner.copies.input.AwaitedChange;
 import io.qonnect.planner.copies.input.StateTimestamps;
 import io.qonnect.planner.copies.input.StrayCopy;
@@ -23,6 +24,7 @@ final class AppState {
     final ServiceReadings readings = new ServiceReadings();
     final TrafficReadings traffic = new TrafficReadings();
     final PauseOrders pauseOrders = new PauseOrders();
+    final RolloutWishes rolloutWishes = new RolloutWishes();
     int partition = -1;
 
     @Nullable
@@ -31,10 +33,6 @@ final class AppState {
     /** The claims that the components of {@link #wish} use; null = the wish is a deletion, or there is none. */
     @Nullable
     ClaimUsage claims;
-
-    /** The record of the topic {@code baselines}; null = there is none. */
-    @Nullable
-    Wish baseline;
 
     /** Monotonic time at which the wish was read. */
     long wishReadAt;
@@ -79,6 +77,12 @@ final class AppState {
     AppState(AppKey key, long nanos) {
         this.key = key;
         this.timestamps = new StateTimestamps(nanos);
+    }
+
+    /** Returns the wish that was last rolled out completely; null = there is none. */
+    @Nullable
+    Wish baseline() {
+        return rolloutWishes.baselineAfter(decision);
     }
 
     /** Remembers the trace of an input about the application. */

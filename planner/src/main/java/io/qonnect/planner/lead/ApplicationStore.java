@@ -66,7 +66,11 @@ final class ApplicationStore {
     void archive() {
         for (AppKey key : maybeDeleted) {
             AppState state = all.get(key);
-            if (state != null && state.wish != null && state.isFullyDeleted() && !state.awaitsWish()) {
+            if (state != null
+                    && state.wish != null
+                    && state.isFullyDeleted()
+                    && !state.awaitsWish()
+                    && state.rolloutWishes.stored() == null) {
                 deleted.put(key, new DeletedApplication(state.wish.generation(), state.partition));
                 setWaitsFor(state, Set.of());
                 deadlines.clear(key);

@@ -41,6 +41,7 @@ public final class LeadCore {
     private final PlanningLoop planningLoop;
     private final DecisionEventFactory decisionEvents;
     private final LogTrimmer logTrimmer;
+    private final BaselineReconciler baselines;
     private final ClusterInputHandler clusterInputs;
 
     /** The application of each decision that this replica has appended and not yet read back, by sequence number. */
@@ -57,6 +58,7 @@ public final class LeadCore {
         decisionEvents = new DecisionEventFactory(settings.name());
         planningLoop = new PlanningLoop(settings, clusters, applications, decisionEvents);
         clusterInputs = new ClusterInputHandler(settings, clusters, applications, planningLoop, decisionEvents);
+        baselines = new BaselineReconciler(applications, reducer, decisionEvents);
         logTrimmer = new LogTrimmer(new DecisionLogTrimPlanner(settings.trim()), planningLoop, decisionEvents);
     }
 
@@ -145,6 +147,7 @@ public final class LeadCore {
         AppState state = applications.state(read.wish().application(), arrival.nanos());
         state.partition = read.partition();
         state.wishReadAt = arrival.nanos();
+        baselines.onWish(state, read.wish());
         if (state.wish == null) {
             clusterInputs.findStrays(read.wish(), arrival.nanos());
         }
@@ -159,11 +162,9 @@ public final class LeadCore {
     }
 
     private void onBaseline(InputArrival arrival, LeadInput.BaselineRead read) {
-        AppState state = read.baseline() == null
-                ? applications.find(read.application())
-                : applications.state(read.application(), arrival.nanos());
-        if (state != null) {
-            state.baseline = read.baseline();
+        if (read.baseline() != null || applications.find(read.application()) != null) {
+            AppState state = applications.state(read.application(), arrival.nanos());
+            baselines.onStored(state, read.baseline());
             touch(state, arrival);
         }
     }
@@ -238,6 +239,9 @@ public final class LeadCore {
         if (verdict == Verdict.Effective) {
             logTrimmer.onFolded(read);
             planningLoop.onEffective(before, decision);
+            if (key != null) {
+                baselines.onEffective(applications.state(key, arrival.nanos()), decision);
+            }
         }
         boolean own = leadership.phase() != Phase.Follower
                 && decision.epoch() == leadership.epoch()
@@ -269,6 +273,7 @@ public final class LeadCore {
         applications.forgetReadings();
         planningLoop.startTerm(arrival.nanos());
         logTrimmer.startTerm();
+        baselines.startTerm();
         appendBarrier(arrival);
     }
 
@@ -352,6 +357,7 @@ public final class LeadCore {
             if (leadership.barrierDue(now) || logTrimmer.barrierDue()) {
                 appendBarrier(arrival);
             }
+            effects.addAll(baselines.next(arrival));
             effects.addAll(planningLoop.decide(arrival, leadership, unconfirmed));
             effects.addAll(logTrimmer.next(arrival, leadership, unconfirmed));
         }

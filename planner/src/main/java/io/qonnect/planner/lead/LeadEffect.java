@@ -1,7 +1,9 @@
 package io.qonnect.planner.lead;
 
+import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.event.Event;
+import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.score.RescoreRequest;
 import io.qonnect.planner.leadership.TermEnd;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +42,12 @@ public sealed interface LeadEffect {
      * {@link LeadInput.ReportsReadTo}. At most one request per cluster is open.
      */
     record ReadReports(String cluster, long askedNanos) implements LeadEffect {}
+
+    /**
+     * Write an application's record in the {@code baselines} topic; null = a tombstone. The only answer is the record
+     * itself, as {@link LeadInput.BaselineRead}. Without that answer, the write is requested again.
+     */
+    record WriteBaseline(AppKey application, @Nullable Wish baseline) implements LeadEffect {}
 
     /** Write an event for operators to the {@code events} topic. */
     record EmitEvent(Event event) implements LeadEffect {}

@@ -275,7 +275,7 @@ final class PlanningLoop {
         return Planner.plan(
                 new PlanningInput(
                         state.wish,
-                        state.baseline,
+                        state.baseline(),
                         state.claims,
                         state.decision,
                         sheet,

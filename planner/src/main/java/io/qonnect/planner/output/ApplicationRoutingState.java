@@ -5,6 +5,7 @@ import io.qonnect.kb.application.CrossAppServiceRef;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.Rollout;
 import io.qonnect.kb.link.Links;
 import io.qonnect.kb.link.ServiceEndpoints;
 import io.qonnect.kb.link.ServiceRoute;
@@ -43,6 +44,10 @@ final class ApplicationRoutingState {
     private final Map<String, LinkReport> reports = new HashMap<>();
     private long newestWish = -1;
     private boolean deleted;
+
+    /** The generation of the record in the topic {@code baselines}; null = there is none. */
+    private @Nullable Long storedBaseline;
+
     private @Nullable Decision decision;
 
     void setWish(Wish wish) {
@@ -52,6 +57,20 @@ final class ApplicationRoutingState {
             deleted = wish.deleted();
         }
         forgetUnusedWishes();
+    }
+
+    /** Stores the record of the topic {@code baselines}, which new copies may get during a roll-out; null = a tombstone. */
+    void setBaseline(@Nullable Wish baseline) {
+        storedBaseline = baseline == null ? null : baseline.generation();
+        if (baseline != null) {
+            baseline.wanted().ifPresent(spec -> wishes.put(baseline.generation(), spec));
+        }
+        forgetUnusedWishes();
+    }
+
+    private boolean isBaseline(Long generation) {
+        Rollout rollout = decision == null ? null : decision.rollout();
+        return generation.equals(storedBaseline) || (rollout != null && generation.equals(rollout.baseline()));
     }
 
     void setDecision(Decision effective) {
@@ -76,6 +95,7 @@ final class ApplicationRoutingState {
         Decision now = decision;
         List<Long> unused = wishes.descendingKeySet().stream()
                 .skip(now != null && now.generation() == newestWish && !deleted ? 1 : NEWEST)
+                .filter(generation -> !isBaseline(generation))
                 .filter(generation -> copies().stream().noneMatch(copy -> copy.generation() == generation))
                 .toList();
         unused.forEach(wishes::remove);
@@ -88,7 +108,7 @@ final class ApplicationRoutingState {
 
     /** Whether all state of the application can be dropped. */
     boolean canBeDropped() {
-        return decision == null && reports.isEmpty() && (deleted || wishes.isEmpty());
+        return decision == null && storedBaseline == null && reports.isEmpty() && (deleted || wishes.isEmpty());
     }
 
     /** Whether the wish that the newest decision cites has been read. */

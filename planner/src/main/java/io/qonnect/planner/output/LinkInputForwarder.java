@@ -12,6 +12,8 @@ public final class LinkInputForwarder {
     public static void forward(LeadInput input, LinkReconciler links) {
         if (input instanceof LeadInput.WishRead read) {
             links.onWish(read.wish());
+        } else if (input instanceof LeadInput.BaselineRead read) {
+            links.onBaseline(read.application(), read.baseline());
         } else if (input instanceof LeadInput.RegistrationRead read) {
             links.onRegistration(read.cluster(), read.registration());
         } else if (input instanceof LeadInput.ReportRead read) {

@@ -82,6 +82,11 @@ public final class LinkReconciler {
                 wish.wanted().map(ApplicationSpec::addresses).orElse(Set.of()));
     }
 
+    /** Stores an application's record of the topic {@code baselines}, by which its older copies call; null = a tombstone. */
+    public void onBaseline(AppKey key, @Nullable Wish baseline) {
+        change(key, application -> application.setBaseline(baseline));
+    }
+
     /** Stores where an application's components run, so that {@link #next} updates the routing of their calls. */
     public void onDecision(Decision effective) {
         AppKey key = effective.application();

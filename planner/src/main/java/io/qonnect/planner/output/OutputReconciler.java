@@ -1,20 +1,14 @@
 package io.qonnect.planner.output;
 
-import io.qonnect.kb.application.ApplicationSpec;
-import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.decision.Copy;
-import io.qonnect.kb.decision.CopyObjects;
-import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.placement.Placement;
 import io.qonnect.kb.record.Json;
-import io.qonnect.planner.render.CommandRenderer;
-import io.qonnect.planner.render.CopyCommandRenderer;
 import io.qonnect.planner.render.CronJobCommandEditor;
 import io.qonnect.planner.render.PlacementRenderer;
 import java.util.ArrayList;
@@ -35,14 +29,15 @@ import org.jspecify.annotations.Nullable;
  *   <li>A command is sent if the topic's record is from an older decision, as their {@link Stamp}s show.
  *   <li>It is also sent if the record is from the same decision but has other content.
  *   <li>A command to run a component waits until the spec of its wish has been read.
- *   <li>A command for a superseded version is sent only to suspend or resume CronJobs.
+ *   <li>A command for a superseded version is sent only if that version is the baseline of a roll-out, or to
+ *       suspend or resume CronJobs.
  *   <li>A key gets a tombstone once the newest decision no longer lists the component in that cluster.
  * </ul>
  */
 public final class OutputReconciler {
     private static final int PROVEN_AT_ONCE = 8;
 
-    private final Map<AppKey, ApplicationRecords> subjects = new HashMap<>();
+    private final Map<AppKey, ApplicationOutputs> subjects = new HashMap<>();
     private final Map<OutputKey, RecordFingerprint> tails = new HashMap<>();
 
     /** Keys that changed and were not checked yet. */
@@ -80,24 +75,30 @@ public final class OutputReconciler {
      */
     private final Map<OutputKey, String> tombstoneTraces = new HashMap<>();
 
-    /** The newest version and decision of one application. */
-    private static final class ApplicationRecords {
-        private @Nullable Wish wish;
-        private @Nullable Decision decision;
-        private @Nullable String trace;
+    /** Stores a version of an application, from which its commands are rendered, and rechecks its keys. */
+    public void onWish(Wish wish) {
+        ApplicationOutputs subject = subject(wish.application());
+        if (subject.onWish(wish)) {
+            dirty.addAll(subject.keys());
+        }
+        dropIfUnused(wish.application(), subject);
     }
 
-    /** Stores the newest version of an application, from which its commands are rendered, and rechecks its keys. */
-    public void onWish(Wish wish) {
-        ApplicationRecords subject = subject(wish.application());
-        if (wish.deleted() && subject.decision == null) {
-            subjects.remove(wish.application()); // no copy is left; keeping deleted applications would leak memory
-            return;
-        }
-        if (subject.wish == null || subject.wish.generation() < wish.generation()) {
-            subject.wish = wish;
-            touch(wish.application(), subject.decision);
-        }
+    /** Stores an application's record of the topic {@code baselines}, and rechecks its keys; null = a tombstone. */
+    public void onBaseline(AppKey key, @Nullable Wish baseline) {
+        ApplicationOutputs subject = subject(key);
+        subject.onBaseline(baseline);
+        dirty.addAll(subject.keys());
+        dropIfUnused(key, subject);
+    }
+
+    private ApplicationOutputs subject(AppKey key) {
+        return subjects.computeIfAbsent(key, ApplicationOutputs::new);
+    }
+
+    /** Forgets a deleted application without copies, which would leak memory. Returns whether it did so. */
+    private boolean dropIfUnused(AppKey key, ApplicationOutputs subject) {
+        return subject.canBeDropped() && subjects.remove(key, subject);
     }
 
     /**
@@ -111,21 +112,14 @@ public final class OutputReconciler {
         if (key == null) {
             return;
         }
-        ApplicationRecords subject = subject(key);
-        touch(key, subject.decision);
-        touch(key, effective);
-        // A version that is not a deletion stays: the application may have been published again.
-        if (effective.isLast() && (subject.wish == null || subject.wish.deleted())) {
-            subjects.remove(key);
-            for (OutputKey outputKey : keys(key, subject.decision)) {
-                if (trace != null && tails.containsKey(outputKey)) {
-                    tombstoneTraces.put(outputKey, trace);
-                }
-            }
-            return;
+        ApplicationOutputs subject = subject(key);
+        Set<OutputKey> before = subject.keys();
+        subject.onDecision(effective, trace);
+        dirty.addAll(before);
+        dirty.addAll(subject.keys());
+        if (dropIfUnused(key, subject) && trace != null) {
+            before.stream().filter(tails::containsKey).forEach(outputKey -> tombstoneTraces.put(outputKey, trace));
         }
-        subject.decision = effective.isLast() ? null : effective;
-        subject.trace = trace;
     }
 
     /**
@@ -218,14 +212,11 @@ public final class OutputReconciler {
 
     private void checkDirty(OutputKey outputKey) {
         take(outputKey);
-        Decision decision = decision(outputKey);
         RecordFingerprint seen = seen(outputKey);
-        Copy copy = decision == null || outputKey.isPlacement()
-                ? null
-                : decision.copy(outputKey.key().component(), outputKey.cluster());
+        Copy copy = copy(outputKey);
         if (needsVerification(copy, seen, outputKey)) {
             unverifiedKeys.add(outputKey);
-        } else if (outputKey.isPlacement() ? wanted(outputKey, decision) != null : isBehind(copy, seen)) {
+        } else if (outputKey.isPlacement() ? wanted(outputKey, decision(outputKey)) != null : isBehind(copy, seen)) {
             behind.add(outputKey);
         }
     }
@@ -268,11 +259,7 @@ public final class OutputReconciler {
         while (out.size() < max && !(dirty.isEmpty() && behind.isEmpty())) {
             OutputKey outputKey = dirty.isEmpty() ? behind.first() : dirty.first();
             take(outputKey);
-            Decision decision = decision(outputKey);
-            Copy copy = decision == null || outputKey.isPlacement()
-                    ? null
-                    : decision.copy(outputKey.key().component(), outputKey.cluster());
-            if (needsVerification(copy, seen(outputKey), outputKey)) {
+            if (needsVerification(copy(outputKey), seen(outputKey), outputKey)) {
                 unverifiedKeys.add(outputKey);
             } else {
                 send(outputKey, out);
@@ -293,9 +280,14 @@ public final class OutputReconciler {
         }
     }
 
+    private @Nullable Copy copy(OutputKey outputKey) {
+        ApplicationOutputs subject = subjects.get(outputKey.key().application());
+        return subject == null ? null : subject.copy(outputKey);
+    }
+
     private @Nullable Decision decision(OutputKey outputKey) {
-        ApplicationRecords subject = subjects.get(outputKey.key().application());
-        return subject == null ? null : subject.decision;
+        ApplicationOutputs subject = subjects.get(outputKey.key().application());
+        return subject == null ? null : subject.decision();
     }
 
     /** Makes {@link #next} check a record's key again, after the send failed or its outcome is unknown. */
@@ -314,9 +306,9 @@ public final class OutputReconciler {
     }
 
     private @Nullable ComponentOutputRecord difference(OutputKey outputKey) {
-        ApplicationRecords subject = subjects.get(outputKey.key().application());
-        Decision decision = subject == null ? null : subject.decision;
-        String trace = subject == null ? tombstoneTraces.get(outputKey) : subject.trace;
+        ApplicationOutputs subject = subjects.get(outputKey.key().application());
+        Decision decision = subject == null ? null : subject.decision();
+        String trace = subject == null ? tombstoneTraces.get(outputKey) : subject.trace();
         return outputKey.isPlacement()
                 ? placement(outputKey, decision, trace)
                 : command(outputKey, subject, decision, trace);
@@ -353,25 +345,23 @@ public final class OutputReconciler {
 
     private @Nullable ComponentOutputRecord command(
             OutputKey outputKey,
-            @Nullable ApplicationRecords subject,
+            @Nullable ApplicationOutputs subject,
             @Nullable Decision decision,
             @Nullable String trace) {
-        Copy copy = decision == null ? null : decision.copy(outputKey.key().component(), outputKey.cluster());
-        if (decision == null || copy == null) {
+        Copy copy = copy(outputKey);
+        if (subject == null || copy == null) {
             return tombstone(outputKey, decision, trace);
         }
         RecordFingerprint seen = seen(outputKey);
         if (copy.stamp().isBelow(seen.stamp()) || copy.stamp().equals(verified.get(outputKey))) {
             return null;
         }
-        CopyObjects objects = decision.objectsOf(copy.component(), copy.cluster());
-        Wish wish = subject == null ? null : subject.wish;
-        Command command = render(outputKey.key().application(), copy, objects, wish);
+        Command command = subject.render(copy);
         Command last = withCronJobs.get(outputKey);
         if (command != null && last != null) {
             command = CronJobCommandEditor.withKeptCronJobs(command, last, copy);
         } else if (last != null && copy.stamp().isAbove(seen.stamp())) {
-            command = CronJobCommandEditor.amend(last, copy, wish != null && wish.generation() > copy.generation());
+            command = CronJobCommandEditor.amend(last, copy, subject.isSuperseded(copy));
         }
         if (command == null) {
             return null;
@@ -405,53 +395,5 @@ public final class OutputReconciler {
         verified.remove(outputKey);
         Stamp stamp = decision == null ? seen.stamp() : decision.stamp();
         return new ComponentOutputRecord(outputKey.clusterOrNull(), outputKey.key(), stamp, null, trace);
-    }
-
-    /**
-     * Renders the command that runs or stops a copy. Returns null if the copy should run but {@code wish} is another
-     * version of the application, so that the copy's manifests are not available.
-     */
-    private static @Nullable Command render(AppKey key, Copy copy, CopyObjects objects, @Nullable Wish wish) {
-        if (copy.state() == CopyState.Retired) {
-            Command stop = CopyCommandRenderer.retire(key, copy, objects);
-            return wish == null ? stop : CopyCommandRenderer.withSkippedObjects(stop, wish);
-        }
-        if (wish == null || wish.spec() == null || wish.generation() != copy.generation()) {
-            return null;
-        }
-        ApplicationSpec spec = wish.spec();
-        ComponentSpec component = spec.component(copy.component()).orElse(null);
-        return component == null
-                ? null
-                : CopyCommandRenderer.withOutsideObjects(
-                        CopyCommandRenderer.run(
-                                spec,
-                                component,
-                                objects,
-                                whole -> CommandRenderer.run(key, copy, whole, spec.isExclusive())),
-                        wish,
-                        objects);
-    }
-
-    private void touch(AppKey key, @Nullable Decision decision) {
-        dirty.addAll(keys(key, decision));
-    }
-
-    private static List<OutputKey> keys(AppKey key, @Nullable Decision decision) {
-        List<OutputKey> keys = new ArrayList<>();
-        if (decision == null) {
-            return keys;
-        }
-        for (Copy copy : decision.copies()) {
-            keys.add(new OutputKey(key.component(copy.component()), copy.cluster()));
-            keys.add(new OutputKey(key.component(copy.component()), ""));
-        }
-        decision.choices().forEach(c -> keys.add(new OutputKey(key.component(c.component()), "")));
-        decision.pending().forEach(p -> keys.add(new OutputKey(key.component(p.component()), "")));
-        return keys;
-    }
-
-    private ApplicationRecords subject(AppKey key) {
-        return subjects.computeIfAbsent(key, k -> new ApplicationRecords());
     }
 }

@@ -64,14 +64,20 @@ final class DocumentLead {
 
     /** Returns the command that a cluster gets for a component by the newest decision. */
     Command command(String component, String cluster) {
-        return command(wishes.get(wishes.size() - 1), lead.decision(), component, cluster);
+        OutputReconciler output = new OutputReconciler();
+        output.onBaseline(LeadFixture.APP, lead.baseline());
+        return command(output, wishes.get(wishes.size() - 1), lead.decision(), component, cluster);
     }
 
     static Command command(Wish wish, Decision decision, String component, String cluster) {
-        OutputReconciler output = new OutputReconciler();
+        return command(new OutputReconciler(), wish, decision, component, cluster);
+    }
+
+    private static Command command(
+            OutputReconciler output, Wish wish, Decision decision, String component, String cluster) {
         output.onDecision(decision, null);
         output.onWish(wish);
-        return output.next(100).stream()
+        return output.next(Integer.MAX_VALUE).stream()
                 .filter(record -> cluster.equals(record.cluster())
                         && record.key().component().equals(component))
                 .flatMap(record -> Json.tryRead(Objects.requireNonNull(record.value()), Command.class).stream())

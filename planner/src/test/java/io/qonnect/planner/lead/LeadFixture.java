@@ -32,8 +32,10 @@ import io.qonnect.qos.sheet.Scorer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -54,6 +56,9 @@ public final class LeadFixture {
     public final List<Event> events = new ArrayList<>();
     final List<LeadEffect.EndTerm> ends = new ArrayList<>();
     final List<RescoreRequest> rescores = new ArrayList<>();
+
+    /** The writes to the topic {@code baselines} that this leader has requested. */
+    final List<LeadEffect.WriteBaseline> baselineWrites = new ArrayList<>();
 
     /** Trims requested by the leader; a test answers them. */
     final List<Long> trims = new ArrayList<>();
@@ -77,6 +82,7 @@ public final class LeadFixture {
     final TreeSet<String> beating = new TreeSet<>();
     private final TreeSet<String> unanswered = new TreeSet<>();
     private boolean appends = true;
+    private boolean storesBaselines = true;
     private long now = 1_000_000_000L;
     private long profileOffset;
     private @Nullable Wish wish;
@@ -151,6 +157,38 @@ public final class LeadFixture {
         appends = false;
     }
 
+    /** Sets whether writes to the topic {@code baselines} arrive and are read back. */
+    void storeBaselines(boolean stores) {
+        storesBaselines = stores;
+    }
+
+    /** Returns the record of the topic {@code baselines}; null = there is none. */
+    public @Nullable Wish baseline() {
+        Wish last = null;
+        for (LeadInput record : records) {
+            if (record instanceof LeadInput.BaselineRead read
+                    && read.application().equals(APP)) {
+                last = read.baseline();
+            }
+        }
+        return last;
+    }
+
+    /** Compacts the topics {@code applications} and {@code baselines}, so that the next leader reads only their last records. */
+    void compact() {
+        Set<Object> seen = new HashSet<>();
+        for (int i = records.size() - 1; i >= 0; i--) {
+            LeadInput record = records.get(i);
+            boolean replaced = (record instanceof LeadInput.WishRead read
+                            && !seen.add(List.of("wish", read.wish().application())))
+                    || (record instanceof LeadInput.BaselineRead stored
+                            && !seen.add(List.of("baseline", stored.application())));
+            if (replaced) {
+                records.remove(i);
+            }
+        }
+    }
+
     void keepAppends() {
         appends = true;
     }
@@ -158,6 +196,7 @@ public final class LeadFixture {
     /** Passes an input to the lead, and immediately feeds back the records that the lead appends. */
     public void give(LeadInput input) {
         if (input instanceof LeadInput.WishRead
+                || input instanceof LeadInput.BaselineRead
                 || input instanceof LeadInput.SheetRead
                 || input instanceof LeadInput.RegistrationRead
                 || input instanceof LeadInput.ReportRead) {
@@ -172,6 +211,11 @@ public final class LeadFixture {
                 events.add(emit.event());
             } else if (effect instanceof LeadEffect.EndTerm end) {
                 ends.add(end);
+            } else if (effect instanceof LeadEffect.WriteBaseline write) {
+                baselineWrites.add(write);
+                if (storesBaselines) {
+                    give(new LeadInput.BaselineRead(write.application(), write.baseline()));
+                }
             } else if (effect instanceof LeadEffect.Trim trim) {
                 trims.add(trim.before());
             } else if (effect instanceof LeadEffect.ReadReports read) {
