@@ -9,8 +9,10 @@ import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.Stamp;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.immutables.value.Value;
@@ -279,6 +281,15 @@ public record Decision(
     /** Returns the last move of a slot, as {@link #lastMove(String)} does for the first one. */
     public LastMove lastMove(Slot slot) {
         return moves.getOrDefault(slot.key(), new LastMove(at, null, false));
+    }
+
+    /** Returns the newest of the last moves of a component's slots, or what {@link #lastMove(String)} assumes. */
+    public LastMove newestMove(String component) {
+        return choicesOf(component).stream()
+                .map(choice -> moves.get(choice.slot().key()))
+                .filter(Objects::nonNull)
+                .max(Comparator.comparing(LastMove::at))
+                .orElseGet(() -> lastMove(component));
     }
 
     /** Returns the outage of a component that has not ended; null = it has none. */

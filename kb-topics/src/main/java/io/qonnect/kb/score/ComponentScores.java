@@ -64,6 +64,11 @@ public record ComponentScores(
         return new ComponentScores(component, candidates, feasible, reasons, rejections, evaluatedOffers, slotOffers);
     }
 
+    /** Returns a copy with the offers for each numbered slot. */
+    public ComponentScores withSlotOffers(List<MoveProposals> others) {
+        return new ComponentScores(component, candidates, feasible, reasons, rejections, offers, others);
+    }
+
     public ComponentScores {
         candidates = List.copyOf(candidates);
         reasons = Collections.unmodifiableMap(new TreeMap<>(reasons));

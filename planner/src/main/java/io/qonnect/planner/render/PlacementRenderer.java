@@ -32,8 +32,8 @@ public final class PlacementRenderer {
                 copies.stream().map(PlacementRenderer::placed).toList(),
                 pending == null ? null : pending.message(),
                 decision.at(),
-                decision.lastMove(component).seconds(),
-                decision.lastMove(component).cause(),
+                decision.newestMove(component).seconds(),
+                decision.newestMove(component).cause(),
                 decision.traffic().stream()
                         .filter(call -> call.component().equals(component))
                         .toList(),

@@ -147,6 +147,9 @@ public final class ProfileChange {
 
     private boolean affects(
             ApplicationSpec spec, ComponentSpec component, Map<String, Set<String>> present, boolean weighed) {
+        if (component.runsAtAllSites()) {
+            return false;
+        }
         boolean hasCopy = present.getOrDefault(component.name(), Set.of()).contains(after.cluster());
         ClusterFilterChain.Verdict now = verdict(spec, component, after, hasCopy);
         return (weighed && now.feasibility().equals(Feasibility.FEASIBLE))

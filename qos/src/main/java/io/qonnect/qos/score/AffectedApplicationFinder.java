@@ -132,7 +132,10 @@ final class AffectedApplicationFinder {
         Map<String, Set<String>> present = copyLocations.of(wish.application());
         for (ComponentSpec component : spec.components()) {
             boolean hasCopy = present.getOrDefault(component.name(), Set.of()).contains(after.cluster());
-            if (hasCopy && isFeasible(spec, component, before) && !isFeasible(spec, component, after)) {
+            if (hasCopy
+                    && !component.runsAtAllSites()
+                    && isFeasible(spec, component, before)
+                    && !isFeasible(spec, component, after)) {
                 return true;
             }
         }

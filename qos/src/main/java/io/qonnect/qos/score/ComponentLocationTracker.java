@@ -1,13 +1,14 @@
 package io.qonnect.qos.score;
 
 import io.qonnect.kb.cluster.Resources;
-import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.decision.Slot;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.placement.Placement;
 import io.qonnect.qos.charge.Demand;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -25,37 +26,72 @@ final class ComponentLocationTracker {
     private final Map<AppKey, Map<String, Duration>> moveTimes = new HashMap<>();
     private final Map<ComponentKey, Resources> scaled = new HashMap<>();
 
+    /** The copies of the components that fill any slot other than the first. */
+    private final Map<ComponentKey, List<SlotCopy>> spread = new HashMap<>();
+
     /**
-     * Records the clusters that host a component, its pods, and how long its last move took. Returns whether any of these has changed,
-     * in which case the application must be scored again.
+     * Records the clusters that host a component, its pods, and how long its last move took. Returns whether any of
+     * these has changed, in which case the application must be scored again.
      */
     boolean put(Placement placement) {
-        Set<String> now = placement.copies().stream()
-                .filter(copy -> copy.state() != CopyState.Retired)
-                .map(Placement.PlacedCopy::cluster)
-                .collect(Collectors.toUnmodifiableSet());
+        List<SlotCopy> copies = SlotCopy.of(placement);
         Long seconds = placement.moveSeconds();
-        boolean resized = scale(placement.component(), now.isEmpty() ? null : placement.scaled());
-        return put(placement.component(), now, seconds == null ? null : Duration.ofSeconds(seconds)) || resized;
+        boolean resized = scale(placement.component(), copies.isEmpty() ? null : placement.scaled());
+        return put(placement.component(), copies, seconds == null ? null : Duration.ofSeconds(seconds)) || resized;
     }
 
-    boolean put(ComponentKey component, Set<String> now, @Nullable Duration moveTime) {
-        if (now.isEmpty()) {
+    boolean put(ComponentKey component, List<SlotCopy> copies, @Nullable Duration moveTime) {
+        if (copies.isEmpty()) {
             return remove(component);
         }
+        Set<String> now = copies.stream().map(SlotCopy::cluster).collect(Collectors.toUnmodifiableSet());
         Set<String> before = clusters.computeIfAbsent(component.application(), a -> new TreeMap<>())
                 .put(component.component(), now);
-
         boolean measured = moveTime != null
                 && !moveTime.equals(moveTimes
                         .computeIfAbsent(component.application(), a -> new TreeMap<>())
                         .put(component.component(), moveTime));
-        return measured || !now.equals(before);
+        boolean slotsChanged = copies.stream().allMatch(copy -> copy.slot().isFirst())
+                ? spread.remove(component) != null
+                : !copies.equals(spread.put(component, copies));
+        return measured || slotsChanged || !now.equals(before);
+    }
+
+    /** Returns the copies of a component, ordered by cluster. */
+    List<SlotCopy> copiesOf(ComponentKey component) {
+        List<SlotCopy> copies = spread.get(component);
+        return copies != null
+                ? copies
+                : of(component.application()).getOrDefault(component.component(), Set.of()).stream()
+                        .sorted()
+                        .map(cluster -> new SlotCopy(Slot.first(component.component()), cluster, 0))
+                        .toList();
+    }
+
+    /** Returns the clusters of each numbered slot, for those components of an application that fill more than the first. */
+    Map<String, List<Set<String>>> numberedSlots(AppKey application) {
+        Map<String, List<Set<String>>> slots = new TreeMap<>();
+        for (String component : of(application).keySet()) {
+            List<SlotCopy> copies = spread.get(application.component(component));
+            if (copies != null) {
+                slots.put(
+                        component,
+                        List.copyOf(copies.stream()
+                                .filter(copy -> !copy.slot().isSite())
+                                .collect(Collectors.groupingBy(
+                                        SlotCopy::slot,
+                                        TreeMap::new,
+                                        Collectors.mapping(SlotCopy::cluster, Collectors.toSet())))
+                                .values()));
+            }
+        }
+        return slots;
     }
 
     /** Removes a component. Returns whether it was known. */
     boolean remove(ComponentKey component) {
         scaled.remove(component);
+        spread.remove(component);
         Map<String, Set<String>> components = clusters.get(component.application());
         if (components == null || components.remove(component.component()) == null) {
             return false;

@@ -6,6 +6,7 @@ import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.Slot;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.placement.Placement;
@@ -18,6 +19,7 @@ import io.qonnect.qos.sheet.Scorer;
 import io.qonnect.qos.sheet.ScoringTimeContext;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashSet;
@@ -227,31 +229,44 @@ public final class ScoreCore {
 
     /** Stores the placements of a decision, for callers that read decisions instead of placements. */
     public void putDecision(AppKey application, Decision decision) {
-        Map<String, Set<String>> hosts = new TreeMap<>();
-        copyLocations.of(application).keySet().forEach(component -> hosts.put(component, new TreeSet<>()));
+        Map<String, List<SlotCopy>> hosts = new TreeMap<>();
+        copyLocations.of(application).keySet().forEach(component -> hosts.put(component, new ArrayList<>()));
         decision.copies().stream()
                 .filter(copy -> copy.state() != CopyState.Retired)
-                .forEach(copy -> hosts.computeIfAbsent(copy.component(), none -> new TreeSet<>())
-                        .add(copy.cluster()));
-        hosts.forEach((component, clusters) -> {
+                .forEach(copy -> hosts.computeIfAbsent(copy.component(), none -> new ArrayList<>())
+                        .add(SlotCopy.of(copy.slot(), copy.cluster(), copy.replicas())));
+        hosts.forEach((component, copies) -> {
             if (copyLocations.scale(application.component(component), decision.scaled(component))) {
                 mark(application);
             }
-            Long seconds = decision.lastMove(component).seconds();
-            place(application.component(component), clusters, seconds == null ? null : Duration.ofSeconds(seconds));
+            Long seconds = decision.newestMove(component).seconds();
+            placeCopies(application.component(component), copies, seconds == null ? null : Duration.ofSeconds(seconds));
         });
     }
 
     /**
-     * Stores the clusters that host a component, and queues its application if they have changed.
+     * Stores the clusters that host a component without {@code spread}, and queues its application if they have changed.
      *
      * @param moveTime how long the component's last planned move took; null = unknown
      */
     public void place(ComponentKey component, Set<String> clusters, @Nullable Duration moveTime) {
-        boolean changed = copyLocations.put(component, clusters, moveTime);
-        if (changed) {
+        Slot only = Slot.first(component.component());
+        placeCopies(
+                component,
+                clusters.stream().map(cluster -> new SlotCopy(only, cluster, 0)).toList(),
+                moveTime);
+    }
+
+    /** Stores the copies of a component, as {@link #place} does for a single slot. */
+    public void placeCopies(ComponentKey component, List<SlotCopy> copies, @Nullable Duration moveTime) {
+        if (copyLocations.put(component, copies, moveTime)) {
             mark(component.application());
         }
+    }
+
+    /** Returns the copies of a component. */
+    public List<SlotCopy> copies(ComponentKey component) {
+        return copyLocations.copiesOf(component);
     }
 
     /** Whether a request of the lead is about the newest wish of its application. */
@@ -352,7 +367,8 @@ public final class ScoreCore {
                 copyLocations.of(application),
                 scored.full(),
                 new ScoringTimeContext(now, copyLocations.moveTimes(application), changes.all()),
-                demands(application));
+                demands(application),
+                copyLocations.numberedSlots(application));
     }
 
     private ScoredApplication known(AppKey application) {

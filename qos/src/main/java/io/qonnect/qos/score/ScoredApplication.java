@@ -70,7 +70,8 @@ final class ScoredApplication {
                                 c.affinity(),
                                 c.connectivity(),
                                 List.of())
-                        .withMovedTo(c.movedTo()))
+                        .withMovedTo(c.movedTo())
+                        .withSpread(c.spread()))
                 .toList();
         ApplicationSpec bare = new ApplicationSpec(
                 components,
@@ -134,7 +135,7 @@ final class ScoredApplication {
      *
      * @param ranks each candidate's tier preference and number of violated Preferred constraints, by cluster
      * @param reasons the number of rejected clusters, by rejection code
-     * @param wanted the best cluster to place the component in or move it to; empty = there is none
+     * @param wanted the best cluster to place the component in or move it to, for each slot; empty = there is none
      */
     private record RankingSummary(Map<String, List<Integer>> ranks, Map<String, Integer> reasons, List<String> wanted) {
 
@@ -145,7 +146,12 @@ final class ScoredApplication {
             Stream<String> wanted = offers == null || offers.from().isEmpty()
                     ? scores.candidates().stream().map(CandidateCluster::cluster)
                     : offers.worthwhile().stream().map(MoveProposals.Offer::cluster);
-            return new RankingSummary(ranks, scores.reasons(), wanted.limit(1).toList());
+            Stream<String> bySlot = scores.slotOffers().stream()
+                    .map(slot -> slot.worthwhile().isEmpty()
+                            ? slot.from()
+                            : slot.worthwhile().get(0).cluster());
+            return new RankingSummary(
+                    ranks, scores.reasons(), (scores.slotOffers().isEmpty() ? wanted.limit(1) : bySlot).toList());
         }
     }
 
@@ -167,7 +173,8 @@ final class ScoredApplication {
                 scores.feasible(),
                 scores.reasons(),
                 scores.rejections(),
-                scores.offers());
+                scores.offers(),
+                scores.slotOffers());
     }
 
     private static CandidateCluster bare(CandidateCluster candidate) {

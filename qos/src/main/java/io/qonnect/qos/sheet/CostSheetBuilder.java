@@ -65,7 +65,7 @@ final class CostSheetBuilder {
         }
         Set<String> listed = new HashSet<>(request.listedFor(component));
         partners.get(component).stream()
-                .flatMap(partner -> request.presentOf(partner).stream().sorted())
+                .flatMap(partner -> request.chosenFor(partner).stream().sorted())
                 .distinct()
                 .limit(MAX_PARTNER_CLUSTERS)
                 .forEach(listed::add);
@@ -113,7 +113,7 @@ final class CostSheetBuilder {
                 .values()
                 .forEach(all ->
                         all.forEach(candidate -> clusters.add(candidate.scored().cluster())));
-        request.present().values().forEach(clusters::addAll);
+        clusters.addAll(request.chosenClusters());
         Map<String, EgressPrices> egress = request.profiles().stream()
                 .filter(profile -> clusters.contains(profile.cluster()))
                 .collect(Collectors.toMap(ClusterProfile::cluster, EgressPrices::of));

@@ -55,8 +55,7 @@ final class MoveTargetEvaluator {
      * @param ranked the clusters that can take the component, best first
      */
     static @Nullable MoveProposals offers(ScoreRequest request, String component, List<ScoredCluster> ranked) {
-        boolean live =
-                ranked.stream().flatMap(cluster -> cluster.parts().stream()).anyMatch(MoveTargetEvaluator::isLive);
+        boolean live = anyIsLive(ranked);
         Set<String> places = request.presentOf(component);
         ScoredCluster present = ranked.stream()
                 .filter(cluster -> places.equals(Set.of(cluster.cluster())))
@@ -65,18 +64,42 @@ final class MoveTargetEvaluator {
         if (present == null) {
             return live ? MoveProposals.NONE : null;
         }
-        List<ScoredCluster> alternatives = ranked.stream()
-                .filter(cluster -> cluster.tierRank() == present.tierRank() && cluster.broken() == present.broken())
-                .filter(cluster ->
-                        cluster.equals(present) || !request.fullOf(component).contains(cluster.cluster()))
-                .toList();
         MoveTargetEvaluator evaluator = new MoveTargetEvaluator(request, component, present, live);
-        List<ScoredCluster> better = alternatives.subList(0, alternatives.indexOf(present)).stream()
-                .filter(cluster -> live || cluster.total() > present.total() || evaluator.hasNewValues(cluster))
-                .toList();
+        List<ScoredCluster> alternatives = evaluator.alternatives(ranked, request.fullOf(component));
+        List<ScoredCluster> better = evaluator.better(alternatives);
         return live || better.stream().anyMatch(cluster -> cluster.total() == present.total())
                 ? evaluator.evaluate(better, alternatives)
                 : null;
+    }
+
+    /**
+     * Returns the clusters to which moving one slot of a spread component is worthwhile, best first.
+     *
+     * @param open the slot's cluster and those that its siblings leave open, best first
+     */
+    static MoveProposals offersForSlot(
+            ScoreRequest request, String component, ScoredCluster present, List<ScoredCluster> open) {
+        MoveTargetEvaluator evaluator = new MoveTargetEvaluator(request, component, present, anyIsLive(open));
+        List<ScoredCluster> alternatives = evaluator.alternatives(open, request.fullOf(component));
+        return evaluator.evaluate(evaluator.better(alternatives), alternatives);
+    }
+
+    /** Returns the present cluster and the clusters of the same rank that are not full, best first. */
+    private List<ScoredCluster> alternatives(List<ScoredCluster> ranked, Set<String> full) {
+        return ranked.stream()
+                .filter(cluster -> cluster.tierRank() == present.tierRank() && cluster.broken() == present.broken())
+                .filter(cluster -> cluster.equals(present) || !full.contains(cluster.cluster()))
+                .toList();
+    }
+
+    private List<ScoredCluster> better(List<ScoredCluster> alternatives) {
+        return alternatives.subList(0, alternatives.indexOf(present)).stream()
+                .filter(cluster -> live || cluster.total() > present.total() || hasNewValues(cluster))
+                .toList();
+    }
+
+    private static boolean anyIsLive(List<ScoredCluster> clusters) {
+        return clusters.stream().flatMap(cluster -> cluster.parts().stream()).anyMatch(MoveTargetEvaluator::isLive);
     }
 
     private static boolean isLive(ObjectiveScore part) {

@@ -24,6 +24,7 @@ import java.util.stream.Collectors;
  * @param full clusters that the leader tried without success, by component; they are scored but not listed
  * @param timing the current time and the history that are needed to evaluate moves
  * @param demands what the pods that run ask of nodes, by component; absent = what the manifests ask
+ * @param slots the clusters of each numbered slot, by component; absent = all of its clusters are in one slot
  */
 public record ScoreRequest(
         AppKey application,
@@ -34,7 +35,8 @@ public record ScoreRequest(
         Map<String, Set<String>> present,
         Map<String, Set<String>> full,
         ScoringTimeContext timing,
-        Map<String, Demand> demands) {
+        Map<String, Demand> demands,
+        Map<String, List<Set<String>>> slots) {
     /** Creates a request in which every component runs the pods that its manifests ask for. */
     public ScoreRequest(
             AppKey application,
@@ -45,7 +47,7 @@ public record ScoreRequest(
             Map<String, Set<String>> present,
             Map<String, Set<String>> full,
             ScoringTimeContext timing) {
-        this(application, generation, spec, profiles, profileOffset, present, full, timing, Map.of());
+        this(application, generation, spec, profiles, profileOffset, present, full, timing, Map.of(), Map.of());
     }
 
     /**
@@ -77,7 +79,8 @@ public record ScoreRequest(
     ScoreRequest withCurrentCalendarValues() {
         List<ClusterProfile> now =
                 profiles.stream().map(profile -> profile.at(timing.now())).toList();
-        return new ScoreRequest(application, generation, spec, now, profileOffset, present, full, timing, demands);
+        return new ScoreRequest(
+                application, generation, spec, now, profileOffset, present, full, timing, demands, slots);
     }
 
     /** Returns the demand by which clusters are compared for a component. A sleeping component is compared as it would wake. */
@@ -102,12 +105,27 @@ public record ScoreRequest(
      */
     Set<String> listedFor(String component) {
         Set<String> own = presentOf(component);
-        return own.isEmpty() && profiles.size() > ScoreSheetTruncator.CANDIDATES
-                ? present.values().stream().flatMap(Set::stream).collect(Collectors.toSet())
-                : own;
+        return own.isEmpty() && profiles.size() > ScoreSheetTruncator.CANDIDATES ? chosenClusters() : own;
     }
 
     Set<String> fullOf(String component) {
         return full.getOrDefault(component, Set.of());
+    }
+
+    /** Returns the clusters that host any component, except those that are only sites. Sites are not chosen by scores. */
+    Set<String> chosenClusters() {
+        return present.keySet().stream()
+                .flatMap(component -> chosenFor(component).stream())
+                .collect(Collectors.toSet());
+    }
+
+    /** Returns the clusters of a component's numbered slots. */
+    Set<String> chosenFor(String component) {
+        return slotsOf(component).stream().flatMap(Set::stream).collect(Collectors.toSet());
+    }
+
+    /** Returns the clusters of each numbered slot of a component. A slot that has several is moving. */
+    List<Set<String>> slotsOf(String component) {
+        return slots.getOrDefault(component, List.of(presentOf(component)));
     }
 }

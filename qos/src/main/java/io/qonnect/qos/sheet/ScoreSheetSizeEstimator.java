@@ -1,6 +1,7 @@
 package io.qonnect.qos.sheet;
 
 import io.qonnect.kb.score.ClusterRejection;
+import io.qonnect.kb.score.MoveProposals;
 import io.qonnect.kb.score.ValueNotes;
 import io.qonnect.qos.objective.RawObjectiveValue;
 import java.util.List;
@@ -85,5 +86,16 @@ final class ScoreSheetSizeEstimator {
         return text.length() <= TEXT
                 ? rejection
                 : new ClusterRejection(rejection.cluster(), rejection.code(), text.substring(0, TEXT - 3) + "...");
+    }
+
+    static int of(List<MoveProposals> offers) {
+        int size = 0;
+        for (MoveProposals from : offers) {
+            size += CANDIDATE + from.from().length() + text(Objects.requireNonNullElse(from.heldBack(), ""));
+            size += from.worthwhile().stream()
+                    .mapToInt(offer -> 2 * ENTRY + offer.cluster().length())
+                    .sum();
+        }
+        return size;
     }
 }

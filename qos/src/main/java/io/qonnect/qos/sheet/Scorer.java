@@ -7,11 +7,13 @@ import io.qonnect.kb.application.RankingAlgorithm;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.score.ClusterRejection;
 import io.qonnect.kb.score.ComponentScores;
+import io.qonnect.kb.score.MoveProposals;
 import io.qonnect.kb.score.ScoreSheet;
 import io.qonnect.qos.method.RankingMethod;
 import io.qonnect.qos.method.ScoreNormaliser;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -60,7 +62,10 @@ public final class Scorer {
                 ranked.size(),
                 rejections.stream().collect(Collectors.toMap(ClusterRejection::code, one -> 1, Integer::sum)),
                 rejections,
-                MoveTargetEvaluator.offers(request, component.name(), ranked));
+                MoveTargetEvaluator.offers(request, component.name(), ranked),
+                SpreadScorer.appliesTo(request, component) && !component.runsAtAllSites()
+                        ? new SpreadScorer(request, component, ranked).offers()
+                        : List.of());
     }
 
     private static List<ScoredCluster> ranked(
@@ -75,15 +80,24 @@ public final class Scorer {
 
     private static ComponentScores score(
             ScoreRequest request, ComponentSpec component, Optional<RankingMethod> method, CostSheetBuilder costs) {
+        String name = component.name();
+        if (component.runsAtAllSites()) {
+            // the lead finds the sites by tiers and affinity alone, and only needs to see that this version was scored
+            return new ComponentScores(name, List.of(), 0, Map.of(), List.of());
+        }
         FeasibilityResult selection = FeasibilityResult.of(request, component, method.isPresent());
         List<ScoredCluster> ranked = ranked(request, component, selection, method);
+        List<MoveProposals> slotOffers = List.of();
+        ScoreSheetTruncator.Listing listing = ScoreSheetTruncator.Listing.of(costs.listedFor(name));
+        if (SpreadScorer.appliesTo(request, component)) {
+            SpreadScorer spread = new SpreadScorer(request, component, ranked);
+            slotOffers = spread.offers();
+            listing = spread.listing(listing.present(), slotOffers);
+        }
         ComponentScores scores = ScoreSheetTruncator.of(
-                        component.name(),
-                        ranked,
-                        selection.rejected(),
-                        costs.listedFor(component.name()),
-                        request.fullOf(component.name()))
-                .with(MoveTargetEvaluator.offers(request, component.name(), ranked));
+                        name, ranked, selection.rejected(), listing, request.fullOf(name))
+                .with(MoveTargetEvaluator.offers(request, name, ranked))
+                .withSlotOffers(slotOffers);
         costs.add(component, selection, ranked, scores);
         return scores;
     }

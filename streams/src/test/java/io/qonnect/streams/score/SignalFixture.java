@@ -5,12 +5,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.qonnect.admission.application.ApplicationReader;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ApplicationSpecHasher;
+import io.qonnect.kb.application.Spread;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.cluster.Billing;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.Fact;
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.decision.Slot;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.placement.Placement;
@@ -60,6 +62,10 @@ final class SignalFixture {
     final Map<String, byte[]> assessState = new TreeMap<>();
     AssessCore assess = new AssessCore(AssessSettings.defaults());
     Instant now = START;
+
+    /** The {@code spread} that the next wish gives the component. */
+    @Nullable
+    Spread spread;
 
     private final Map<String, byte[]> scoreState = new TreeMap<>();
     private final ReadingValidator gate = new ReadingValidator();
@@ -145,6 +151,7 @@ final class SignalFixture {
                 """.formatted(qos, componentField, resources);
         ApplicationSpec spec =
                 ApplicationReader.read(yaml.getBytes(UTF_8)).orElseThrow().spec();
+        spec = spec.withComponents(List.of(spec.components().get(0).withSpread(spread)));
         scored(score.onWish(
                 roundTrip(new Wish(APP, ++offset, ApplicationSpecHasher.of(spec), false, spec), Wish.class)));
     }
@@ -323,5 +330,17 @@ final class SignalFixture {
     void labelledCluster(String name, String facts, String power) {
         nodeReadings.put(name, Map.of("power.node", new NodeReading(power, "kWh/h", now, "label")));
         cluster(name, facts);
+    }
+
+    /** Places a copy in each cluster, in the slot with the given number; 0 = the cluster is a site. */
+    void placeSlots(Map<String, Integer> numbers) {
+        Stamp stamp = new Stamp(1, ++offset);
+        List<Placement.PlacedCopy> copies = new ArrayList<>();
+        new TreeMap<>(numbers).forEach((cluster, number) -> {
+            Slot slot = number == 0 ? Slot.site("web", cluster) : Slot.numbered("web", number);
+            copies.add(new Placement.PlacedCopy(cluster, CopyState.Serving, stamp, 1, 1, "", slot.id()));
+        });
+        scored(score.onPlacement(new Placement(APP.component("web"), stamp, 1, false, copies, null, now)));
+        tick();
     }
 }

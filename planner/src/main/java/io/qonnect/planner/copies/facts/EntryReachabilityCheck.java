@@ -67,7 +67,8 @@ public final class EntryReachabilityCheck {
             }
         }
         int feasible = scores.feasible() - (scores.candidates().size() - candidates.size());
-        return new ComponentScores(scores.component(), candidates, feasible, reasons, rejections, scores.offers());
+        return new ComponentScores(
+                scores.component(), candidates, feasible, reasons, rejections, scores.offers(), scores.slotOffers());
     }
 
     /** Whether an entry in one cluster can reach all the Services that it calls on a component in another cluster. */

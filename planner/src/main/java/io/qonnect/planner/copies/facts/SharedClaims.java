@@ -85,7 +85,8 @@ public final class SharedClaims {
                         scores.feasible() - removed,
                         scores.reasons(),
                         scores.rejections(),
-                        scores.offers());
+                        scores.offers(),
+                        scores.slotOffers());
     }
 
     private static boolean takesAll(
