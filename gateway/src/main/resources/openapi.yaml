@@ -919,7 +919,7 @@ components:
         ignored: {type: array, items: {type: string}, description: "the weights, limits and cluster names that have no effect now, a sentence each; absent = none"}
     AppState:
       description: The state of an application or a component.
-      enum: [Serving, Accepted, Placing, Moving, Stalled, FailingOver, Pending, NotAvailable, Disconnected, Retiring, Deleting, Deleted]
+      enum: [Serving, Accepted, Placing, Moving, Stalled, FailingOver, Pending, Partial, NotAvailable, Disconnected, Retiring, Deleting, Deleted]
     Activity:
       description: "What is being done with a component, whatever its health. `Held`: it serves in a cluster that it should leave. `Waiting`: no cluster can take it."
       enum: [Moving, Starting, RollingOut, Held, Waiting, CleaningUp, None]
@@ -946,6 +946,8 @@ components:
         labels: {type: object, additionalProperties: {type: string}, description: "its `metadata.labels`; absent = none"}
         risks: {type: array, items: {$ref: "#/components/schemas/PlacementRisk"}, description: "data or protection that its components lack, or would lose in a failover; absent = none are known"}
         pause: {$ref: "#/components/schemas/Pause", description: "absent = it is not paused"}
+        spread: {type: object, additionalProperties: {$ref: "#/components/schemas/SpreadStatus"}, description: "the summary of each spread component, by its name; absent = it has none"}
+        rollout: {$ref: "#/components/schemas/RolloutStatus", description: "absent = it has no spread component"}
     ApplicationDetail:
       description: An application with all that its page shows.
       type: object
@@ -980,6 +982,8 @@ components:
         undoneWork: {type: array, items: {$ref: "#/components/schemas/UndoneWork"}, description: "work that its components fail to do, whatever their states are; absent = none is known"}
         risks: {type: array, items: {$ref: "#/components/schemas/PlacementRisk"}, description: "data or protection that its components lack, or would lose in a failover; absent = none are known"}
         pause: {$ref: "#/components/schemas/Pause", description: "absent = it is not paused"}
+        spread: {type: object, additionalProperties: {$ref: "#/components/schemas/SpreadStatus"}, description: "the summary of each spread component, by its name; absent = it has none"}
+        rollout: {$ref: "#/components/schemas/RolloutStatus", description: "absent = it has no spread component"}
         labels: {type: object, additionalProperties: {type: string}, description: "its `metadata.labels`; absent = none"}
         author: {type: string, description: "who published the version in force; absent = not said"}
     NamespaceSummary:
@@ -1318,6 +1322,9 @@ components:
         copies: {type: array, items: {$ref: "#/components/schemas/CopyStatus"}, description: "its copies, ordered by cluster"}
         pending: {type: string, description: why no cluster can take it; absent when one can}
         why: {type: string, description: "why its cluster was chosen; absent = it has none"}
+        clusters: {type: array, items: {type: string}, description: "the clusters in which a spread component serves, of which `cluster` is the first. A list of components names at most 10"}
+        spread: {$ref: "#/components/schemas/SpreadStatus", description: "absent = it is not spread"}
+        slots: {type: array, items: {$ref: "#/components/schemas/SlotStatus"}, description: "the slots of a spread component, those that need attention first. A list of components has the first 10, and only their `copies`"}
     ComponentStatusPage:
       type: object
       required: [items, total]
@@ -1363,6 +1370,7 @@ components:
         missing: {type: integer, description: number of pods that are not ready and keep the copy from being Available; completed Jobs do not count}
         idle: {type: boolean, description: whether its autoscaler has put it to sleep}
         notes: {type: array, items: {$ref: "#/components/schemas/ObjectNote"}, description: "lasting states of single objects, which its condition does not show"}
+        slot: {type: string, description: "the slot that it fills, as in `SlotStatus`; absent = the component is not spread"}
     Course:
       description: "How a fact that comes from readings has run lately, and how it goes on."
       type: object
@@ -1883,7 +1891,7 @@ components:
         applications: {type: integer}
         components: {type: integer}
         serving: {type: integer, description: the number of components that serve or have finished their work}
-        needAttention: {type: integer, description: "the number of components that are Pending, NotAvailable or Stalled, and of applications that are Disconnected"}
+        needAttention: {type: integer, description: "the number of components that are Pending, Partial, NotAvailable or Stalled, and of applications that are Disconnected"}
         findings: {type: array, items: {$ref: "#/components/schemas/FindingGroup"}}
         clusters: {type: array, items: {$ref: "#/components/schemas/ClusterCard"}}
         moves: {type: array, items: {$ref: "#/components/schemas/MoveGroup"}, description: the newest groups of moves}
@@ -2190,6 +2198,64 @@ components:
         text: {type: string}
         state: {$ref: "#/components/schemas/FactState"}
         estimate: {type: boolean, description: "true = the value is derived from published figures; absent = it is not"}
+    SlotStatus:
+      description: One slot of a spread component, which is a site or one of its numbered places.
+      type: object
+      required: [slot, state, ready]
+      properties:
+        slot: {type: string, description: "its number, from `1`, or `@` with the name of the site"}
+        state: {enum: [Failing, Pending, Offline, Starting, Leaving, Serving]}
+        cluster: {type: string, description: "absent = a numbered slot has no cluster"}
+        generation: {type: integer, description: "the version that its copy is to run; absent = it has no copy"}
+        ready: {type: string, description: "ready and wanted pods as last reported, such as `1/1`; `-` when nothing is reported"}
+        movingTo: {type: string, description: "the cluster in which its successor starts; absent = it does not move"}
+        since: {type: string, format: date-time, description: "since when it is offline or fails; absent = it does neither, or the time is not known"}
+        reason: {type: string, description: "why it does not serve as it should, or why its cluster was chosen"}
+        labelValue: {type: string, description: "the value that its cluster has for the label `across`"}
+    SpreadStatus:
+      description: The summary of a spread component. Each wanted slot is in exactly one of the counts from `serving` to `pending`.
+      type: object
+      required: [sites, wanted, serving, starting, failing, offline, pending, leaving, versions, clusters, text]
+      properties:
+        sites: {type: boolean, description: "whether it runs at every matching site (`clusters: All`)"}
+        across: {type: string, description: "the label whose value differs between its clusters; absent = none"}
+        wanted: {type: integer, description: "the number of clusters that it asks for, or of the sites that match"}
+        serving: {type: integer}
+        starting: {type: integer}
+        failing: {type: integer}
+        offline: {type: integer, description: slots whose cluster does not report. Their pods may serve on}
+        pending: {type: integer, description: "slots that no cluster can take, and sites that are cordoned, for example"}
+        leaving: {type: integer, description: "slots that are not wanted any more, and still have a copy"}
+        versions: {type: array, items: {$ref: "#/components/schemas/VersionCount"}, description: the newest first}
+        clusters: {type: array, items: {type: string}, description: the clusters that serve a numbered component; empty for sites}
+        text: {type: string, description: "the counts in words, such as `2 of 3` or `498 of 500, 2 offline`"}
+    VersionCount:
+      description: The number of slots whose copies have one generation.
+      type: object
+      required: [generation, copies]
+      properties:
+        generation: {type: integer}
+        copies: {type: integer}
+    RolloutStatus:
+      description: How far the newest version of an application has reached its spread components.
+      type: object
+      required: [state, wave, waves, updated, copies, to, components, paused, text, copiesAfter]
+      properties:
+        state: {enum: [Progressing, Complete, Halted, RolledBack, UNKNOWN]}
+        wave: {type: integer, description: "the present wave, from 1; 0 = the version goes to all copies at once"}
+        waves: {type: integer}
+        updated: {type: integer, description: how many of the copies are to run the new version}
+        copies: {type: integer, description: "the copies of `components`, or else of all spread components"}
+        from: {type: integer, description: "the generation that was last rolled out completely; absent = there is none, or it is `to`"}
+        to: {type: integer, description: the generation that is being rolled out}
+        components: {type: array, items: {type: string}, description: the components that get the version in waves}
+        paused: {type: boolean, description: whether a pause holds the next wave}
+        message: {type: string, description: "what it waits for, or why it has stopped; absent = nothing is unusual"}
+        text: {type: string, description: "the state in words, such as `wave 2 of 3: 13 of 50 copies have generation 7`"}
+        command: {type: string, description: "the command that lets it go on; absent = it needs none"}
+        soakSeconds: {type: integer, description: "for how long the copies of a wave must be Available; absent = the application has no `rollout`"}
+        onFailure: {enum: [Pause, Rollback]}
+        copiesAfter: {type: array, items: {type: integer}, description: "for each wave, how many of the copies have the version after it"}
     Stay:
       description: The time of a component in one cluster. Stays overlap while the new copy starts.
       type: object

@@ -398,8 +398,53 @@ interface AppStatus {
   risks?: { message: string }[];
   pause?: { since: string; author?: string };
   author?: string;
+  spread?: Record<string, SpreadStatus>;
+  rollout?: RolloutStatus;
+}
+interface SpreadStatus {
+  sites: boolean;
+  across?: string;
+  wanted: number;
+  serving: number;
+  starting: number;
+  failing: number;
+  offline: number;
+  pending: number;
+  leaving: number;
+  versions: { generation: number; copies: number }[];
+  clusters: string[];
+  text: string;
+}
+interface SlotStatus {
+  slot: string;
+  state: 'Failing' | 'Pending' | 'Offline' | 'Starting' | 'Leaving' | 'Serving';
+  cluster?: string;
+  generation?: number;
+  ready: string;
+  movingTo?: string;
+  labelValue?: string;
+  since?: string;
+  reason?: string;
+}
+interface RolloutStatus {
+  state: string;
+  wave: number;
+  waves: number;
+  updated: number;
+  copies: number;
+  from?: number;
+  to: number;
+  components: string[];
+  paused: boolean;
+  message?: string;
+  text: string;
+  command?: string;
+  soakSeconds?: number;
+  onFailure?: string;
+  copiesAfter: number[];
 }
 interface CopyStatus {
+  slot?: string;
   cluster: string;
   state: string;
   ready: string;
@@ -415,6 +460,9 @@ interface ComponentStatus {
   cluster?: string;
   copies: CopyStatus[];
   pending?: string;
+  clusters?: string[];
+  spread?: SpreadStatus;
+  slots?: SlotStatus[];
 }
 interface ComponentDetail {
   status: ComponentStatus;

@@ -12,13 +12,13 @@ import java.util.List;
 public enum Activity {
     /** The component starts in another cluster, after a failover too. */
     Moving,
-    /** The component starts, and no other copy runs. */
+    /** The component starts for the first time, or in a further cluster. */
     Starting,
     /** The component's pods are being replaced in their cluster. */
     RollingOut,
-    /** The component serves in a cluster that it should leave, and cannot move. It holds up a drain, for example. */
+    /** The component serves, but cannot leave a cluster that it should leave, or its roll-out has stopped. */
     Held,
-    /** The component runs nowhere, and waits for a cluster that can take it. */
+    /** The component runs nowhere, or in too few clusters, and waits for a cluster that can take it. */
     Waiting,
     /** Old copies are still to be removed. */
     CleaningUp,
@@ -34,7 +34,11 @@ public enum Activity {
             case Replacing -> Moving;
             case FailingOver -> starts ? Moving : has(copies, CopyState.Serving) ? CleaningUp : Waiting;
             case Starting, Absent ->
-                copies.stream().allMatch(copy -> copy.state() == CopyState.Preparing) ? Starting : Moving;
+                progress.spread() != null || copies.stream().allMatch(copy -> copy.state() == CopyState.Preparing)
+                        ? Starting
+                        : Moving;
+            case Partial -> Waiting;
+            case Halted -> Held;
             case Pending -> has(copies, CopyState.Serving) ? Held : Waiting;
         };
     }

@@ -21,6 +21,8 @@ public enum AppState {
     FailingOver,
     /** No cluster can take a component now. */
     Pending,
+    /** A spread component serves in fewer clusters than it asks for, because no further one can take it now. */
+    Partial,
     /** A component is placed but cannot serve: its agent reports a failure. */
     NotAvailable,
     /** All components run, but a Service call that the application is known to make cannot reach its target. */
@@ -43,6 +45,8 @@ public enum AppState {
             case Absent -> progress.decided() ? Moving : Accepted;
             case FailingOver -> FailingOver;
             case Pending -> Pending;
+            case Partial -> Partial;
+            case Halted -> Stalled;
             case Deleting -> Deleting;
             case Deleted -> Deleted;
         };

@@ -43,6 +43,8 @@ import org.jspecify.annotations.Nullable;
  * @param health whether the application serves its users
  * @param activity what is being done with its components
  * @param refused its last change, if that was refused; else null
+ * @param spread the summary of each spread component, by its name
+ * @param rollout how far the newest version has reached the spread components; null = the application has none
  */
 public record AppStatus(
         AppKey application,
@@ -62,7 +64,9 @@ public record AppStatus(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> labels,
         Health health,
         Activity activity,
-        @Nullable RefusedVersion refused) {
+        @Nullable RefusedVersion refused,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, SpreadStatus> spread,
+        @Nullable RolloutStatus rollout) {
     /** States by urgency. The state of an application is the most urgent one of its components. */
     private static final List<AppState> URGENCY = List.of(
             AppState.FailingOver,
@@ -72,6 +76,7 @@ public record AppStatus(
             AppState.Accepted,
             AppState.Placing,
             AppState.Moving,
+            AppState.Partial,
             AppState.Deleting,
             AppState.Retiring,
             AppState.Serving);
@@ -101,6 +106,20 @@ public record AppStatus(
         AppState state = state(components, spec.isPresent());
         boolean serves = state == AppState.Serving || state == AppState.Retiring;
         List<String> failures = serves ? ServiceCallLister.failures(view, application, visibility) : List.of();
+        Optional<RolloutStatus> rollout = RolloutStatus.of(view, application);
+        Map<String, SpreadStatus> spread = new LinkedHashMap<>();
+        List<String> troubles = new ArrayList<>();
+        rollout.filter(one -> one.isStalled()
+                        && wish.filter(newest -> newest.generation() == one.to())
+                                .isPresent())
+                .ifPresent(one -> troubles.add("roll-out: " + one.describe()));
+        for (ComponentStatus component : components) {
+            Optional.ofNullable(component.spread()).ifPresent(summary -> spread.put(component.component(), summary));
+            troubles.addAll(component.issues(decision.map(d -> d.pending(component.component()))
+                    .filter(p -> p.wording() == 0)
+                    .isPresent()));
+        }
+        troubles.addAll(failures);
         return new AppStatus(
                 application,
                 wish.map(Wish::generation).orElse(-1L),
@@ -112,15 +131,7 @@ public record AppStatus(
                 spec.map(s -> s.qos().algorithm().name()).orElse(null),
                 decision.map(d -> d.at()).orElse(null),
                 decision.map(d -> d.stamp().text()).orElse(null),
-                Stream.concat(
-                                components.stream()
-                                        .flatMap(c -> c
-                                                .issues(decision.map(d -> d.pending(c.component()))
-                                                        .filter(p -> p.wording() == 0)
-                                                        .isPresent())
-                                                .stream()),
-                                failures.stream())
-                        .toList(),
+                List.copyOf(troubles),
                 components.stream().flatMap(c -> UndoneWork.of(c).stream()).toList(),
                 PlacementRiskFinder.of(view, application),
                 decision.map(d -> d.pause()).orElse(null),
@@ -130,7 +141,9 @@ public record AppStatus(
                         .map(ComponentStatus::activity)
                         .min(Comparator.naturalOrder())
                         .orElse(Activity.None),
-                view.refusedVersion(application).orElse(null));
+                view.refusedVersion(application).orElse(null),
+                spread,
+                rollout.orElse(null));
     }
 
     private static AppState state(List<ComponentStatus> components, boolean wanted) {

@@ -6,6 +6,7 @@ import io.qonnect.client.health.Activity;
 import io.qonnect.client.health.Health;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.Spread;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
@@ -18,12 +19,16 @@ import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.kb.report.ObjectNote;
 import io.qonnect.planner.status.ComponentProgress;
 import io.qonnect.planner.status.ReportedCopy;
+import io.qonnect.planner.status.SpreadProgress;
 import io.qonnect.qos.explain.PlacementExplainer;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +44,9 @@ import org.jspecify.annotations.Nullable;
  * @param health whether the component serves its users
  * @param activity what is being done with the component
  * @param why why its cluster was chosen; null = it has none
+ * @param clusters the clusters in which a spread component serves, of which {@code cluster} is the first
+ * @param spread the summary of its slots; null = the component is not spread
+ * @param slots the slots of a spread component, those that need attention first
  */
 public record ComponentStatus(
         AppKey application,
@@ -50,9 +58,48 @@ public record ComponentStatus(
         @Nullable String pending,
         Health health,
         Activity activity,
-        @Nullable String why) {
+        @Nullable String why,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> clusters,
+        @Nullable SpreadStatus spread,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<SlotStatus> slots) {
+    /** The number of sites that a list shows of one component. */
+    static final int LISTED_SITES = 10;
+
     public ComponentStatus {
         copies = List.copyOf(copies);
+        clusters = List.copyOf(clusters);
+        slots = List.copyOf(slots);
+    }
+
+    /** Returns this status for a list: of many sites, only the few remain that need attention most.
+     *
+     * @param site a site that the list is about, which remains too
+     */
+    public ComponentStatus abridged(Optional<String> site) {
+        if (slots.size() <= LISTED_SITES) {
+            return this;
+        }
+        List<SlotStatus> first = slots.stream()
+                .sorted(Comparator.comparing(slot -> !site.equals(Optional.ofNullable(slot.cluster()))))
+                .limit(LISTED_SITES)
+                .toList();
+        Set<String> kept = first.stream()
+                .flatMap(slot -> Stream.ofNullable(slot.cluster()))
+                .collect(Collectors.toSet());
+        return new ComponentStatus(
+                application,
+                component,
+                state,
+                cluster,
+                generation,
+                copies.stream().filter(copy -> kept.contains(copy.cluster())).toList(),
+                pending,
+                health,
+                activity,
+                why,
+                clusters.stream().limit(LISTED_SITES).toList(),
+                spread,
+                first);
     }
 
     /**
@@ -74,6 +121,7 @@ public record ComponentStatus(
      *     count
      * @param idle whether an autoscaler has scaled the copy to zero
      * @param notes lasting states of single objects, which the copy's condition does not show
+     * @param slot the slot of a spread component that the copy fills, as in {@link SlotStatus}; else null
      * @param hasReadyPods whether the copy has ready pods, as far as is known
      * @param stalls whether the copy should serve, but a fault keeps it from becoming Available
      */
@@ -91,6 +139,7 @@ public record ComponentStatus(
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) int missing,
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean idle,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ObjectNote> notes,
+            @Nullable String slot,
             @JsonIgnore boolean hasReadyPods,
             @JsonIgnore boolean stalls) {
         /** Whether the agent reports that the copy cannot become available by itself. */
@@ -161,6 +210,7 @@ public record ComponentStatus(
      */
     boolean serves() {
         return finished()
+                || !clusters.isEmpty()
                 || (cluster != null
                         && copies.stream()
                                 .filter(c -> c.state() == CopyState.Serving)
@@ -174,9 +224,13 @@ public record ComponentStatus(
      */
     List<String> issues(boolean asReleased) {
         List<String> problems = new ArrayList<>();
-        copies.stream()
-                .filter(c -> !c.issue().isEmpty() && !c.isCoveredBy(pending))
-                .forEach(c -> problems.add(component + " in " + c.cluster() + ": " + c.issue()));
+        if (spread != null) {
+            problems.addAll(SlotSentences.issues(this, spread));
+        } else {
+            copies.stream()
+                    .filter(c -> !c.issue().isEmpty() && !c.isCoveredBy(pending))
+                    .forEach(c -> problems.add(component + " in " + c.cluster() + ": " + c.issue()));
+        }
         if (pending != null) {
             boolean named = !asReleased && pending.startsWith(component + " ");
             problems.add((named ? "" : component + " is Pending: ") + DisplayFormatter.plain(pending));
@@ -191,7 +245,7 @@ public record ComponentStatus(
 
     /** Returns whether the component has run to completion, as a Job does, and needs no cluster any more. */
     boolean finished() {
-        return cluster == null && (state == AppState.Serving || state == AppState.Retiring);
+        return cluster == null && spread == null && (state == AppState.Serving || state == AppState.Retiring);
     }
 
     /** Returns the components of an application that are in its spec or still exist in some cluster. */
@@ -219,37 +273,57 @@ public record ComponentStatus(
         List<Copy> copies = decision.map(Decision::copies).orElse(List.of()).stream()
                 .filter(c -> c.component().equals(name))
                 .toList();
-        List<CopyStatus> seen =
-                copies.stream().map(c -> copy(view, application, c)).toList();
-        String pending = decision.map(Decision::pending).orElse(List.of()).stream()
-                .filter(p -> p.component().equals(name))
-                .map(PendingComponent::message)
-                .findFirst()
-                .orElse(null);
-        String cluster = copies.stream()
-                .filter(c -> c.state() == CopyState.Serving)
-                .map(Copy::cluster)
-                .findFirst()
-                .orElse(null);
         ComponentKey key = application.component(name);
-        ComponentProgress progress = ComponentProgress.of(
-                view.wishes().get(application),
-                decision.orElse(null),
-                name,
-                where -> view.report(where, key).orElse(null));
+        ComponentProgress progress = progress(view, key);
+        SpreadProgress spread = progress.spread();
+        String across = PublishWarnings.currentSpec(application, view.wishes())
+                .flatMap(spec -> spec.component(name))
+                .map(ComponentSpec::spread)
+                .map(Spread::across)
+                .orElse(null);
+        List<SlotStatus> slots = spread == null ? List.of() : SlotStatus.of(view, key, spread, across);
+        SpreadStatus summary = spread == null ? null : SpreadStatus.of(spread, across);
+        List<String> clusters = spread == null ? List.of() : SpreadStatus.servingClusters(spread);
+        // a slot without a cluster does not make a component Pending whose other slots run
+        String pending = decision.filter(any -> spread == null || progress.phase() == ComponentProgress.Phase.Pending)
+                .map(d -> d.pending(name))
+                .map(PendingComponent::message)
+                .orElse(null);
+        String cluster = Stream.concat(
+                        clusters.stream(),
+                        copies.stream()
+                                .filter(c -> c.state() == CopyState.Serving)
+                                .map(Copy::cluster))
+                .findFirst()
+                .orElse(null);
         return new ComponentStatus(
                 application,
                 name,
                 AppState.of(progress),
                 cluster,
                 generation,
-                seen,
+                copies.stream()
+                        .map(c -> copy(view, application, c, spread != null))
+                        .toList(),
                 pending,
-                HealthAssessor.ofComponent(view, key, progress),
+                HealthAssessor.ofComponent(view, key, progress, summary, slots),
                 Activity.of(progress, copies),
                 decision.map(d -> d.choice(name))
                         .flatMap(PlacementExplainer::firstReason)
-                        .orElse(null));
+                        .orElse(null),
+                clusters,
+                summary,
+                slots);
+    }
+
+    /** Returns the progress of a component. */
+    static ComponentProgress progress(FederationView view, ComponentKey key) {
+        return ComponentProgress.of(
+                view.wishes().get(key.application()),
+                view.decisionState().decision(key.application()).orElse(null),
+                key.component(),
+                cluster -> view.report(cluster, key).orElse(null),
+                view::isOffline);
     }
 
     private static String podCount(int ready, int wanted) {
@@ -262,6 +336,10 @@ public record ComponentStatus(
 
     /** Returns the status of a component in one cluster. */
     static CopyStatus copy(FederationView view, AppKey application, Copy copy) {
+        return copy(view, application, copy, !copy.slot().isFirst());
+    }
+
+    private static CopyStatus copy(FederationView view, AppKey application, Copy copy, boolean spread) {
         Optional<ComponentReport> last = view.report(copy.cluster(), application.component(copy.component()));
         ReportedCopy reported = new ReportedCopy(copy, last.orElse(null));
         Optional<ComponentReport> report = Optional.ofNullable(reported.report());
@@ -293,6 +371,7 @@ public record ComponentStatus(
                 last.filter(r -> copy.state() != CopyState.Stranded)
                         .map(ComponentReport::notes)
                         .orElse(List.of()),
+                spread ? SlotStatus.nameOf(copy.slot()) : null,
                 reported.hasReadyPods(),
                 reported.isStalled());
     }

@@ -323,6 +323,11 @@ public final class FederationView {
         return silences;
     }
 
+    /** Whether a cluster is silent or lost, or its agent has never reported. */
+    public boolean isOffline(String cluster) {
+        return !lastReports.containsKey(cluster) || silences.of(cluster).isPresent() || silences.isLost(cluster);
+    }
+
     public HealthChangeCollector healthChanges() {
         return healthChanges;
     }

@@ -12,26 +12,48 @@ import io.qonnect.planner.status.ComponentHealth;
 import io.qonnect.planner.status.ComponentProgress;
 import io.qonnect.planner.status.HealthCause;
 import io.qonnect.planner.status.HealthStatus;
+import io.qonnect.planner.status.SlotState;
 import io.qonnect.qos.explain.RejectionSummary;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Adds the time and the words to the health of a component, and sums up the health of an application. */
 final class HealthAssessor {
     private HealthAssessor() {}
 
-    static Health ofComponent(FederationView view, ComponentKey key, ComponentProgress progress) {
-        Decision decision = view.decisionState().decision(key.application()).orElse(null);
-        ComponentHealth health = ComponentHealth.of(
+    private static ComponentHealth derive(FederationView view, ComponentKey key, ComponentProgress progress) {
+        return ComponentHealth.of(
                 progress,
-                decision,
+                view.decisionState().decision(key.application()).orElse(null),
                 key.component(),
                 cluster -> view.report(cluster, key).orElse(null),
                 cluster -> view.silences().of(cluster).isPresent());
+    }
+
+    /**
+     * Returns the health of a component.
+     *
+     * @param spread the summary of its slots; null = the component is not spread
+     */
+    static Health ofComponent(
+            FederationView view,
+            ComponentKey key,
+            ComponentProgress progress,
+            @Nullable SpreadStatus spread,
+            List<SlotStatus> slots) {
+        Decision decision = view.decisionState().decision(key.application()).orElse(null);
+        ComponentHealth health = derive(view, key, progress);
         HealthCause cause = health.cause();
+        if (spread != null && (cause == HealthCause.CopiesFail || cause == HealthCause.CopiesMissing)) {
+            return ofSlots(cause, spread, slots);
+        }
+        if (spread != null && cause == HealthCause.Serves && progress.phase() != ComponentProgress.Phase.Pending) {
+            return Health.UP;
+        }
         if (decision == null || cause.status() == HealthStatus.Up) {
             return cause == HealthCause.NotUpYet
                     ? Health.of(cause, view.acceptedAt(key.application()).orElse(null), "no cluster is chosen yet")
@@ -57,15 +79,23 @@ final class HealthAssessor {
                 cause, view.healthChanges().since(cluster, key).orElse(null), describe(report, cause, cluster));
     }
 
+    /** Returns the health of a spread component that serves, but not in all the clusters in which it should. */
+    private static Health ofSlots(HealthCause cause, SpreadStatus spread, List<SlotStatus> slots) {
+        SlotState harmed = cause == HealthCause.CopiesFail ? SlotState.Failing : SlotState.Offline;
+        return Health.of(
+                cause,
+                SlotSentences.in(harmed, slots).stream()
+                        .flatMap(slot -> Stream.ofNullable(slot.since()))
+                        .min(Comparator.naturalOrder())
+                        .orElse(null),
+                "it " + SlotSentences.failing(slots).orElseGet(() -> SlotSentences.missing(spread, slots)));
+    }
+
     /** Whether no pod of a component answers, for another reason than its first start. */
     static boolean isDown(FederationView view, ComponentKey key) {
-        ComponentProgress progress = ComponentProgress.of(
-                view.wishes().get(key.application()),
-                view.decisionState().decision(key.application()).orElse(null),
-                key.component(),
-                cluster -> view.report(cluster, key).orElse(null));
-        Health health = ofComponent(view, key, progress);
-        return health.status() == HealthStatus.Down && health.needsAttention();
+        HealthCause cause =
+                derive(view, key, ComponentStatus.progress(view, key)).cause();
+        return cause.status() == HealthStatus.Down && cause != HealthCause.NotUpYet;
     }
 
     /** Returns what is worth saying of a component that is Up; null = nothing. */

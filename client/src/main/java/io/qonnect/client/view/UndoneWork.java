@@ -20,6 +20,7 @@ public record UndoneWork(String component, String cluster, ObjectNote.Kind kind,
                 .flatMap(copy -> copy.undoneWork().stream()
                         .map(note -> new UndoneWork(
                                 component.component(), copy.cluster(), note.kind(), note.object(), note.message())))
+                .limit(component.spread() == null ? Long.MAX_VALUE : ComponentStatus.LISTED_SITES)
                 .toList();
     }
 

@@ -31,8 +31,7 @@ public final class WaitExplainer {
     public static String whyNotServing(FederationView view, Decision decision, ComponentKey key) {
         PendingComponent pending = decision.pending(key.component());
         if (pending != null) {
-            String why = DisplayFormatter.plain(RejectionSummary.whyPending(pending));
-            return RejectionSummary.countsClusters(pending) ? "no cluster fits: " + why : why;
+            return whyPending(pending);
         }
         Optional<String> starting = startingIn(decision, key.component());
         if (starting.isPresent()) {
@@ -59,5 +58,11 @@ public final class WaitExplainer {
                 .filter(text -> text != null && !text.isBlank())
                 .findFirst()
                 .map(text -> DisplayFormatter.plain(text).replaceFirst("\\.$", ""));
+    }
+
+    /** Returns why a slot has no cluster, as a clause without a full stop. */
+    static String whyPending(PendingComponent pending) {
+        String why = DisplayFormatter.plain(RejectionSummary.whyPending(pending));
+        return RejectionSummary.countsClusters(pending) ? "no cluster fits: " + why : why;
     }
 }

@@ -163,7 +163,7 @@ final class ApplicationQueryHandlers {
                         .filter(one -> wanted.test(one.state())
                                 && (request.text("cluster").isEmpty() || isIn(request, one))
                                 && request.matchesSearch(key.apply(one)));
-        return ApiReply.json(ResultPage.of(request, found, key));
+        return ApiReply.json(ResultPage.of(request, found.map(one -> one.abridged(request.text("cluster"))), key));
     }
 
     private static boolean isIn(ApiRequest request, ComponentStatus component) {

@@ -35,7 +35,7 @@ final class FederationQueryHandlers {
 
     /** The states that a component leaves only if somebody intervenes or the clusters change. */
     private static final Set<AppState> NEEDS_ATTENTION =
-            Set.of(AppState.Pending, AppState.NotAvailable, AppState.Stalled);
+            Set.of(AppState.Pending, AppState.Partial, AppState.NotAvailable, AppState.Stalled);
 
     private final GatewayModels models;
     private final SavingsQueryHandlers savings;

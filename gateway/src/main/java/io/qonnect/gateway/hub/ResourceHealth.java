@@ -38,15 +38,14 @@ public record ResourceHealth(Kind kind, String reason, String message) {
     /**
      * Returns the health of an application whose accepted version matches its resource.
      *
-     * @param wasReady whether the application has already been Ready with this version. If so, a move is only an
-     *     optimisation, and the application stays Ready while all its components serve
+     * @param wasReady whether the application has already been Ready with this version. If so, a move or a new site takes nothing from users, and the application stays Ready while all its components serve
      */
     public static ResourceHealth of(AppStatus status, boolean wasReady) {
         Kind kind = switch (status.state()) {
             case Serving, Retiring -> Kind.Ready;
-            case Moving -> wasReady && status.serving() == status.components() ? Kind.Ready : Kind.Reconciling;
-            case Accepted, Placing, FailingOver, Deleting, Deleted -> Kind.Reconciling;
-            case Stalled, Pending, NotAvailable, Disconnected -> Kind.Stalled;
+            case Moving, Placing -> wasReady && status.serving() == status.components() ? Kind.Ready : Kind.Reconciling;
+            case Accepted, FailingOver, Deleting, Deleted -> Kind.Reconciling;
+            case Stalled, Pending, Partial, NotAvailable, Disconnected -> Kind.Stalled;
         };
         String serving = status.serving() + " of " + status.components() + " components serve";
         return new ResourceHealth(

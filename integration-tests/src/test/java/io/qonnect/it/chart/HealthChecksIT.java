@@ -47,13 +47,17 @@ class HealthChecksIT {
     @Test
     void judgesEveryState(@TempDir Path folder) throws IOException, InterruptedException {
         Set<AppState> serving = Set.of(AppState.Serving, AppState.Retiring);
-        Set<AppState> stuck = Set.of(AppState.Stalled, AppState.Pending, AppState.NotAvailable, AppState.Disconnected);
+        Set<AppState> stuck = Set.of(
+                AppState.Stalled, AppState.Pending, AppState.Partial, AppState.NotAvailable, AppState.Disconnected);
         for (AppState state : AppState.values()) {
             String verdict = serving.contains(state) ? HEALTHY : stuck.contains(state) ? DEGRADED : PROGRESSING;
             expect(verdict, 2, health(state, 1, false));
             // expectation: a resource that was already Ready stays healthy while its application moves, because the
             // move is only an optimization
-            expect(state == AppState.Moving ? HEALTHY : verdict, 2, health(state, 1, true));
+            expect(
+                    state == AppState.Moving || state == AppState.Placing ? HEALTHY : verdict,
+                    2,
+                    health(state, 1, true));
             expect(PROGRESSING, 1, health(state, 1, true));
         }
         expect(PROGRESSING, 2, health(AppState.Moving, 0, true));
@@ -83,6 +87,8 @@ class HealthChecksIT {
                         Map.of(),
                         Health.UP,
                         Activity.None,
+                        null,
+                        Map.of(),
                         null),
                 wasReady);
     }

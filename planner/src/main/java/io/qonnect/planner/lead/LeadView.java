@@ -43,9 +43,9 @@ public final class LeadView {
             }
             return switch (progress.phase()) {
                 case Serving, Retiring, Draining, Deleting, Deleted -> AsWished;
-                case Pending -> Pending;
+                case Pending, Partial -> Pending;
                 case Absent, Starting, Replacing, FailingOver -> NotServing;
-                case RollingOut, Down -> NotAvailable;
+                case RollingOut, Halted, Down -> NotAvailable;
             };
         }
     }
@@ -113,17 +113,21 @@ public final class LeadView {
         ComponentKey key = wish.application().component(component);
         Function<String, @Nullable ComponentReport> reports = cluster -> clusters.reported(cluster, key);
         return ComponentHealth.of(
-                        ComponentProgress.of(wish, decision, component, reports),
+                        ComponentProgress.of(wish, decision, component, reports, this::isSilent),
                         decision,
                         component,
                         reports,
-                        cluster -> !clusters.state(cluster).receivesHeartbeats())
+                        this::isSilent)
                 .cause();
     }
 
     private ComponentState state(Wish wish, @Nullable Decision decision, String component) {
         ComponentKey key = wish.application().component(component);
-        return ComponentState.of(
-                ComponentProgress.of(wish, decision, component, cluster -> clusters.reported(cluster, key)));
+        return ComponentState.of(ComponentProgress.of(
+                wish, decision, component, cluster -> clusters.reported(cluster, key), this::isSilent));
+    }
+
+    private boolean isSilent(String cluster) {
+        return !clusters.state(cluster).receivesHeartbeats();
     }
 }

@@ -40,18 +40,26 @@ public record ComponentHealth(HealthCause cause, @Nullable ReportedCopy copy) {
         if (decision == null) {
             return new ComponentHealth(HealthCause.NotUpYet, null);
         }
+        SpreadProgress spread = progress.spread();
+        if (spread != null && spread.answers()) {
+            return spread.healthWhileAnswering();
+        }
         List<ReportedCopy> copies = decision.copiesOf(component).stream()
                 .map(copy -> new ReportedCopy(copy, reports.apply(copy.cluster())))
                 .toList();
         if (ComponentProgress.isFinished(decision.choice(component), copies)) {
             return new ComponentHealth(HealthCause.Completed, null);
         }
-        // users get the best that any copy offers
+        return ofBestCopy(copies, reports, silent).orElseGet(() -> withoutServingCopy(decision, component, copies));
+    }
+
+    /** Returns the best that any of the copies offers to users; empty = users reach none of them. */
+    static Optional<ComponentHealth> ofBestCopy(
+            List<ReportedCopy> copies, Function<String, @Nullable ComponentReport> reports, Predicate<String> silent) {
         return copies.stream()
                 .flatMap(copy -> ofCopy(copy, reports.apply(copy.copy().cluster()), silent).stream()
                         .map(cause -> new ComponentHealth(cause, copy)))
-                .max(Comparator.comparing(ComponentHealth::cause))
-                .orElseGet(() -> withoutServingCopy(decision, component, copies));
+                .max(Comparator.comparing(ComponentHealth::cause));
     }
 
     /**

@@ -1,13 +1,16 @@
 package io.qonnect.planner.status;
 
-import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.decision.ClusterChoice;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.decision.Rollout;
 import io.qonnect.kb.report.ComponentReport;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,8 +20,13 @@ import org.jspecify.annotations.Nullable;
  * @param phase the component's current phase
  * @param decided whether a decision has taken the newest version into account
  * @param stalled whether a fault keeps the newest copy from becoming Available
+ * @param spread the progress of each slot; null = the component is not spread
  */
-public record ComponentProgress(Phase phase, boolean decided, boolean stalled) {
+public record ComponentProgress(
+        Phase phase,
+        boolean decided,
+        boolean stalled,
+        @Nullable SpreadProgress spread) {
 
     /** The phases of a component. */
     public enum Phase {
@@ -45,6 +53,10 @@ public record ComponentProgress(Phase phase, boolean decided, boolean stalled) {
         FailingOver,
         /** No cluster can take the component. */
         Pending,
+        /** A spread component serves, but in fewer clusters than it asks for, because no further one can take it. */
+        Partial,
+        /** The roll-out of a spread component has stopped, or was rolled back. */
+        Halted,
         /** The component or its application was deleted, but has yet to be removed from some cluster. */
         Deleting,
         /** The component or its application was deleted, and has been removed from all clusters. */
@@ -57,52 +69,66 @@ public record ComponentProgress(Phase phase, boolean decided, boolean stalled) {
      * @param wish the application's newest version; null = none is known
      * @param decision the application's newest decision; null = there is none
      * @param reports returns a cluster's last report on the component; null = there is none
+     * @param offline tells whether a cluster does not report
      */
     public static ComponentProgress of(
             @Nullable Wish wish,
             @Nullable Decision decision,
             String component,
-            Function<String, @Nullable ComponentReport> reports) {
+            Function<String, @Nullable ComponentReport> reports,
+            Predicate<String> offline) {
         List<ReportedCopy> copies = decision == null
                 ? List.of()
-                : decision.copies().stream()
-                        .filter(copy -> copy.component().equals(component))
+                : decision.copiesOf(component).stream()
                         .map(copy -> new ReportedCopy(copy, reports.apply(copy.cluster())))
                         .toList();
+        List<PendingComponent> pending = decision == null
+                ? List.of()
+                : decision.pending().stream()
+                        .filter(one -> one.component().equals(component))
+                        .toList();
         boolean decided = decision != null && (wish == null || decision.generation() >= wish.generation());
-        // a broken copy does not count as stalled while its successor starts normally
+        long generation = wish == null ? 0 : wish.generation();
+        ComponentSpec spec = wish == null
+                ? null
+                : wish.wanted().flatMap(wanted -> wanted.component(component)).orElse(null);
+        SpreadProgress spread = SpreadProgress.of(spec, generation, copies, pending, reports, offline);
+        Phase phase;
+        if (spec == null) {
+            phase = copies.isEmpty() ? Phase.Deleted : Phase.Deleting;
+        } else if (decision == null) {
+            phase = Phase.Absent;
+        } else if (spread != null) {
+            phase = ofSpread(spread, decided ? decision.rollout() : null, component);
+        } else if (isFinished(decision.choice(component), copies)) {
+            phase = has(copies, CopyState.Retired) ? Phase.Retiring : Phase.Serving;
+        } else {
+            phase = pending.isEmpty() ? ofCopies(copies, generation) : Phase.Pending;
+        }
+        return new ComponentProgress(phase, decided, spread == null ? isStalled(copies) : spread.isStalled(), spread);
+    }
+
+    /** Whether a fault keeps the newest copy from becoming Available. A broken copy whose successor starts does not count. */
+    static boolean isStalled(List<ReportedCopy> copies) {
         CopyState newest = has(copies, CopyState.Preparing) ? CopyState.Preparing : CopyState.Serving;
-        boolean stalled = copies.stream().anyMatch(copy -> copy.is(newest) && copy.isStalled());
-        return new ComponentProgress(phase(wish, decision, component, copies), decided, stalled);
+        return copies.stream().anyMatch(copy -> copy.is(newest) && copy.isStalled());
     }
 
-    private static Phase phase(
-            @Nullable Wish wish, @Nullable Decision decision, String component, List<ReportedCopy> copies) {
-        if (wish == null || !wants(wish, component)) {
-            return copies.isEmpty() ? Phase.Deleted : Phase.Deleting;
+    private static Phase ofSpread(SpreadProgress spread, @Nullable Rollout rollout, String component) {
+        Phase phase = spread.phase();
+        if (rollout == null
+                || !rollout.components().contains(component)
+                || phase == Phase.Down
+                || phase == Phase.FailingOver) {
+            return phase;
         }
-        if (decision == null) {
-            return Phase.Absent;
+        if (rollout.isStalled()) {
+            return Phase.Halted;
         }
-        if (isFinished(decision.choice(component), copies)) {
-            return has(copies, CopyState.Retired) ? Phase.Retiring : Phase.Serving;
-        }
-        if (decision.pending(component) != null) {
-            return Phase.Pending;
-        }
-        // Ignore an old copy whose Ingress or load balancer only forwards traffic to the new cluster. It stays for
-        // minutes after the move has finished.
-        List<ReportedCopy> working = copies.stream()
-                .filter(copy -> !copy.is(CopyState.Draining) || !copy.copy().unannounced())
-                .toList();
-        Phase phase = ofCopies(working, wish.generation());
-        return phase == Phase.Serving && working.size() < copies.size() ? Phase.Retiring : phase;
-    }
-
-    private static boolean wants(Wish wish, String component) {
-        ApplicationSpec spec = wish.spec();
-        return spec != null
-                && spec.components().stream().anyMatch(wanted -> wanted.name().equals(component));
+        // the last wave can still be rolled back, although every copy has the new version
+        return rollout.state() == Rollout.State.Progressing && rollout.wave() > 0 && spread.answers()
+                ? Phase.RollingOut
+                : phase;
     }
 
     /**
@@ -115,7 +141,18 @@ public record ComponentProgress(Phase phase, boolean decided, boolean stalled) {
                 && copies.stream().noneMatch(copy -> copy.copy().state().runs() && !copy.is(CopyState.Stranded));
     }
 
-    private static Phase ofCopies(List<ReportedCopy> copies, long generation) {
+    /** Returns the phase of the copies in one slot. */
+    static Phase ofCopies(List<ReportedCopy> copies, long generation) {
+        // Ignore an old copy whose Ingress or load balancer only forwards traffic to the new cluster. It stays for
+        // minutes after the move has finished.
+        List<ReportedCopy> working = copies.stream()
+                .filter(copy -> !copy.is(CopyState.Draining) || !copy.copy().unannounced())
+                .toList();
+        Phase phase = ofWorkingCopies(working, generation);
+        return phase == Phase.Serving && working.size() < copies.size() ? Phase.Retiring : phase;
+    }
+
+    private static Phase ofWorkingCopies(List<ReportedCopy> copies, long generation) {
         if (has(copies, CopyState.Stranded)) {
             return Phase.FailingOver;
         }

@@ -12,6 +12,10 @@ public enum HealthCause {
     ClusterSilent(HealthStatus.Degraded),
     /** Calls that the application is known to make do not arrive. */
     CallsFail(HealthStatus.Degraded),
+    /** A spread component serves in some clusters, and its copy in another one fails. */
+    CopiesFail(HealthStatus.Degraded),
+    /** A spread component serves in fewer clusters than it asks for. Sites that are offline do not count. */
+    CopiesMissing(HealthStatus.Degraded),
     /** Some pods serve, and a fault keeps others from starting, such as those of a new version. */
     PodsFail(HealthStatus.Degraded),
     /** Fewer pods are ready than wanted. */
