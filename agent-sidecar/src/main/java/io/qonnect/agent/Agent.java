@@ -130,6 +130,8 @@ final class Agent implements AutoCloseable {
         loop.watched().setMinStability(settings.heartbeat().multipliedBy(4));
         new KubeEventReader(clients.calls(), threads, loop).start();
         this.links = new ClusterLinkTaskRunner(
+                settings.cluster(),
+                metrics,
                 clients,
                 threads,
                 reports,

@@ -8,13 +8,16 @@ import io.qonnect.agent.link.ClusterLinkController;
 import io.qonnect.agent.link.ClusterLinkListener;
 import io.qonnect.agent.link.ExportedServiceTracker;
 import io.qonnect.agent.link.MultiClusterServiceState;
+import io.qonnect.agent.link.PeerProber;
 import io.qonnect.agent.link.ReachabilityProber;
+import io.qonnect.agent.link.RunnerUpProber;
 import io.qonnect.agent.loop.AgentTaskExecutor;
 import io.qonnect.agent.loop.ReportSink;
 import io.qonnect.agent.loop.WorkerPools;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.kb.link.Links;
 import io.qonnect.kb.link.ProbePeers;
+import io.qonnect.kb.link.ServiceEndpoints;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.report.NetworkReport;
 import java.io.IOException;
@@ -43,6 +46,10 @@ final class ClusterLinkTaskRunner implements ClusterLinkListener, AutoCloseable 
 
     private static final int CHECKERS = 8;
     private static final int CONNECT_MILLIS = 2_000;
+    private static final int PROVIDER_PROBERS = 32;
+
+    /** Timeout of a provider's probe, which ends before the next second's probe is due. */
+    private static final int PROVIDER_MILLIS = 800;
 
     private final KubeClients clients;
     private final AgentTaskExecutor taskExecutor;
@@ -52,6 +59,10 @@ final class ClusterLinkTaskRunner implements ClusterLinkListener, AutoCloseable 
     private final ExportedServiceWatch watch;
     private final ReachabilityProber routeProber;
     private final ExecutorService checkers = WorkerPools.of(CHECKERS, "ways");
+    private final RunnerUpProber runnersUp;
+
+    /** Probes providers. A separate pool keeps silent load balancers from delaying a switch. */
+    private final ExecutorService providerProbers = WorkerPools.of(PROVIDER_PROBERS, "providers");
 
     /** Runs DNS look-ups and list requests, which may block for seconds. */
     private final PeriodicTaskRunner lookUps = new PeriodicTaskRunner("links");
@@ -71,6 +82,8 @@ final class ClusterLinkTaskRunner implements ClusterLinkListener, AutoCloseable 
     private @Nullable NetworkReport reported;
 
     ClusterLinkTaskRunner(
+            String cluster,
+            RunnerUpProber.Meter meter,
             KubeClients clients,
             AgentTaskExecutor taskExecutor,
             ReportSink reports,
@@ -81,14 +94,42 @@ final class ClusterLinkTaskRunner implements ClusterLinkListener, AutoCloseable 
         this.linkController = linkController;
         this.watch = new ExportedServiceWatch(clients, taskExecutor, exported, this::changed, this::listed);
         this.routeProber = new ReachabilityProber(
-                taskExecutor, this::check, new RealNetworkAccess(), linkController::accept, linkController::report);
+                taskExecutor,
+                task -> check(checkers, task),
+                new RealNetworkAccess(),
+                linkController::accept,
+                linkController::report);
+        this.runnersUp = new RunnerUpProber(
+                cluster,
+                taskExecutor,
+                task -> check(providerProbers, task),
+                new RealProviders(),
+                meter,
+                routeProber::accept);
         this.agents = new PeerProbeScheduler("peers", () -> taskExecutor.runInLoop(this::reportNetwork));
         this.addresses = new PeerProbeScheduler("addresses", () -> taskExecutor.runInLoop(this::reportNetwork));
     }
 
-    private synchronized void check(Runnable task) {
-        if (!checkers.isShutdown()) {
-            checkers.execute(() -> PeriodicTaskRunner.runLogged(task));
+    private synchronized void check(ExecutorService pool, Runnable task) {
+        if (!pool.isShutdown()) {
+            pool.execute(() -> PeriodicTaskRunner.runLogged(task));
+        }
+    }
+
+    private final class RealProviders implements RunnerUpProber.Providers {
+        @Override
+        public boolean answers(ProbePeers.Peer peer) {
+            return PeerProber.answers(peer, PROVIDER_MILLIS);
+        }
+
+        @Override
+        public boolean hasReadyPod(AppKey application, String service) {
+            // pods that the watch has not listed yet are taken to be ready, as the lead has planned them
+            return !listed
+                    || !exported.of(application)
+                            .getOrDefault(service, ServiceEndpoints.NONE)
+                            .pods()
+                            .isEmpty();
         }
     }
 
@@ -112,7 +153,7 @@ final class ClusterLinkTaskRunner implements ClusterLinkListener, AutoCloseable 
 
     @Override
     public void links(Links links) {
-        taskExecutor.runInLoop(() -> routeProber.accept(links));
+        taskExecutor.runInLoop(() -> runnersUp.accept(links));
         start();
     }
 
@@ -123,7 +164,9 @@ final class ClusterLinkTaskRunner implements ClusterLinkListener, AutoCloseable 
         }
         Map<Boolean, List<ProbePeers.Peer>> named =
                 newest.peers().stream().collect(Collectors.partitioningBy(ProbePeers.Peer::namedByApplication));
-        agents.probe(named.getOrDefault(false, List.of()));
+        List<ProbePeers.Peer> clusters = named.getOrDefault(false, List.of());
+        taskExecutor.runInLoop(() -> runnersUp.setPeers(clusters));
+        agents.probe(clusters);
         addresses.probe(named.getOrDefault(true, List.of()));
     }
 
@@ -224,6 +267,7 @@ final class ClusterLinkTaskRunner implements ClusterLinkListener, AutoCloseable 
         started = true;
         watch.close();
         checkers.shutdownNow();
+        providerProbers.shutdownNow();
         agents.close();
         addresses.close();
         lookUps.close();

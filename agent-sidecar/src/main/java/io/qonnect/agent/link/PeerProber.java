@@ -20,12 +20,15 @@ import java.util.OptionalDouble;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Connects to the agents of other clusters, or to the addresses that applications name, and records the latency or the
  * failure for each peer. A round probes a limited number of peers, least recently probed first. Used by one thread.
  */
 public final class PeerProber {
+    private static final Logger LOG = LoggerFactory.getLogger(PeerProber.class);
     private static final int PEERS_PER_ROUND = 16;
     private static final int TIMEOUT_MILLIS = 2_000;
     private static final int FIRST_TRIES = 5;
@@ -84,6 +87,17 @@ public final class PeerProber {
         }
     }
 
+    /** Returns whether the agent or the gateway of another cluster answers. The timeout holds for the connection, and again for the answer. */
+    public static boolean answers(ProbePeers.Peer peer, int timeoutMillis) {
+        try (Socket socket = new Socket()) {
+            socket.connect(new InetSocketAddress(peer.address(), peer.port()), timeoutMillis);
+            return peer.gateway() || checkName(socket, peer.cluster(), timeoutMillis) == null;
+        } catch (IOException | IllegalArgumentException failed) {
+            LOG.debug("a provider does not answer cluster={} why={}", peer.cluster(), failed.getMessage());
+            return false;
+        }
+    }
+
     /** Returns whether the connection succeeded. */
     private boolean probe(ProbePeers.Peer peer) {
         Result last = results.get(peer.cluster());
@@ -97,7 +111,7 @@ public final class PeerProber {
             long startNanos = System.nanoTime();
             socket.connect(address, TIMEOUT_MILLIS);
             double millis = (System.nanoTime() - startNanos) / 1e6;
-            failure = peer.gateway() ? null : checkName(socket, peer.cluster());
+            failure = peer.gateway() ? null : checkName(socket, peer.cluster(), TIMEOUT_MILLIS);
             if (failure == null) {
                 times.add(OptionalDouble.of(millis));
             }
@@ -125,8 +139,8 @@ public final class PeerProber {
      * Returns what is wrong with the peer's response; null = the response names the expected cluster. The returned
      * message never quotes a response that does not come from an agent.
      */
-    private static @Nullable String checkName(Socket socket, String cluster) throws IOException {
-        socket.setSoTimeout(TIMEOUT_MILLIS);
+    private static @Nullable String checkName(Socket socket, String cluster, int timeoutMillis) throws IOException {
+        socket.setSoTimeout(timeoutMillis);
         String answer;
         try {
             answer = new String(socket.getInputStream().readNBytes(MAX_ANSWER), StandardCharsets.US_ASCII).strip();

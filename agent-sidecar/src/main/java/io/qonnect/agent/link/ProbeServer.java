@@ -15,13 +15,17 @@ public final class ProbeServer implements AutoCloseable {
     static final String GREETING = "qonnect ";
 
     private static final Logger LOG = LoggerFactory.getLogger(ProbeServer.class);
+
+    /** Connections that may wait for their answer. Hundreds of sites turn to a runner-up in the same second. */
+    private static final int BACKLOG = 1024;
+
     private final ServerSocket server;
 
     /** Opens the port and starts a thread that answers. */
     public ProbeServer(InetSocketAddress address, String cluster) throws IOException {
         server = new ServerSocket();
         try {
-            server.bind(new InetSocketAddress(address.getHostString(), address.getPort()));
+            server.bind(new InetSocketAddress(address.getHostString(), address.getPort()), BACKLOG);
         } catch (IOException failed) {
             server.close();
             throw new BindException(address.getHostString() + ":" + address.getPort() + ": " + failed.getMessage());

@@ -13,18 +13,20 @@ import java.util.List;
  *
  * @param application key of the application
  * @param stamp identifies the decision that the objects follow. Endpoints change without a decision, so several records
- *     may have the same stamp, and the last one counts
+ *     may have the same stamp, and the last one counts. The record of a spread application keeps its stamp while its content stays
  * @param routes the routes that the objects set up for Services
  * @param objects what to apply, in order. A Service here replaces a component's Service of the same name
  * @param guests the other applications that call these Services from this cluster. The links exist while one of them or
  *     the application itself runs in this cluster
+ * @param runnersUp what the agent applies instead while a planned cluster does not answer. Older agents ignore the field
  */
 public record Links(
         AppKey application,
         Stamp stamp,
         List<ServiceRoute> routes,
         List<JsonNode> objects,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<AppKey> guests) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<AppKey> guests,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<RunnerUp> runnersUp) {
     /** The prefix of the record key, which is followed by the application's key. */
     public static final String KEY = "links:";
 
@@ -47,6 +49,13 @@ public record Links(
         routes = routes == null ? List.of() : List.copyOf(routes);
         objects = objects == null ? List.of() : List.copyOf(objects);
         guests = guests == null ? List.of() : List.copyOf(guests);
+        runnersUp = runnersUp == null ? List.of() : List.copyOf(runnersUp);
+    }
+
+    /** Creates a record without runners-up. */
+    public Links(
+            AppKey application, Stamp stamp, List<ServiceRoute> routes, List<JsonNode> objects, List<AppKey> guests) {
+        this(application, stamp, routes, objects, guests, List.of());
     }
 
     /** Creates the record for a cluster from which no other application calls this application's Services. */
@@ -57,5 +66,9 @@ public record Links(
     /** Returns the empty value, for an application that needs no routing between clusters. */
     public static Links none(AppKey application) {
         return new Links(application, Stamp.NONE, List.of(), List.of());
+    }
+
+    public Links withStamp(Stamp other) {
+        return new Links(application, other, routes, objects, guests, runnersUp);
     }
 }

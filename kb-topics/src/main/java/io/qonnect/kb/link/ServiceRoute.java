@@ -1,6 +1,7 @@
 package io.qonnect.kb.link;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Where the calls to one Service go from one cluster. A Service with pods in several components has a route for each.
@@ -11,6 +12,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
  * @param way how the calls get there, such as {@code node ports}
  * @param empty whether the route is known to have no endpoint
  * @param foreign whether another application calls by this route
+ * @param insteadOf the planned cluster, if this route leads to its {@link RunnerUp}; null = this is the planned route
  */
 public record ServiceRoute(
         String service,
@@ -18,12 +20,18 @@ public record ServiceRoute(
         String cluster,
         String way,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean empty,
-        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean foreign) {
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean foreign,
+        @Nullable String insteadOf) {
     /** The network path ({@code way}) of calls that stay in the caller's own cluster. */
     public static final String LOCAL = "same cluster";
 
     /** Creates a route with endpoints for callers of the same application. */
     public ServiceRoute(String service, String component, String cluster, String way) {
         this(service, component, cluster, way, false, false);
+    }
+
+    /** Creates a planned route. */
+    public ServiceRoute(String service, String component, String cluster, String way, boolean empty, boolean foreign) {
+        this(service, component, cluster, way, empty, foreign, null);
     }
 }

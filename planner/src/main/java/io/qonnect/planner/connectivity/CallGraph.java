@@ -254,4 +254,13 @@ public final class CallGraph {
     public boolean needsConsent(CrossAppServiceRef call) {
         return application.needsConsent(call);
     }
+
+    /** Whether all pods of a Service belong to components that run at all sites, so that it is never called from another cluster. */
+    public boolean isLocalToSites(ProvidedService service) {
+        Set<String> providers = providers(service);
+        return !providers.isEmpty()
+                && providers.stream()
+                        .map(parts::get)
+                        .allMatch(part -> part != null && part.spec().runsAtAllSites());
+    }
 }

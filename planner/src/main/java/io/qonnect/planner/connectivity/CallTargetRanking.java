@@ -6,7 +6,7 @@ import io.qonnect.kb.decision.Decision;
 import java.util.Comparator;
 import java.util.List;
 
-/** Ranks the copies that have a Service's pods, to decide which copy receives the calls. */
+/** Ranks the copies of one slot that have a Service's pods, to decide which copy receives the calls. */
 final class CallTargetRanking {
     private CallTargetRanking() {}
 
@@ -41,7 +41,7 @@ final class CallTargetRanking {
 
     private static boolean isChosen(Decision decision, Copy copy) {
         return decision.choices().stream()
-                .anyMatch(choice -> choice.component().equals(copy.component())
-                        && choice.cluster().equals(copy.cluster()));
+                .anyMatch(choice ->
+                        choice.slot().equals(copy.slot()) && choice.cluster().equals(copy.cluster()));
     }
 }

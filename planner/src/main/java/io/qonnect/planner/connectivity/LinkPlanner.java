@@ -5,6 +5,7 @@ import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.link.Links;
+import io.qonnect.kb.link.RunnerUp;
 import io.qonnect.kb.link.ServiceRoute;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.planner.connectivity.driver.ConnectivityDriver;
@@ -12,6 +13,7 @@ import io.qonnect.planner.connectivity.driver.ProvidedService;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -19,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * Plans the Kubernetes objects ({@link Links}) that one cluster needs for an application's cross-cluster calls. A
@@ -29,55 +32,83 @@ import java.util.TreeSet;
  * a new decision.
  */
 public final class LinkPlanner {
-    private LinkPlanner() {}
+
+    private final Decision decision;
+    private final LinkPlanningContext context;
+    private final Map<String, List<Copy>> runningByCluster;
+
+    /** The Services by name, as a cluster without copies sees them. */
+    private final Map<String, ProvidedService> services;
+
+    private final IdentityHashMap<ProvidedService, ServiceUsage> usages = new IdentityHashMap<>();
+
+    /** Prepares the planning for all clusters. The planner is valid until the decision or the context changes. */
+    public LinkPlanner(Decision decision, LinkPlanningContext context) {
+        this.decision = decision;
+        this.context = context;
+        List<Copy> running = decision.copies().stream()
+                .filter(copy -> copy.state().runs())
+                .sorted(Comparator.comparing((Copy copy) -> copy.state() != CopyState.Serving)
+                        .thenComparing(copy -> -copy.generation()))
+                .toList();
+        this.runningByCluster = running.stream().collect(Collectors.groupingBy(Copy::cluster));
+        this.services = servicesOf(running);
+        // A new version may give a Service to a component that has no copy yet. Keep that Service reachable while an
+        // old copy still runs its pods.
+        context.calls(decision.generation()).services().stream()
+                .filter(service ->
+                        !services.containsKey(service.name()) && usage(service).hasProviders())
+                .forEach(service -> services.put(service.name(), service));
+    }
 
     /**
      * Returns the objects and routes that a cluster needs for the application's cross-cluster calls; empty = it needs
      * none, or has no connectivity driver.
      */
-    public static Optional<Links> plan(Decision decision, String cluster, LinkPlanningContext context) {
+    public Optional<Links> plan(String cluster) {
         Optional<ConnectivityDriver> driver = ConnectivityDrivers.of(context.network(cluster));
         if (driver.isEmpty()) {
             return Optional.empty();
         }
         List<ServiceRoute> routes = new ArrayList<>();
         List<JsonNode> objects = new ArrayList<>();
+        List<RunnerUp> runnersUp = new ArrayList<>();
         Set<AppKey> callerApplications = new TreeSet<>();
-        for (ProvidedService service : services(decision, cluster, context)) {
-            ServiceLinkPlanner planner = new ServiceLinkPlanner(decision, service, cluster, context, driver.get());
+        for (ProvidedService service : servicesIn(cluster)) {
+            ServiceUsage usage = usage(service);
+            ServiceLinkPlanner planner = new ServiceLinkPlanner(decision, usage, cluster, context, driver.get());
             objects.addAll(planner.objects());
             routes.addAll(planner.routes());
-            callerApplications.addAll(planner.callerApplications());
+            runnersUp.addAll(planner.runnersUp());
+            callerApplications.addAll(usage.callerApplications(cluster));
         }
         AppKey application = Objects.requireNonNull(decision.application());
         return objects.isEmpty() && routes.isEmpty()
                 ? Optional.empty()
-                : Optional.of(
-                        new Links(application, decision.stamp(), routes, objects, List.copyOf(callerApplications)));
+                : Optional.of(new Links(
+                        application, decision.stamp(), routes, objects, List.copyOf(callerApplications), runnersUp));
     }
 
     /**
      * Returns the Services of all running copies. If their manifests differ, a copy in this cluster takes precedence,
      * then a serving copy.
      */
-    private static Collection<ProvidedService> services(
-            Decision decision, String cluster, LinkPlanningContext context) {
-        Map<String, ProvidedService> services = new TreeMap<>();
-        decision.copies().stream()
-                .filter(copy -> copy.state().runs())
-                .sorted(Comparator.comparing((Copy copy) -> !copy.cluster().equals(cluster))
-                        .thenComparing(copy -> copy.state() != CopyState.Serving)
-                        .thenComparing(copy -> -copy.generation()))
+    private Collection<ProvidedService> servicesIn(String cluster) {
+        Map<String, ProvidedService> seen = new TreeMap<>(services);
+        seen.putAll(servicesOf(runningByCluster.getOrDefault(cluster, List.of())));
+        return seen.values();
+    }
+
+    /** Returns the Services of some copies by name. An earlier copy takes precedence. */
+    private Map<String, ProvidedService> servicesOf(List<Copy> copies) {
+        Map<String, ProvidedService> byName = new TreeMap<>();
+        copies.stream()
                 .flatMap(copy -> context.calls(copy.generation()).servicesOf(copy.component()).stream())
-                .forEach(service -> services.putIfAbsent(service.name(), service));
-        // A new version may give a Service to a component that has no copy yet. Keep that Service reachable while an
-        // old copy still runs its pods.
-        context.calls(decision.generation()).services().stream()
-                .filter(service -> !services.containsKey(service.name()))
-                .filter(service -> !ServiceBackends.of(decision, service, context)
-                        .providers()
-                        .isEmpty())
-                .forEach(service -> services.put(service.name(), service));
-        return services.values();
+                .forEach(service -> byName.putIfAbsent(service.name(), service));
+        return byName;
+    }
+
+    private ServiceUsage usage(ProvidedService service) {
+        return usages.computeIfAbsent(service, unknown -> new ServiceUsage(decision, service, context));
     }
 }

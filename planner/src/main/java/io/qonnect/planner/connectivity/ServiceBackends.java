@@ -4,12 +4,17 @@ import io.qonnect.kb.application.ObjectIds;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyObjects;
 import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.Slot;
 import io.qonnect.planner.connectivity.driver.ProvidedService;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
@@ -29,6 +34,10 @@ record ServiceBackends(List<Copy> listers, List<Copy> holders, List<Copy> provid
     static ServiceBackends of(Decision decision, ProvidedService service, LinkPlanningContext context) {
         CallGraph newest = context.calls(decision.generation());
         String id = ObjectIds.of(service.manifest());
+        Set<String> workloads = newest.workloads(service);
+        Map<List<String>, CopyObjects> recorded = new HashMap<>();
+        decision.objects()
+                .forEach(objects -> recorded.putIfAbsent(List.of(objects.component(), objects.cluster()), objects));
         List<Copy> listers = new ArrayList<>();
         List<Copy> holders = new ArrayList<>();
         List<Copy> providers = new ArrayList<>();
@@ -37,9 +46,9 @@ record ServiceBackends(List<Copy> listers, List<Copy> holders, List<Copy> provid
                 continue;
             }
             CallGraph graph = context.calls(copy.generation());
-            CopyObjects objects = decision.objectsOf(copy.component(), copy.cluster());
-            boolean byRecord = copy.generation() < decision.generation()
-                    && decision.objects().contains(objects);
+            CopyObjects stored = recorded.get(List.of(copy.component(), copy.cluster()));
+            CopyObjects objects = stored == null ? CopyObjects.unknown(copy.component(), copy.cluster()) : stored;
+            boolean byRecord = copy.generation() < decision.generation() && stored != null;
             boolean listsByWish = graph.lists(copy.component(), service);
             boolean lists = byRecord ? objects.listed().contains(id) : listsByWish;
             if (lists) {
@@ -49,7 +58,7 @@ record ServiceBackends(List<Copy> listers, List<Copy> holders, List<Copy> provid
             }
             List<String> passing = byRecord ? objects.all() : objects.held();
             boolean providesByWish = graph.providers(service).contains(copy.component()) && (lists || !listsByWish);
-            if (providesByWish || (!passing.isEmpty() && !Collections.disjoint(passing, newest.workloads(service)))) {
+            if (providesByWish || (!passing.isEmpty() && !Collections.disjoint(passing, workloads))) {
                 providers.add(copy);
             }
         }
@@ -76,10 +85,51 @@ record ServiceBackends(List<Copy> listers, List<Copy> holders, List<Copy> provid
                 .toList();
     }
 
-    /** Whether the pods are moving to another cluster, so that calls may have to switch. */
-    boolean isMoving() {
-        return components.stream().anyMatch(component -> providersOf(component).size() > 1)
-                || (!former().isEmpty()
-                        && providers.stream().map(Copy::cluster).distinct().count() > 1);
+    /** Returns these backends without the copies of sites. */
+    ServiceBackends withoutSites() {
+        UnaryOperator<List<Copy>> numbered = copies ->
+                copies.stream().filter(copy -> !copy.slot().isSite()).collect(Collectors.toCollection(ArrayList::new));
+        return new ServiceBackends(
+                numbered.apply(listers), numbered.apply(holders), numbered.apply(providers), components);
+    }
+
+    /** Returns, for the cluster of each site, the copies of that site together with those in numbered slots. */
+    Map<String, ServiceBackends> bySite() {
+        ServiceBackends numbered = withoutSites();
+        Map<String, ServiceBackends> sites = new HashMap<>();
+        for (Function<ServiceBackends, List<Copy>> role : List.<Function<ServiceBackends, List<Copy>>>of(
+                ServiceBackends::listers, ServiceBackends::holders, ServiceBackends::providers)) {
+            for (Copy copy : role.apply(this)) {
+                if (copy.slot().isSite()) {
+                    role.apply(sites.computeIfAbsent(copy.cluster(), site -> numbered.withoutSites()))
+                            .add(copy);
+                }
+            }
+        }
+        return sites;
+    }
+
+    /** Whether calls may have to switch between copies, so that the lead must know the endpoints of each, even of a local one. */
+    boolean hasAlternatives() {
+        return components.stream().anyMatch(component -> providersOf(component).size() > 1) || isHandedOver();
+    }
+
+    /** Whether the pods are moving to another cluster. Of a spread Service, only the slots with a copy in the given cluster count. */
+    boolean isMovingIn(String cluster) {
+        boolean spread = providers.stream().anyMatch(copy -> !copy.slot().isFirst());
+        return isHandedOver()
+                || providers.stream()
+                        .filter(copy -> components.contains(copy.component())
+                                && (!spread || copy.cluster().equals(cluster)))
+                        .anyMatch(copy -> providersOf(copy.slot()).size() > 1);
+    }
+
+    private boolean isHandedOver() {
+        return !former().isEmpty()
+                && providers.stream().map(Copy::cluster).distinct().count() > 1;
+    }
+
+    List<Copy> providersOf(Slot slot) {
+        return providers.stream().filter(copy -> copy.slot().equals(slot)).toList();
     }
 }

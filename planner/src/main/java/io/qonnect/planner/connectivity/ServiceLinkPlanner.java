@@ -5,9 +5,8 @@ import io.qonnect.kb.application.manifest.ExternalDnsAnnotations;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
-import io.qonnect.kb.link.Endpoint;
+import io.qonnect.kb.link.RunnerUp;
 import io.qonnect.kb.link.ServiceRoute;
-import io.qonnect.kb.name.AppKey;
 import io.qonnect.planner.connectivity.driver.ClusterNetwork;
 import io.qonnect.planner.connectivity.driver.ConnectivityDriver;
 import io.qonnect.planner.connectivity.driver.NetworkPath;
@@ -16,10 +15,11 @@ import io.qonnect.planner.connectivity.driver.ServiceLink;
 import io.qonnect.planner.connectivity.driver.StandInServiceRenderer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Plans the objects and routes of one Service in one cluster. Calls are routed to every component that has pods of the
@@ -28,77 +28,81 @@ import java.util.stream.Collectors;
 final class ServiceLinkPlanner {
     private final Decision decision;
     private final ProvidedService service;
+    private final ServiceUsage usage;
     private final LinkPlanningContext context;
     private final ClusterNetwork localNetwork;
     private final ConnectivityDriver driver;
     private final ServiceBackends copies;
     private final boolean moving;
-    private final Set<String> callers = new TreeSet<>();
-    /** The other applications that call from this cluster. */
-    private final Set<AppKey> callerApplications = new TreeSet<>();
     /** The destinations of calls from this cluster; empty = there are no callers, or no copy is reachable. */
     private final List<CallTarget> callTargets;
 
-    /**
-     * A destination of calls from this cluster: a copy and the network path to it.
-     *
-     * @param empty whether the copy is known to have no endpoint on that path
-     */
-    private record CallTarget(Copy copy, ServiceLink link, boolean empty) {}
+    /** Whether the Service selects the pods in this cluster. */
+    private final boolean selects;
 
     ServiceLinkPlanner(
             Decision decision,
-            ProvidedService service,
+            ServiceUsage usage,
             String cluster,
             LinkPlanningContext context,
             ConnectivityDriver driver) {
         this.decision = decision;
-        this.service = service;
+        this.usage = usage;
+        this.service = usage.service();
         this.context = context;
         this.localNetwork = context.network(cluster);
         this.driver = driver;
-        this.copies = ServiceBackends.of(decision, service, context);
-        this.moving = copies.isMoving();
-        // a Retired caller counts, too: its pods still make calls while they terminate
-        decision.copies().stream().filter(this::calls).forEach(copy -> callers.add(copy.cluster()));
-        for (CrossAppCaller externalCaller : context.externalCallers()) {
-            if (externalCaller.service().equals(service.name())
-                    && AllowedCallers.allows(service, externalCaller.application(), externalCaller.needsConsent())) {
-                callers.add(externalCaller.cluster());
-                if (externalCaller.cluster().equals(cluster)) {
-                    callerApplications.add(externalCaller.application());
-                }
-            }
-        }
-        this.callTargets = callers.contains(cluster) && !service.isAlias() ? chooseCallTargets() : List.of();
-    }
-
-    /**
-     * Whether a copy may call the Service. This includes a running copy that does not have the Service's pods although
-     * the call graph assigns them to its component, as when a newer version moves the pods to that component.
-     */
-    private boolean calls(Copy copy) {
-        CallGraph graph = context.calls(copy.generation());
-        return graph.calls(copy.component(), service)
-                || (copy.state().runs()
-                        && graph.providers(service).contains(copy.component())
-                        && !copies.providers().contains(copy));
-    }
-
-    Set<AppKey> callerApplications() {
-        return callerApplications;
+        this.copies = usage.seenFrom(cluster);
+        this.moving = copies.isMovingIn(cluster);
+        this.callTargets = usage.callers().contains(cluster) && !service.isAlias()
+                ? new CallTargetChooser(decision, service, copies, cluster, context, driver).choose()
+                : List.of();
+        List<Copy> local = localProviders();
+        this.selects = !local.isEmpty()
+                && (callTargets.isEmpty() || hasLocalTarget() || local.stream().anyMatch(this::keepsItsService));
     }
 
     List<ServiceRoute> routes() {
+        return callTargets.stream().map(target -> route(target, null)).toList();
+    }
+
+    private ServiceRoute route(CallTarget target, @Nullable String insteadOf) {
+        return new ServiceRoute(
+                service.name(),
+                target.copy().component(),
+                target.cluster(),
+                target.link().way().text(),
+                target.empty(),
+                !usage.callerApplications(localNetwork.cluster()).isEmpty(),
+                insteadOf);
+    }
+
+    /** Returns what the agent applies while a planned cluster does not answer, for each such cluster that has a runner-up. */
+    List<RunnerUp> runnersUp() {
         return callTargets.stream()
-                .map(callTarget -> new ServiceRoute(
-                        service.name(),
-                        callTarget.copy().component(),
-                        callTarget.copy().cluster(),
-                        callTarget.link().way().text(),
-                        callTarget.empty(),
-                        !callerApplications.isEmpty()))
+                .filter(target -> target.runnerUp() != null)
+                .map(CallTarget::cluster)
+                .distinct()
+                .map(this::runnerUpOf)
+                .filter(runnerUp -> !runnerUp.objects().isEmpty())
                 .toList();
+    }
+
+    private RunnerUp runnerUpOf(String cluster) {
+        List<CallTarget> targets = new ArrayList<>();
+        List<ServiceRoute> routes = new ArrayList<>();
+        for (CallTarget planned : callTargets) {
+            CallTarget runnerUp = planned.cluster().equals(cluster) ? planned.runnerUp() : null;
+            targets.add(runnerUp == null ? planned : runnerUp);
+            routes.add(runnerUp == null ? route(planned, null) : route(runnerUp, cluster));
+        }
+        return new RunnerUp(
+                service.name(),
+                cluster,
+                usage.probeSeconds(),
+                routes,
+                callerObjects(callTargets).stream().map(RunnerUp::idOf).toList(),
+                List.copyOf(callerObjects(targets)));
     }
 
     /**
@@ -106,28 +110,17 @@ final class ServiceLinkPlanner {
      * a local copy keeps its endpoints during a move, so that the Service always has an endpoint.
      */
     List<ObjectNode> objects() {
-        boolean called = callers.contains(localNetwork.cluster());
+        boolean called = usage.callers().contains(localNetwork.cluster());
         boolean listed = copies.listers().stream().anyMatch(this::isLocal);
         if (service.isAlias()) {
             return called && !listed ? List.of(driver.standIn(service, false)) : List.of();
         }
-        List<Copy> local = copies.providers().stream().filter(this::isLocal).toList();
-        boolean hasLocalTarget = callTargets.stream().anyMatch(callTarget -> isLocal(callTarget.copy()));
-        boolean selects = !local.isEmpty()
-                && (callTargets.isEmpty() || hasLocalTarget || local.stream().anyMatch(this::keepsItsService));
-        List<ObjectNode> objects = new ArrayList<>(local.isEmpty() ? List.of() : exportObjects(local));
-        List<ServiceLink> links = callTargets.stream()
-                .map(CallTarget::link)
-                .filter(link -> !selects || (hasLocalTarget && (moving || link.way() != NetworkPath.LOCAL)))
-                .distinct()
-                .toList();
-        if (!links.isEmpty()) {
-            objects.addAll(driver.callerObjects(links));
-        }
+        List<ObjectNode> objects = new ArrayList<>(exportObjects());
+        objects.addAll(callerObjects(callTargets));
         boolean besideCopy = listed || copies.holders().stream().anyMatch(this::isLocal);
         if (selects && !listed) {
             objects.add(serviceWithSelector(besideCopy));
-        } else if (!selects && called) {
+        } else if (!selects && called && !usage.isLocalToSites()) {
             // keep the local Service even if it leads nowhere now: callers may have cached its address
             ObjectNode standIn = driver.standIn(service, besideCopy);
             annotateForEntry(standIn);
@@ -139,13 +132,19 @@ final class ServiceLinkPlanner {
         return objects;
     }
 
+    /** Returns the objects that hold the endpoints of the targets. */
+    private List<ObjectNode> callerObjects(List<CallTarget> targets) {
+        List<ServiceLink> links = targets.stream()
+                .map(CallTarget::link)
+                .filter(link -> !selects || (hasLocalTarget() && (moving || link.way() != NetworkPath.LOCAL)))
+                .distinct()
+                .toList();
+        return links.isEmpty() ? List.of() : driver.callerObjects(links);
+    }
+
     /** Gives a stand-in the annotations of its Service if an Ingress or route in this cluster may lead to the Service. */
     private void annotateForEntry(ObjectNode standIn) {
-        boolean besideEntry = decision.copies().stream()
-                .anyMatch(copy -> isLocal(copy)
-                        && calls(copy)
-                        && context.calls(copy.generation()).hasEntryPoint(copy.component()));
-        if (besideEntry) {
+        if (usage.isCalledByEntryIn(localNetwork.cluster())) {
             StandInServiceRenderer.addControllerAnnotations(standIn, service);
         }
     }
@@ -165,14 +164,20 @@ final class ServiceLinkPlanner {
     }
 
     /**
-     * Returns the objects that export the Service's pods in this cluster. During a move the pods are also exported for
-     * local callers, which then need the pods' endpoints.
+     * Returns the objects that export the Service's pods in this cluster. While local callers have another copy to switch to,
+     * the pods are also exported for them, because the lead then needs the pods' endpoints. Other clusters never call a site.
      */
-    private List<ObjectNode> exportObjects(List<Copy> local) {
-        Set<NetworkPath> ways = callers.stream()
+    private List<ObjectNode> exportObjects() {
+        List<Copy> local = localProviders();
+        boolean forOthers = local.stream().anyMatch(copy -> !copy.slot().isSite());
+        boolean forLocalCallers =
+                !local.isEmpty() && (driver.findsEndpoints() ? moving && forOthers : copies.hasAlternatives());
+        Set<NetworkPath> ways = (forOthers
+                        ? usage.callers().stream()
+                        : Stream.of(localNetwork.cluster()).filter(usage.callers()::contains))
                 .flatMap(caller ->
                         ConnectivityDrivers.pathBetween(context.network(caller), localNetwork, service).stream())
-                .filter(way -> moving || way != NetworkPath.LOCAL)
+                .filter(way -> forLocalCallers || way != NetworkPath.LOCAL)
                 .collect(Collectors.toCollection(TreeSet::new));
         boolean wanted = local.stream()
                 .anyMatch(copy -> copy.state() == CopyState.Serving
@@ -182,47 +187,12 @@ final class ServiceLinkPlanner {
         return ways.isEmpty() ? List.of() : driver.providerObjects(service, localNetwork, ways, wanted);
     }
 
-    /**
-     * Returns the copy to call for each component that has pods of the Service. If a new version gives the pods to
-     * another component, the old component receives the calls until the new one serves and has endpoints.
-     */
-    private List<CallTarget> chooseCallTargets() {
-        List<CallTarget> desiredTargets = copies.components().stream()
-                .flatMap(component -> bestCallTarget(copies.providersOf(component)).stream())
-                .toList();
-        boolean served = desiredTargets.stream()
-                .anyMatch(one -> !one.empty() && one.copy().state() == CopyState.Serving);
-        return bestCallTarget(served ? List.of() : copies.former())
-                .filter(former -> !former.empty() || desiredTargets.isEmpty())
-                .map(List::of)
-                .orElse(desiredTargets);
+    private List<Copy> localProviders() {
+        return copies.providers().stream().filter(this::isLocal).toList();
     }
 
-    /**
-     * Returns the best reachable copy that has a ready endpoint, else the best reachable copy; empty = none is
-     * reachable.
-     */
-    private Optional<CallTarget> bestCallTarget(List<Copy> alternatives) {
-        List<CallTarget> ranked = reached(CallTargetRanking.of(decision, alternatives));
-        List<CallTarget> reached = ranked.isEmpty() ? reached(CallTargetRanking.lastResort(alternatives)) : ranked;
-        return reached.stream()
-                .filter(callTarget -> !callTarget.empty())
-                .findFirst()
-                .or(() -> reached.stream().findFirst());
-    }
-
-    private List<CallTarget> reached(List<Copy> ranked) {
-        List<CallTarget> reached = new ArrayList<>();
-        for (Copy copy : ranked) {
-            ClusterNetwork to = context.network(copy.cluster());
-            ConnectivityDrivers.pathBetween(localNetwork, to, service).ifPresent(way -> {
-                List<Endpoint> endpoints = way.endpoints(context.endpoints(to.cluster(), service.name()), to);
-                boolean reported = !driver.findsEndpoints() && (moving || way != NetworkPath.LOCAL);
-                reached.add(new CallTarget(
-                        copy, new ServiceLink(service, way, to, endpoints), reported && endpoints.isEmpty()));
-            });
-        }
-        return reached;
+    private boolean hasLocalTarget() {
+        return callTargets.stream().anyMatch(target -> isLocal(target.copy()));
     }
 
     /**

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * them and agents measure them; a declared value overrides a measured one. A value from one cluster applies to both
  * directions; if both clusters have a value, the longer one is used.
  */
-final class RoundTripTimeStore {
+public final class RoundTripTimeStore {
     /** Age at which a measurement is forgotten, in milliseconds. */
     private static final long MAX_AGE = 300_000;
 
@@ -47,7 +47,7 @@ final class RoundTripTimeStore {
     private record RoundTripMeasurement(@Nullable RoundTripTime distance, long end) {}
 
     /** Stores the round-trip times that an operator declared in a cluster's registration; null removes them. */
-    void declare(String cluster, @Nullable ClusterRegistration registration) {
+    public void declare(String cluster, @Nullable ClusterRegistration registration) {
         Map<String, RoundTripTime> now = new HashMap<>();
         if (registration != null) {
             registration
@@ -65,7 +65,7 @@ final class RoundTripTimeStore {
      * Applies the measurements of a report; null = the report has none. Earlier measurements that the report omits stay
      * until they expire.
      */
-    void measure(String cluster, @Nullable NetworkReport report, long nanos) {
+    public void measure(String cluster, @Nullable NetworkReport report, long nanos) {
         if (report == null) {
             return;
         }
@@ -98,7 +98,7 @@ final class RoundTripTimeStore {
     }
 
     /** Removes expired measurements. Returns whether any round-trip time changed since the last call. */
-    boolean advance(long nanos) {
+    public boolean advance(long nanos) {
         if (nanos >= nextExpiry) {
             nextExpiry = Long.MAX_VALUE;
             for (Map<String, RoundTripMeasurement> from : measured.values()) {
@@ -112,13 +112,12 @@ final class RoundTripTimeStore {
     }
 
     /** Whether a cluster has reported an attempt to connect to the cluster {@code other}, successful or not. */
-    boolean hasTried(String cluster, String other) {
+    public boolean hasTried(String cluster, String other) {
         return get(measured, cluster, other) != null;
     }
 
     /** Returns the round-trip time between two different clusters; null = unknown. */
-    @Nullable
-    RoundTripTime between(String one, String other) {
+    public @Nullable RoundTripTime between(String one, String other) {
         RoundTripTime declaredRoundTrip = longer(get(declared, one, other), get(declared, other, one));
         if (declaredRoundTrip != null) {
             return declaredRoundTrip;

@@ -4,6 +4,7 @@ import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.CrossAppServiceRef;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.decision.CopyObjects;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.Rollout;
 import io.qonnect.kb.link.Links;
@@ -17,6 +18,8 @@ import io.qonnect.planner.connectivity.LinkPlanner;
 import io.qonnect.planner.connectivity.LinkPlanningContext;
 import io.qonnect.planner.connectivity.ReachabilityCheck;
 import io.qonnect.planner.connectivity.driver.ClusterNetwork;
+import io.qonnect.planner.joint.RoundTripTime;
+import io.qonnect.planner.lead.RoundTripTimeStore;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -49,6 +53,9 @@ final class ApplicationRoutingState {
     private @Nullable Long storedBaseline;
 
     private @Nullable Decision decision;
+
+    private Set<String> sites = Set.of();
+    private Set<String> numberedClusters = Set.of();
 
     void setWish(Wish wish) {
         wish.wanted().ifPresent(spec -> wishes.put(wish.generation(), spec));
@@ -75,7 +82,54 @@ final class ApplicationRoutingState {
 
     void setDecision(Decision effective) {
         decision = effective.isLast() ? null : effective;
+        sites = clustersOf(copy -> copy.slot().isSite());
+        numberedClusters = clustersOf(copy -> !copy.slot().isSite());
         forgetUnusedWishes();
+    }
+
+    private Set<String> clustersOf(Predicate<Copy> condition) {
+        return copies().stream().filter(condition).map(Copy::cluster).collect(Collectors.toSet());
+    }
+
+    /** Returns the clusters that have a copy of an {@code All} component. */
+    Set<String> sites() {
+        return sites;
+    }
+
+    /** Returns the clusters that have a copy of any other component. */
+    Set<String> numberedClusters() {
+        return numberedClusters;
+    }
+
+    boolean hasCopyIn(String cluster) {
+        return sites.contains(cluster) || numberedClusters.contains(cluster);
+    }
+
+    /** Whether the application has spread components, or still has their copies. */
+    boolean isSpread() {
+        return decision != null
+                && (decision.rollout() != null
+                        || copies().stream().anyMatch(copy -> !copy.slot().isFirst()));
+    }
+
+    /** Returns the newest epoch in which a copy outside the sites got a command, such as the one to start or to stop. */
+    long lastCommandEpoch() {
+        return copies().stream()
+                .filter(copy -> !copy.slot().isSite())
+                .mapToLong(copy -> copy.stamp().epoch())
+                .max()
+                .orElse(0);
+    }
+
+    /** Whether a report differs from the cluster's last one only in routes within the application, which no link depends on. */
+    boolean changesNoLink(String cluster, LinkReport report) {
+        LinkReport last = reports.get(cluster);
+        return report.exports().equals(last == null ? Map.of() : last.exports())
+                && hasForeignRoute(report) == (last != null && hasForeignRoute(last));
+    }
+
+    private static boolean hasForeignRoute(LinkReport report) {
+        return report.routes().stream().anyMatch(ServiceRoute::foreign);
     }
 
     /**
@@ -134,17 +188,17 @@ final class ApplicationRoutingState {
 
     /** Whether some cluster reports that it routes calls from another application to this one. */
     boolean isCalledByOthers() {
-        return reports.values().stream()
-                .flatMap(report -> report.routes().stream())
-                .anyMatch(ServiceRoute::foreign);
+        return reports.values().stream().anyMatch(ApplicationRoutingState::hasForeignRoute);
     }
 
-    /** Whether the application is deleted in a way that leaves its objects in a cluster as they are. */
-    boolean isOrphanedIn(String cluster) {
-        return decision != null
-                && decision.objects().stream()
-                        .anyMatch(objects ->
-                                objects.orphaned() && objects.cluster().equals(cluster));
+    /** Returns the clusters in which the application is deleted in a way that leaves its objects as they are. */
+    Set<String> orphanedClusters() {
+        return decision == null
+                ? Set.of()
+                : decision.objects().stream()
+                        .filter(CopyObjects::orphaned)
+                        .map(CopyObjects::cluster)
+                        .collect(Collectors.toSet());
     }
 
     /** Returns the other applications whose Services are called by any stored version of this application. */
@@ -182,20 +236,22 @@ final class ApplicationRoutingState {
     }
 
     /**
-     * Plans how a cluster must route this application's cross-cluster calls; empty = it has nothing to route.
+     * Returns a function that plans how a cluster must route this application's cross-cluster calls; empty = the cluster has nothing to route.
+     * The function is valid until this state changes.
      *
      * @param externalCallers calls that other applications make to this application's Services
+     * @param sent returns the summary of a cluster's last record
      */
-    Optional<Links> links(
-            String cluster, Function<String, ClusterNetwork> networks, List<CrossAppCaller> externalCallers) {
+    Function<String, Optional<Links>> linkPlanner(
+            Function<String, ClusterNetwork> networks,
+            List<CrossAppCaller> externalCallers,
+            RoundTripTimeStore distances,
+            Function<String, Optional<LinksSummary>> sent) {
         Decision now = decision;
-        boolean concerned = copies().stream().anyMatch(copy -> copy.cluster().equals(cluster))
-                || externalCallers.stream()
-                        .anyMatch(externalCaller -> externalCaller.cluster().equals(cluster));
-        if (now == null || wishes.isEmpty() || !concerned) {
-            return Optional.empty();
+        if (now == null || wishes.isEmpty()) {
+            return cluster -> Optional.empty();
         }
-        return LinkPlanner.plan(now, cluster, new LinkPlanningContext() {
+        LinkPlanner planner = new LinkPlanner(now, new LinkPlanningContext() {
             @Override
             public CallGraph calls(long generation) {
                 return graph(generation);
@@ -215,6 +271,27 @@ final class ApplicationRoutingState {
             public List<CrossAppCaller> externalCallers() {
                 return externalCallers;
             }
+
+            @Override
+            public @Nullable Double millis(String from, String to) {
+                RoundTripTime time = distances.between(from, to);
+                return time == null ? null : time.millis();
+            }
+
+            @Override
+            public boolean hasProbed(String from, String to) {
+                return distances.hasTried(from, to);
+            }
+
+            @Override
+            public List<String> previousTargets(String cluster, String service, String component) {
+                return sent.apply(cluster)
+                        .map(summary -> summary.targets(service, component))
+                        .orElse(List.of());
+            }
         });
+        Set<String> callers =
+                externalCallers.stream().map(CrossAppCaller::cluster).collect(Collectors.toSet());
+        return cluster -> hasCopyIn(cluster) || callers.contains(cluster) ? planner.plan(cluster) : Optional.empty();
     }
 }

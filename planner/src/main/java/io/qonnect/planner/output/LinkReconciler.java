@@ -18,20 +18,20 @@ import io.qonnect.kb.report.Report;
 import io.qonnect.planner.connectivity.CrossAppCaller;
 import io.qonnect.planner.connectivity.ProbePeerPlanner;
 import io.qonnect.planner.connectivity.driver.ClusterNetwork;
-import java.util.ArrayDeque;
+import io.qonnect.planner.lead.RoundTripTimeStore;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -55,11 +55,10 @@ public final class LinkReconciler {
     /** Clusters whose reports were read to their end in this leadership term. */
     private final Set<String> caughtUp = new HashSet<>();
 
-    /** Hash of the newest record that was read or sent, by key and cluster. A tombstone has no entry. */
-    private final Map<String, Map<String, String>> newest = new HashMap<>();
+    private final NetworkingRecordTracker records = new NetworkingRecordTracker();
 
-    /** Hashes of records that were sent and not yet read back, oldest first, by cluster and key. */
-    private final Map<List<String>, Deque<String>> unread = new HashMap<>();
+    /** The last known round-trip times. Its clock stands still, so that an offline site keeps its nearest provider. */
+    private final RoundTripTimeStore distances = new RoundTripTimeStore();
 
     /** Applications whose decision was read before their spec. */
     private final Set<AppKey> unreadWishes = new HashSet<>();
@@ -69,14 +68,22 @@ public final class LinkReconciler {
      */
     private final Set<AppKey> postponed = new HashSet<>();
 
+    /** Applications with copies of {@code All} components. While there are any, decisions change who probes whom. */
+    private final Set<AppKey> withSites = new HashSet<>();
+
     private final CrossAppCallerIndex externalCallerIndex = new CrossAppCallerIndex();
     private final ExternalAddressIndex addressIndex = new ExternalAddressIndex();
     private final TreeSet<AppKey> dirty = new TreeSet<>();
+
+    /** Spread applications that need new links only in some callers' clusters, with those clusters. */
+    private final TreeMap<AppKey, Set<String>> dirtyCallers = new TreeMap<>();
+
     private boolean peersDirty;
 
     /** Stores a version of an application, whose spec determines the calls to route and the addresses to probe. */
     public void onWish(Wish wish) {
         change(wish.application(), application -> application.setWish(wish));
+        peersDirty |= withSites.contains(wish.application());
         peersDirty |= addressIndex.put(
                 wish.application(),
                 wish.wanted().map(ApplicationSpec::addresses).orElse(Set.of()));
@@ -91,7 +98,17 @@ public final class LinkReconciler {
     public void onDecision(Decision effective) {
         AppKey key = effective.application();
         if (key != null) {
-            change(key, application -> application.setDecision(effective));
+            change(key, application -> {
+                List<Set<String>> before = List.of(application.sites(), application.numberedClusters());
+                application.setDecision(effective);
+                if (application.sites().isEmpty()) {
+                    withSites.remove(key);
+                } else {
+                    withSites.add(key);
+                }
+                peersDirty |= !(withSites.isEmpty() && before.get(0).isEmpty())
+                        && !before.equals(List.of(application.sites(), application.numberedClusters()));
+            });
         }
     }
 
@@ -105,6 +122,10 @@ public final class LinkReconciler {
         }
         if (!before.equals(network(cluster))) {
             touch(cluster);
+        }
+        distances.declare(cluster, registration);
+        if (distances.advance(0)) {
+            touchAllSpread();
         }
     }
 
@@ -120,11 +141,26 @@ public final class LinkReconciler {
         }
         LinkReport links = report.links();
         if (links != null) {
-            change(links.application(), application -> application.report(cluster, links));
+            onLinkReport(cluster, links);
         }
         NetworkReport network = report.network();
         if (network != null) {
             peersDirty |= !network.probe().equals(probes.put(cluster, network.probe()));
+            distances.measure(cluster, network, 0);
+            if (distances.advance(0)) {
+                concerning(cluster).stream().filter(this::isSpread).forEach(key -> touchLinks(key, cluster));
+            }
+        }
+    }
+
+    private void onLinkReport(String cluster, LinkReport report) {
+        ApplicationRoutingState known = applications.get(report.application());
+        if (known != null && known.changesNoLink(cluster, report) && isSpread(report.application())) {
+            // each of hundreds of sites confirms its routes, and planning all sites again each time would take
+            // quadratic time
+            known.report(cluster, report);
+        } else {
+            change(report.application(), application -> application.report(cluster, report));
         }
     }
 
@@ -152,17 +188,9 @@ public final class LinkReconciler {
      * this replica expects to read back, {@link #next} checks the key again and corrects it if needed.
      */
     public void onTail(String cluster, String key, byte @Nullable [] value) {
-        List<String> place = List.of(cluster, key);
-        Deque<String> own = unread.get(place);
-        if (own != null && hash(value).equals(own.pollFirst())) {
-            if (own.isEmpty()) {
-                unread.remove(place);
-            }
-            return;
+        if (!records.onRead(cluster, key, value)) {
+            touchKey(key);
         }
-        unread.remove(place);
-        remember(cluster, key, hash(value));
-        touchKey(key);
     }
 
     /**
@@ -170,30 +198,24 @@ public final class LinkReconciler {
      * may replace a deleted one of the same name.
      */
     public void onCommandTopic(String cluster) {
-        newest.values().forEach(byCluster -> byCluster.remove(cluster));
-        unread.keySet().removeIf(place -> place.get(0).equals(cluster));
+        records.forgetTopic(cluster);
         touch(cluster);
     }
 
     /** Makes {@link #next} send a record's key again, after the send failed or its outcome is unknown. */
     public void onSendFailed(NetworkingOutputRecord record) {
-        forgetSent(List.of(record.cluster(), record.recordKey()));
+        records.forgetSent(record.cluster(), record.recordKey());
+        touchKey(record.recordKey());
     }
 
     /** Treats all records that were sent but not read back as failed. Called when this replica may no longer send. */
     public void reset() {
-        List.copyOf(unread.keySet()).forEach(this::forgetSent);
-    }
-
-    private void forgetSent(List<String> place) {
-        unread.remove(place);
-        remember(place.get(0), place.get(1), "unknown");
-        touchKey(place.get(1));
+        records.forgetUnread().forEach(this::touchKey);
     }
 
     /** Whether {@link #next} has more to check. */
     public boolean hasPendingWork() {
-        return peersDirty || !dirty.isEmpty();
+        return peersDirty || !dirty.isEmpty() || !dirtyCallers.isEmpty();
     }
 
     /**
@@ -204,30 +226,40 @@ public final class LinkReconciler {
         List<NetworkingOutputRecord> out = new ArrayList<>();
         if (peersDirty) {
             peersDirty = false;
-            List<ClusterNetwork> all =
-                    networks.keySet().stream().map(this::network).toList();
-            List<String> addresses = addressIndex.all();
-            for (String cluster : clusters(ProbePeers.KEY, networks.keySet())) {
-                if (caughtUp.contains(cluster)) {
-                    send(
-                            cluster,
-                            ProbePeers.KEY,
-                            ProbePeerPlanner.plan(
-                                    network(cluster),
-                                    all,
-                                    to -> probes.getOrDefault(to, ServiceEndpoints.NONE),
-                                    networks.containsKey(cluster) ? addresses : List.of()),
-                            out);
-                }
-            }
+            queuePeers(out);
         }
-        while (out.size() < max && !dirty.isEmpty()) {
-            queueLinks(Objects.requireNonNull(dirty.pollFirst()), out);
+        while (out.size() < max && !(dirty.isEmpty() && dirtyCallers.isEmpty())) {
+            AppKey key = dirty.isEmpty() ? dirtyCallers.firstKey() : dirty.first();
+            Set<String> callers = dirtyCallers.remove(key);
+            queueLinks(key, dirty.remove(key) ? null : callers, out);
         }
         return out;
     }
 
-    private void queueLinks(AppKey key, List<NetworkingOutputRecord> out) {
+    private void queuePeers(List<NetworkingOutputRecord> out) {
+        ProbeScope scope = new ProbeScope(
+                applications,
+                externalCallerIndex,
+                networks.keySet().stream().map(this::network).toList());
+        List<String> addresses = addressIndex.all();
+        for (String cluster : clusters(ProbePeers.KEY, networks.keySet())) {
+            if (caughtUp.contains(cluster)) {
+                Optional<ProbePeers> peers = ProbePeerPlanner.plan(
+                        network(cluster),
+                        scope.peersOf(cluster),
+                        to -> probes.getOrDefault(to, ServiceEndpoints.NONE),
+                        networks.containsKey(cluster) ? addresses : List.of());
+                records.change(cluster, ProbePeers.KEY, peers).ifPresent(out::add);
+            }
+        }
+    }
+
+    /**
+     * Adds the changed links of an application to {@code out}.
+     *
+     * @param callers the only callers' clusters whose links may have changed; null = any cluster's may
+     */
+    private void queueLinks(AppKey key, @Nullable Set<String> callers, List<NetworkingOutputRecord> out) {
         ApplicationRoutingState application = applications.getOrDefault(key, new ApplicationRoutingState());
         List<Copy> copies = application.copies();
         List<CrossAppCaller> externalCallers = new ArrayList<>();
@@ -242,25 +274,74 @@ public final class LinkReconciler {
                     applications.getOrDefault(caller, new ApplicationRoutingState());
             externalCallers.addAll(callerApplication.callsTo(caller, key));
         }
-        List<String> needing = Stream.concat(
+        if (!known) {
+            return;
+        }
+        Set<String> needing = Stream.concat(
                         copies.stream().map(Copy::cluster),
                         externalCallers.stream().map(CrossAppCaller::cluster))
-                .toList();
-        for (String cluster : known ? clusters(Links.KEY + key, needing) : Set.<String>of()) {
-            if (!application.isOrphanedIn(cluster)) {
-                send(cluster, Links.KEY + key, application.links(cluster, this::network, externalCallers), out);
+                .collect(Collectors.toSet());
+        String recordKey = Links.KEY + key;
+        Set<String> clusters = clusters(recordKey, needing);
+        clusters.removeAll(application.orphanedClusters());
+        if (callers != null) {
+            clusters.removeIf(cluster -> !callers.contains(cluster)
+                    && !application.numberedClusters().contains(cluster));
+        }
+        boolean spread = isSpread(key);
+        // A site whose reports are unread holds up no other cluster. It keeps its record, and providers keep its way
+        // open.
+        Predicate<String> unread = cluster -> spread
+                && !caughtUp.contains(cluster)
+                && needing.contains(cluster)
+                && !application.numberedClusters().contains(cluster);
+        clusters.removeIf(unread);
+        Function<String, Optional<Links>> planner = application.linkPlanner(
+                cluster -> unread.test(cluster) ? networks.getOrDefault(cluster, network(cluster)) : network(cluster),
+                externalCallers,
+                distances,
+                cluster -> records.summary(cluster, recordKey));
+        long fence = application.lastCommandEpoch();
+        for (String cluster : clusters) {
+            Optional<Links> links = planner.apply(cluster);
+            if (!spread
+                    || links.filter(wanted -> hasSameContent(cluster, recordKey, wanted, fence))
+                            .isEmpty()) {
+                records.change(cluster, recordKey, links).ifPresent(out::add);
             }
         }
     }
 
     /**
+     * Whether a cluster's record differs from the wanted one only in its stamp, so that it can stay. A former lead could
+     * still send routes to a copy that a later lead has stopped. So a record from before the epoch {@code fence} is sent
+     * once more, and its new stamp makes the agent drop such routes.
+     */
+    private boolean hasSameContent(String cluster, String recordKey, Links wanted, long fence) {
+        return records.summary(cluster, recordKey)
+                .map(LinksSummary::stamp)
+                .filter(stamp -> stamp.epoch() >= fence
+                        && records.holds(cluster, recordKey, Json.bytes(wanted.withStamp(stamp))))
+                .isPresent();
+    }
+
+    /** Whether an application or one of its callers has spread components. */
+    private boolean isSpread(AppKey key) {
+        return Stream.concat(Stream.of(key), externalCallerIndex.callersOf(key).stream())
+                .map(applications::get)
+                .anyMatch(application -> application != null && application.isSpread());
+    }
+
+    /**
      * Whether the routing of calls can be planned without waiting for more reports from a copy's cluster. Normally
      * those reports must be read to the end, because they contain the copy's endpoints. There is no need to wait if the
-     * copy is being removed (Retired). If its cluster is lost (Stranded), the wait ends when a replacement serves or
+     * copy is being removed (Retired), or is that of a site, which exports nothing. If its cluster is lost (Stranded), the wait ends when a replacement serves or
      * the cluster is unregistered.
      */
     private boolean isKnown(ApplicationRoutingState application, Copy copy) {
-        if (caughtUp.contains(copy.cluster()) || copy.state() == CopyState.Retired) {
+        if (caughtUp.contains(copy.cluster())
+                || copy.state() == CopyState.Retired
+                || copy.slot().isSite()) {
             return true;
         }
         return copy.state() == CopyState.Stranded
@@ -276,32 +357,8 @@ public final class LinkReconciler {
      */
     private Set<String> clusters(String key, Collection<String> needing) {
         Set<String> clusters = new TreeSet<>(needing);
-        clusters.addAll(newest.getOrDefault(key, Map.of()).keySet());
+        clusters.addAll(records.clustersWith(key));
         return clusters;
-    }
-
-    private void send(String cluster, String key, Optional<?> wanted, List<NetworkingOutputRecord> out) {
-        byte[] value = wanted.map(Json::bytes).orElse(null);
-        String hash = hash(value);
-        if (!hash.equals(newest.getOrDefault(key, Map.of()).getOrDefault(cluster, ""))) {
-            remember(cluster, key, hash);
-            unread.computeIfAbsent(List.of(cluster, key), place -> new ArrayDeque<>())
-                    .add(hash);
-            out.add(new NetworkingOutputRecord(cluster, key, value));
-        }
-    }
-
-    private void remember(String cluster, String key, String hash) {
-        Map<String, String> byCluster = newest.computeIfAbsent(key, none -> new HashMap<>());
-        byCluster.put(cluster, hash);
-        byCluster.remove(cluster, "");
-        if (byCluster.isEmpty()) {
-            newest.remove(key);
-        }
-    }
-
-    private static String hash(byte @Nullable [] value) {
-        return value == null ? "" : RecordFingerprint.hash(value);
     }
 
     /**
@@ -330,19 +387,41 @@ public final class LinkReconciler {
             applications.remove(key);
             dirty.remove(key);
         }
-        if (!application.canBeDropped() || newest.containsKey(Links.KEY + key)) {
+        if (!application.canBeDropped()
+                || !records.clustersWith(Links.KEY + key).isEmpty()) {
             dirty.add(key);
         }
     }
 
     private void touch(String cluster) {
         peersDirty = true;
+        concerning(cluster).forEach(key -> touchLinks(key, cluster));
+    }
+
+    /** Returns the applications that have a copy in a cluster, and those that they call. */
+    private Set<AppKey> concerning(String cluster) {
+        Set<AppKey> keys = new HashSet<>();
         applications.forEach((key, application) -> {
-            if (application.copies().stream().anyMatch(copy -> copy.cluster().equals(cluster))) {
-                dirty.add(key);
-                dirty.addAll(externalCallerIndex.hostsOf(key));
+            if (application.hasCopyIn(cluster)) {
+                keys.add(key);
+                keys.addAll(externalCallerIndex.hostsOf(key));
             }
         });
+        return keys;
+    }
+
+    /** Notes that a change in one cluster may change an application's links. A mere caller affects only itself and the providers. */
+    private void touchLinks(AppKey key, String cluster) {
+        ApplicationRoutingState application = applications.get(key);
+        if (application != null && !application.numberedClusters().contains(cluster) && isSpread(key)) {
+            dirtyCallers.computeIfAbsent(key, none -> new HashSet<>()).add(cluster);
+        } else {
+            dirty.add(key);
+        }
+    }
+
+    private void touchAllSpread() {
+        applications.keySet().stream().filter(this::isSpread).forEach(dirty::add);
     }
 
     private void touchKey(String key) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.Slot;
 import io.qonnect.kb.fixture.Bookinfo;
 import io.qonnect.kb.fixture.SpecBuilder;
 import io.qonnect.kb.link.Connectivity;
@@ -27,6 +28,9 @@ public final class LinkFixture implements LinkPlanningContext {
     private final Map<String, ClusterNetwork> networks = new TreeMap<>();
     private final Map<String, ServiceEndpoints> endpoints = new TreeMap<>();
     final List<CrossAppCaller> guests = new ArrayList<>();
+
+    /** The round-trip times from any caller, by the provider's cluster. */
+    final Map<String, Double> millis = new TreeMap<>();
     /**
      * The call graph of the previous wish (generation 0). In a test's copy description, {@code /old} after the state
      * marks a copy that runs this wish.
@@ -37,25 +41,34 @@ public final class LinkFixture implements LinkPlanningContext {
             new CallGraph(new SpecBuilder().components(Bookinfo.unconnected()).build());
 
     /**
-     * Returns a decision with copies such as {@code reviews@b:Serving}. For each component, the cluster of the last
-     * listed copy is the chosen cluster.
+     * Returns a decision with copies such as {@code reviews@b:Serving}. A slot other than the first is written {@code reviews#2@b:Serving} or {@code reviews#site@b:Serving}. For each numbered slot, the cluster of the last listed copy is the chosen cluster.
      */
     public static Decision decision(String... copies) {
         ObjectNode decision = Json.mapper().valueToTree(Bookinfo.decision());
-        Map<String, String> chosen = new TreeMap<>();
+        Map<Slot, String> chosen = new TreeMap<>();
         for (String copy : copies) {
             String[] parts = copy.replace("/old", "").split("[@:]", -1);
-            chosen.put(parts[0], parts[1]);
+            String[] name = parts[0].split("#", -1);
+            Slot slot = name.length == 1
+                    ? Slot.first(name[0])
+                    : name[1].equals("site") ? Slot.site(name[0], parts[1]) : new Slot(name[0], name[1]);
+            if (!slot.isSite()) {
+                chosen.put(slot, parts[1]);
+            }
             ObjectNode written = decision.withArray("copies").addObject();
-            written.put("component", parts[0]).put("cluster", parts[1]).put("state", parts[2]);
+            written.put("component", slot.component())
+                    .put("slot", slot.id())
+                    .put("cluster", parts[1])
+                    .put("state", parts[2]);
             written.put("generation", copy.endsWith("/old") ? 0 : 1)
                     .put("reason", "")
                     .put("claims", parts.length > 3)
                     .set("stamp", Json.mapper().valueToTree(new Stamp(5, 1)));
         }
-        chosen.forEach((component, cluster) -> decision.withArray("choices")
+        chosen.forEach((slot, cluster) -> decision.withArray("choices")
                 .addObject()
-                .put("component", component)
+                .put("component", slot.component())
+                .put("slot", slot.id())
                 .put("cluster", cluster)
                 .putArray("why"));
         return Json.tryRead(Json.bytes(decision), Decision.class).orElseThrow();
@@ -97,7 +110,7 @@ public final class LinkFixture implements LinkPlanningContext {
     }
 
     Links links(String cluster, String... copies) {
-        return LinkPlanner.plan(decision(copies), cluster, this).orElse(Links.none(Bookinfo.KEY));
+        return new LinkPlanner(decision(copies), this).plan(cluster).orElse(Links.none(Bookinfo.KEY));
     }
 
     /** Returns the objects for the Service reviews as {@code kind/name}, in order. */
@@ -150,5 +163,20 @@ public final class LinkFixture implements LinkPlanningContext {
     @Override
     public List<CrossAppCaller> externalCallers() {
         return guests;
+    }
+
+    @Override
+    public @Nullable Double millis(String from, String to) {
+        return millis.get(to);
+    }
+
+    @Override
+    public boolean hasProbed(String from, String to) {
+        return millis.containsKey(to);
+    }
+
+    @Override
+    public List<String> previousTargets(String cluster, String service, String component) {
+        return List.of();
     }
 }

@@ -198,9 +198,9 @@ class ServiceLinkPlannerTest {
                 .addPOJO(new CopyObjects("rest", "b", List.of(), List.of("Deployment/v1", "Service/reviews"), false));
         Decision decision = Json.tryRead(Json.bytes(written), Decision.class).orElseThrow();
 
-        assertThat(addresses(LinkPlanner.plan(decision, "a", fixture).orElseThrow()))
+        assertThat(addresses(new LinkPlanner(decision, fixture).plan("a").orElseThrow()))
                 .containsExactly("10.2.0.5");
-        assertThat(named(LinkPlanner.plan(decision, "b", fixture).orElseThrow(), "reviews-qonnect"))
+        assertThat(named(new LinkPlanner(decision, fixture).plan("b").orElseThrow(), "reviews-qonnect"))
                 .isPresent();
     }
 
@@ -254,9 +254,9 @@ class ServiceLinkPlannerTest {
                 .addPOJO(new CopyObjects("site", "b", List.of("Deployment/v1", "Service/reviews"), List.of(), false));
         Decision decision = Json.tryRead(Json.bytes(written), Decision.class).orElseThrow();
 
-        assertThat(addresses(LinkPlanner.plan(decision, "a", fixture).orElseThrow()))
+        assertThat(addresses(new LinkPlanner(decision, fixture).plan("a").orElseThrow()))
                 .containsExactly("10.2.0.5");
-        Links ofProvider = LinkPlanner.plan(decision, "b", fixture).orElseThrow();
+        Links ofProvider = new LinkPlanner(decision, fixture).plan("b").orElseThrow();
         assertThat(named(ofProvider, "reviews-qonnect")).isPresent();
         assertThat(named(ofProvider, "reviews")).isEmpty();
     }
@@ -271,7 +271,7 @@ class ServiceLinkPlannerTest {
                 .addPOJO(new CopyObjects("web", "a", List.of("Deployment/other"), List.of(), false));
         Decision decision = Json.tryRead(Json.bytes(written), Decision.class).orElseThrow();
 
-        assertThat(addresses(LinkPlanner.plan(decision, "a", fixture).orElseThrow()))
+        assertThat(addresses(new LinkPlanner(decision, fixture).plan("a").orElseThrow()))
                 .containsExactly("10.2.0.5");
     }
 

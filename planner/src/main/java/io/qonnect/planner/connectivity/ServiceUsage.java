@@ -1,0 +1,107 @@
+package io.qonnect.planner.connectivity;
+
+import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.planner.connectivity.driver.ProvidedService;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * The copies that have or call one Service, in all clusters. They are found once for a decision, so that the links of
+ * one cluster take the same time however many sites there are.
+ */
+final class ServiceUsage {
+    /** The number of probes per second that a provider's agent gets at most, until the longest interval is reached. */
+    private static final int PROBES_PER_SECOND = 100;
+
+    private static final int MAX_PROBE_SECONDS = 10;
+
+    private final ProvidedService service;
+    private final ServiceBackends inNumberedSlots;
+    private final Map<String, ServiceBackends> atSites;
+    private final boolean localToSites;
+    private final Set<String> callers = new HashSet<>();
+    private final Set<String> callersWithEntry = new HashSet<>();
+    private final Map<String, Set<AppKey>> callerApplications = new HashMap<>();
+
+    ServiceUsage(Decision decision, ProvidedService service, LinkPlanningContext context) {
+        this.service = service;
+        ServiceBackends all = ServiceBackends.of(decision, service, context);
+        this.inNumberedSlots = all.withoutSites();
+        this.atSites = all.bySite();
+        this.localToSites = context.calls(decision.generation()).isLocalToSites(service);
+        // a Retired caller counts, too: its pods still make calls while they terminate
+        for (Copy copy : decision.copies()) {
+            CallGraph graph = context.calls(copy.generation());
+            if (calls(copy, graph)) {
+                callers.add(copy.cluster());
+                if (graph.hasEntryPoint(copy.component())) {
+                    callersWithEntry.add(copy.cluster());
+                }
+            }
+        }
+        for (CrossAppCaller caller : context.externalCallers()) {
+            if (caller.service().equals(service.name())
+                    && AllowedCallers.allows(service, caller.application(), caller.needsConsent())) {
+                callers.add(caller.cluster());
+                callerApplications
+                        .computeIfAbsent(caller.cluster(), none -> new TreeSet<>())
+                        .add(caller.application());
+            }
+        }
+    }
+
+    /**
+     * Whether a copy may call the Service. This includes a running copy that does not have the Service's pods although
+     * the call graph assigns them to its component, as when a newer version moves the pods to that component.
+     */
+    private boolean calls(Copy copy, CallGraph graph) {
+        return graph.calls(copy.component(), service)
+                || (copy.state().runs()
+                        && graph.providers(service).contains(copy.component())
+                        && !seenFrom(copy.cluster()).providers().contains(copy));
+    }
+
+    ProvidedService service() {
+        return service;
+    }
+
+    /** Returns the copies that a cluster can use: all in numbered slots, and those of its own site. */
+    ServiceBackends seenFrom(String cluster) {
+        return atSites.getOrDefault(cluster, inNumberedSlots);
+    }
+
+    boolean hasProviders() {
+        return !inNumberedSlots.providers().isEmpty()
+                || atSites.values().stream().anyMatch(site -> !site.providers().isEmpty());
+    }
+
+    /** Whether only the pods of sites answer, which no other cluster can call. */
+    boolean isLocalToSites() {
+        return localToSites && inNumberedSlots.providers().isEmpty();
+    }
+
+    /** Returns the clusters with callers, in no order. */
+    Set<String> callers() {
+        return callers;
+    }
+
+    /** Whether an Ingress or route in a cluster may lead to the Service. */
+    boolean isCalledByEntryIn(String cluster) {
+        return callersWithEntry.contains(cluster);
+    }
+
+    /** Returns the other applications that call from a cluster. */
+    Set<AppKey> callerApplications(String cluster) {
+        return callerApplications.getOrDefault(cluster, Set.of());
+    }
+
+    /** Returns the interval at which each caller's agent probes the provider's agent. */
+    int probeSeconds() {
+        return Math.min(MAX_PROBE_SECONDS, 1 + (callers.size() - 1) / PROBES_PER_SECOND);
+    }
+}
