@@ -227,4 +227,9 @@ public record ApplicationSpec(
     public boolean hasSpread() {
         return components.stream().anyMatch(component -> component.spread() != null);
     }
+
+    /** Returns the components that run in one cluster. Only these can be tied to data, or take over objects. */
+    public List<ComponentSpec> singleComponents() {
+        return components.stream().filter(ComponentSpec::runsInOneCluster).toList();
+    }
 }

@@ -175,4 +175,9 @@ public record ComponentSpec(
     public boolean runsAtAllSites() {
         return spread != null && spread.isAll();
     }
+
+    /** Whether the component runs in one cluster at a time, apart from moves. */
+    public boolean runsInOneCluster() {
+        return spread == null || spread.clusters() == 1;
+    }
 }

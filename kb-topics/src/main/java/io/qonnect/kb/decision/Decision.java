@@ -262,6 +262,14 @@ public record Decision(
         return choices.stream().filter(c -> c.slot().equals(slot)).findFirst().orElse(null);
     }
 
+    /** Returns the choice that a choice of the next decision continues: that of the same cluster, since a slot may get another number, else that of the same slot; null = there is none. */
+    public @Nullable ClusterChoice predecessorOf(ClusterChoice next) {
+        return choicesOf(next.component()).stream()
+                .filter(choice -> choice.cluster().equals(next.cluster()))
+                .findFirst()
+                .orElse(choice(next.slot()));
+    }
+
     /** Returns the first of {@link #choicesOf}; null = no cluster is chosen. */
     public @Nullable ClusterChoice choice(String component) {
         return choices.stream()

@@ -95,6 +95,15 @@ public record PendingComponent(
         this(slot.component(), reasons, message, WORDING, slot.id());
     }
 
+    /** Returns the record of a slot that waits for {@link #SPREAD_AWAITED}. */
+    public static PendingComponent spreadAwaited(Slot slot) {
+        return new PendingComponent(
+                slot,
+                Map.of(SPREAD_AWAITED, 1),
+                slot.component()
+                        + " is spread in a moment. The first spread application of a federation waits until leads of earlier releases know that they must not lead.");
+    }
+
     /** Whether another version has recorded the same reasons for this component, in its own words. */
     public boolean isRewordingOf(PendingComponent other) {
         return wording != other.wording && slot().equals(other.slot()) && reasons.equals(other.reasons);

@@ -1,10 +1,13 @@
 package io.qonnect.kb.score;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -74,5 +77,23 @@ public record ComponentScores(
         reasons = Collections.unmodifiableMap(new TreeMap<>(reasons));
         rejections = List.copyOf(rejections);
         slotOffers = slotOffers == null ? List.of() : List.copyOf(slotOffers);
+    }
+
+    /** Returns these scores with the candidates that a further check refuses turned into rejections. */
+    public ComponentScores without(Function<String, Optional<ClusterRejection>> check) {
+        List<CandidateCluster> left = new ArrayList<>();
+        List<ClusterRejection> rejected = new ArrayList<>(rejections);
+        Map<String, Integer> counted = new TreeMap<>(reasons);
+        for (CandidateCluster candidate : candidates) {
+            check.apply(candidate.cluster())
+                    .ifPresentOrElse(
+                            rejection -> {
+                                rejected.add(rejection);
+                                counted.merge(rejection.code(), 1, Integer::sum);
+                            },
+                            () -> left.add(candidate));
+        }
+        return new ComponentScores(
+                component, left, feasible - (candidates.size() - left.size()), counted, rejected, offers, slotOffers);
     }
 }

@@ -52,4 +52,12 @@ public record ScoreSheet(
     public boolean isOlderThan(ScoreSheet other) {
         return generation != other.generation ? generation < other.generation : profileOffset < other.profileOffset;
     }
+
+    /** Returns the position of a cluster among a component's candidates, from 0. A cluster that is not listed comes after all that are. */
+    public int rankOf(String component, String cluster) {
+        return (int) component(component).stream()
+                .flatMap(scores -> scores.candidates().stream())
+                .takeWhile(candidate -> !candidate.cluster().equals(cluster))
+                .count();
+    }
 }

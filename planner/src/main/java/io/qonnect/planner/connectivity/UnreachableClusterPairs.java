@@ -34,13 +34,11 @@ public final class UnreachableClusterPairs {
 
     /** Finds the missing network paths among all clusters that the components are in or may move to. */
     public static UnreachableClusterPairs of(ApplicationSpec spec, Collection<ClusterNetwork> clusters) {
-        List<ClusterNetwork> linked = clusters.stream()
-                .filter(cluster -> cluster.driver() != ConnectivityDriverType.VALUES)
-                .toList();
+
         Map<Pair, String> reasons = new HashMap<>();
-        for (ClusterNetwork from : linked) {
-            for (ClusterNetwork to : linked) {
-                if (ConnectivityDrivers.pathBetween(from, to).isEmpty()) {
+        for (ClusterNetwork from : clusters) {
+            for (ClusterNetwork to : clusters) {
+                if (lacksPath(from, to)) {
                     reasons.put(new Pair(from.cluster(), to.cluster()), ConnectivityDrivers.whyNoPath(from, to));
                 }
             }
@@ -49,14 +47,48 @@ public final class UnreachableClusterPairs {
         return calls.isEmpty() ? NONE : new UnreachableClusterPairs(reasons, calls);
     }
 
+    /** Whether two clusters have drivers, and no path for calls from one to the other. */
+    public static boolean lacksPath(ClusterNetwork from, ClusterNetwork to) {
+        return from.driver() != ConnectivityDriverType.VALUES
+                && to.driver() != ConnectivityDriverType.VALUES
+                && ConnectivityDrivers.pathBetween(from, to).isEmpty();
+    }
+
+    /** Whether a declared call needs a path, because the caller uses the name of the Service. */
+    public static boolean isCalledByName(CallGraph graph, String caller, Dependency dependency) {
+        return graph.service(dependency.service())
+                .filter(service -> !service.isAlias() && graph.calls(caller, service))
+                .isPresent();
+    }
+
+    /**
+     * Returns these pairs with further names.
+     *
+     * @param groups names that stand for several clusters, of which a caller must reach one
+     * @param callers names that stand for a calling component
+     */
+    public UnreachableClusterPairs withNames(Map<String, List<String>> groups, Map<String, String> callers) {
+        Map<Pair, String> moreReasons = new HashMap<>(reasons);
+        reasons.forEach((pair, why) -> groups.forEach((group, clusters) -> {
+            if (clusters.get(0).equals(pair.to())
+                    && clusters.stream().allMatch(to -> between(pair.from(), to) != null)) {
+                moreReasons.put(new Pair(pair.from(), group), why);
+            }
+        }));
+        Set<Pair> moreCalls = new HashSet<>(calls);
+        callers.forEach((name, component) -> calls.stream()
+                .filter(call -> call.from().equals(component))
+                .forEach(call -> moreCalls.add(new Pair(name, call.to()))));
+        return new UnreachableClusterPairs(moreReasons, moreCalls);
+    }
+
     private static Set<Pair> callsByName(ApplicationSpec spec) {
         CallGraph graph = new CallGraph(spec);
         Set<Pair> calls = new HashSet<>();
         for (ComponentSpec consumer : spec.components()) {
             consumer.connectivity().stream()
-                    .flatMap(dependency -> graph.service(dependency.service()).stream())
-                    .filter(service -> !service.isAlias() && graph.calls(consumer.name(), service))
-                    .forEach(service -> calls.add(new Pair(consumer.name(), service.name())));
+                    .filter(dependency -> isCalledByName(graph, consumer.name(), dependency))
+                    .forEach(dependency -> calls.add(new Pair(consumer.name(), dependency.service())));
         }
         return calls;
     }

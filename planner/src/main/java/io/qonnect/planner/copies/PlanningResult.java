@@ -35,7 +35,7 @@ public record PlanningResult(
      * The next decision, without its author, epoch and sequence number.
      *
      * @param cited versions of the inputs used
-     * @param moveCauses why components change their clusters in this decision, by component
+     * @param moveCauses why slots change their clusters in this decision, by {@link Slot#key()}
      */
     public record Change(
             DecisionContent content,

@@ -44,6 +44,10 @@ import io.qonnect.planner.copies.rules.lifecycle.RunningPodsRule;
 import io.qonnect.planner.copies.rules.lifecycle.StrayCopyRule;
 import io.qonnect.planner.copies.rules.servicelevel.ServiceLevelRule;
 import io.qonnect.planner.copies.rules.servicelevel.TrialOutcomeRule;
+import io.qonnect.planner.copies.rules.spread.ClusterValueRule;
+import io.qonnect.planner.copies.rules.spread.RolloutRule;
+import io.qonnect.planner.copies.rules.spread.SiteRule;
+import io.qonnect.planner.copies.rules.spread.SlotRule;
 import java.util.List;
 
 /** The planning rules, in the order in which they run. Each phase needs the results of those before it. */
@@ -85,7 +89,14 @@ final class PlanningRules {
                     RemovedComponentRule::apply),
 
             // Apply the clusters' reports, so that all later rules see the actual state of the copies.
-            phase(When.ALWAYS, CopyStateUpdateRule::apply, RunningCopyAdoptionRule::apply, StrayCopyRule::apply),
+            phase(When.ALWAYS, CopyStateUpdateRule::apply),
+
+            // Determine which slots the components fill, and which version each slot runs.
+            phase(When.SCORED, SlotRule::apply, SiteRule::apply),
+            phase(When.WANTED, RolloutRule::apply),
+
+            // Handle the copies that run although no decision placed them.
+            phase(When.ALWAYS, RunningCopyAdoptionRule::apply, StrayCopyRule::apply),
             phase(When.DELETED, RemovedComponentRule::apply),
 
             // Determine which components must stay in their cluster.
@@ -138,6 +149,7 @@ final class PlanningRules {
             // From the final copies, record what the agents and later planning steps need.
             phase(
                     When.WANTED,
+                    ClusterValueRule::apply,
                     ManualSuspensionRule::apply,
                     PauseRule::apply,
                     ClaimUseRule::apply,

@@ -2,6 +2,7 @@ package io.qonnect.planner.joint;
 
 import io.qonnect.kb.application.ClusterAffinity;
 import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.Dependency;
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.name.HostAndPort;
 import io.qonnect.kb.score.CandidateCluster;
@@ -56,13 +57,18 @@ public record JointPlacementComponent(
      * an imaginary cluster named after the address.
      */
     public static JointPlacementComponent at(String address) {
+        return fixed(address, address, List.of(), true);
+    }
+
+    /** Returns a member that needs no capacity and never leaves its cluster, so that the others are placed around it. */
+    public static JointPlacementComponent fixed(String name, String cluster, List<Dependency> calls, boolean heard) {
         return new JointPlacementComponent(
-                new ComponentSpec(address, List.of(), 0, Resources.ZERO, ClusterAffinity.ANY, List.of(), List.of()),
-                new ComponentScores(address, List.of(), 0, Map.of(), List.of()),
+                new ComponentSpec(name, List.of(), 0, Resources.ZERO, ClusterAffinity.ANY, calls, List.of()),
+                new ComponentScores(name, List.of(), 0, Map.of(), List.of()),
                 Set.of(),
-                new CurrentPlacement(address, Resources.ZERO, 0, false, false, null),
+                new CurrentPlacement(cluster, Resources.ZERO, 0, false, false, null),
                 MovePolicy.None,
-                true,
+                heard,
                 null);
     }
 

@@ -152,9 +152,10 @@ final class ClusterInputHandler {
         replanIfChanged(cluster, attributes);
     }
 
-    /** Plans the applications whose Secrets are withheld, if a cluster's tier or labels are no longer those of {@code before}. */
+    /** Plans the applications that depend on labels, if a cluster's tier or labels are no longer those of {@code before}. */
     private void replanIfChanged(String cluster, Optional<ClusterAttributes> before) {
         if (!clusters.attributes(cluster).equals(before)) {
+            clusters.onAttributesChanged(cluster);
             applications.markWaitingDirty(AwaitedChange.CLUSTER_ATTRIBUTES);
         }
     }

@@ -57,6 +57,8 @@ final class ClusterStore implements PlanningContext {
     /** Since when the reports on each copy have shown a ready pod, by cluster. */
     private final Map<String, Map<ComponentKey, Instant>> readySince = new TreeMap<>();
 
+    private final Map<String, Long> attributesSince = new HashMap<>();
+
     private long nanos;
 
     /** Time until which decisions wait for the reports of live clusters. */
@@ -388,7 +390,17 @@ final class ClusterStore implements PlanningContext {
         return ledger.freeFor(cluster, component);
     }
 
-    Set<String> registered() {
+    @Override
+    public long attributesSince(String cluster) {
+        return attributesSince.getOrDefault(cluster, nanos);
+    }
+
+    void onAttributesChanged(String cluster) {
+        attributesSince.put(cluster, nanos);
+    }
+
+    @Override
+    public Set<String> registered() {
         return directory.registered();
     }
 

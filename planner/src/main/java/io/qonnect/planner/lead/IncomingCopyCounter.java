@@ -5,6 +5,7 @@ import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.Failure;
+import io.qonnect.kb.decision.Slot;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.planner.copies.input.MoveQueueKey;
@@ -47,10 +48,10 @@ final class IncomingCopyCounter {
     }
 
     private Map<MoveQueueKey, Integer> count() {
-        Map<String, List<Copy>> copies = decision.copies().stream().collect(Collectors.groupingBy(Copy::component));
+        Map<Slot, List<Copy>> copies = decision.copies().stream().collect(Collectors.groupingBy(Copy::slot));
         Map<MoveQueueKey, Integer> permits = new TreeMap<>();
         for (ClusterChoice choice : decision.choices()) {
-            List<String> origins = origins(choice, copies.getOrDefault(choice.component(), List.of()));
+            List<String> origins = origins(choice, copies.getOrDefault(choice.slot(), List.of()));
             if (!origins.isEmpty()) {
                 permits.merge(new MoveQueueKey(MoveReason.Offer, choice.cluster()), 1, Integer::sum);
             }

@@ -7,6 +7,7 @@ import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.LastMove;
 import io.qonnect.kb.decision.MoveCause;
 import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.decision.Slot;
 import io.qonnect.planner.copies.draft.DecisionContent;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,7 +27,7 @@ final class LastMoveTracker {
     private LastMoveTracker() {}
 
     /**
-     * Returns the moves to record in the next decision, by component.
+     * Returns the moves to record in the next decision, by {@link Slot#key() slot}.
      *
      * @param causes why components change their clusters in the next decision
      * @param epoch leadership term of the next decision
@@ -38,37 +39,36 @@ final class LastMoveTracker {
             Map<String, MoveCause> causes,
             long epoch,
             Instant now,
-            Function<String, Duration> sinceChoice) {
-        Map<String, List<Copy>> copies = next.copies().stream().collect(Collectors.groupingBy(Copy::component));
+            Function<Slot, Duration> sinceChoice) {
+        Map<Slot, List<Copy>> copies = next.copies().stream().collect(Collectors.groupingBy(Copy::slot));
         Map<String, LastMove> moves = new TreeMap<>();
         if (before != null) {
             next.pending().stream()
-                    .map(PendingComponent::component)
-                    .filter(component -> before.lastMove(component).seconds() != null)
-                    .forEach(component -> moves.put(component, notMeasuring(before.lastMove(component))));
+                    .map(PendingComponent::slot)
+                    .filter(slot -> before.lastMove(slot).seconds() != null)
+                    .forEach(slot -> moves.put(slot.key(), notMeasuring(before.lastMove(slot))));
         }
         for (ClusterChoice choice : next.choices()) {
-            String component = choice.component();
-            List<Copy> own = copies.getOrDefault(component, List.of());
-            ClusterChoice earlier = before == null ? null : before.choice(component);
+            Slot slot = choice.slot();
+            List<Copy> own = copies.getOrDefault(slot, List.of());
+            ClusterChoice earlier = before == null ? null : before.predecessorOf(choice);
             if (before == null || earlier == null || !earlier.cluster().equals(choice.cluster())) {
-                Long seconds =
-                        before == null ? null : before.lastMove(component).seconds();
-                moves.put(component, new LastMove(now, seconds, isPlanned(choice, own), causes.get(component)));
+                Long seconds = before == null ? null : before.lastMove(slot).seconds();
+                moves.put(slot.key(), new LastMove(now, seconds, isPlanned(choice, own), causes.get(slot.key())));
                 continue;
             }
-            LastMove last = before.lastMove(component);
+            LastMove last = before.lastMove(earlier.slot());
             boolean undisturbed =
                     before.epoch() == epoch && before.generation() == next.generation() && noneStranded(own);
             if (!last.measuring() || !undisturbed) {
-                moves.put(component, notMeasuring(last));
+                moves.put(slot.key(), notMeasuring(last));
             } else if (own.stream().anyMatch(copy -> isOldWithPods(copy, choice))) {
-                moves.put(component, last);
+                moves.put(slot.key(), last);
             } else if (own.stream().anyMatch(copy -> is(copy, choice, CopyState.Serving))) {
-                long seconds = sinceChoice.apply(component).plusMillis(999).toSeconds();
-                moves.put(component, new LastMove(last.at(), seconds, false, last.cause()));
+                long seconds = sinceChoice.apply(earlier.slot()).plusMillis(999).toSeconds();
+                moves.put(slot.key(), new LastMove(last.at(), seconds, false, last.cause()));
             } else {
-                moves.put(component, notMeasuring(last));
+                moves.put(slot.key(), notMeasuring(last));
             }
         }
         return moves;

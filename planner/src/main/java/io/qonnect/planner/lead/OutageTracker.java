@@ -42,6 +42,7 @@ final class OutageTracker {
         if (before == null) {
             return List.of();
         }
+
         Map<String, List<Copy>> copies = next.copies().stream().collect(Collectors.groupingBy(Copy::component));
         Set<String> done = next.choices().stream()
                 .filter(choice -> choice.done() != null)
@@ -49,18 +50,23 @@ final class OutageTracker {
                 .collect(Collectors.toSet());
         List<Outage> all = new ArrayList<>();
         for (String component : wanted) {
-            if (!done.contains(component)) {
-                Optional<String> servedIn = clusterOf(copies.getOrDefault(component, List.of()), CopyState.Serving);
-                List<Outage> own = Stream.concat(
+            List<Copy> own = copies.getOrDefault(component, List.of());
+            // a site that is offline keeps running, so it has no outage
+            if (!done.contains(component)
+                    && own.stream().noneMatch(copy -> copy.slot().isSite())) {
+                Optional<String> servedIn = clusterOf(own, CopyState.Serving);
+                List<Outage> outages = Stream.concat(
                                 before.outages().stream()
                                         .filter(outage ->
                                                 outage.component().equals(component) && isRecent(outage, now)),
-                                begun(before, component, servedIn, now, lostSince).stream())
+                                begun(before, component, servedIn, now, lostSince)
+                                        .filter(outage -> !hasSurvivingSibling(before, outage, own))
+                                        .stream())
                         .map(outage -> outage.until() == null && servedIn.isPresent()
                                 ? ended(outage, servedIn.get(), readySince.apply(component, servedIn.get()), now)
                                 : outage)
                         .toList();
-                all.addAll(own.subList(Math.max(0, own.size() - MAX_PER_COMPONENT), own.size()));
+                all.addAll(outages.subList(Math.max(0, outages.size() - MAX_PER_COMPONENT), outages.size()));
             }
         }
         return all;
@@ -96,6 +102,17 @@ final class OutageTracker {
     private static Outage ended(Outage outage, String cluster, Optional<Instant> readySince, Instant now) {
         return outage.endedAt(
                 readySince.filter(ready -> ready.isAfter(outage.since())).orElse(now), cluster);
+    }
+
+    /** Whether a copy in another slot than the one that stopped serving served before, and still does. */
+    private static boolean hasSurvivingSibling(Decision before, Outage outage, List<Copy> copies) {
+        Copy stopped = before.copy(outage.component(), outage.cluster());
+        return stopped != null
+                && copies.stream()
+                        .filter(copy -> copy.state() == CopyState.Serving)
+                        .flatMap(copy -> Stream.ofNullable(before.copy(copy.component(), copy.cluster())))
+                        .anyMatch(earlier -> earlier.state() == CopyState.Serving
+                                && !earlier.slot().equals(stopped.slot()));
     }
 
     private static boolean isRecent(Outage outage, Instant now) {

@@ -324,7 +324,7 @@ final class PlanningLoop {
                         change.moveCauses(),
                         stamp.epoch(),
                         arrival.at(),
-                        component -> Duration.ofNanos(arrival.nanos() - state.timestamps.placedSince(component))))
+                        slot -> Duration.ofNanos(arrival.nanos() - state.timestamps.placedSince(slot))))
                 .outages(OutageTracker.next(
                         state.decision,
                         change.content(),

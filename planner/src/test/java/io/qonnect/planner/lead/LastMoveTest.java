@@ -65,7 +65,7 @@ class LastMoveTest {
         times.update(decision, 100, decision.at().minus(Duration.ofDays(1)));
         times.update(decision, 200, decision.at().plus(Duration.ofDays(1)));
 
-        assertThat(times.placedSince("front")).isEqualTo(100);
+        assertThat(times.placedSince(Slot.first("front"))).isEqualTo(100);
     }
 
     @Test
@@ -79,7 +79,7 @@ class LastMoveTest {
 
         times.update(released, 100, Instant.EPOCH.plusNanos(30));
 
-        assertThat(times.placedSince("front")).isEqualTo(70);
+        assertThat(times.placedSince(Slot.first("front"))).isEqualTo(70);
     }
 
     @Test

@@ -32,6 +32,7 @@ public enum RejectionKind {
             PendingComponent.TOO_FAR,
             "is too far from a connected component",
             "are too far from a connected component"),
+    NOT_APART(PendingComponent.NOT_APART, "is not apart from its other copies", "are not apart from its other copies"),
     VALUE_UNKNOWN(RejectionCode.VALUE_UNKNOWN.text(), "lacks a value that is needed", "lack a value that is needed"),
     CONSTRAINT_VIOLATED(RejectionCode.CONSTRAINT_VIOLATED.text(), "breaks a constraint", "break a constraint"),
     ALGORITHM_UNKNOWN(

@@ -8,6 +8,7 @@ import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.CronJobHandover;
 import io.qonnect.kb.decision.ProviderBinding;
 import io.qonnect.kb.decision.RetainedVolumeClaims;
+import io.qonnect.kb.decision.Slot;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.report.BuiltImage;
 import io.qonnect.kb.report.ReportPosition;
@@ -31,6 +32,7 @@ public final class CopyDraft {
 
     public final String component;
     public final String cluster;
+    private Slot slot;
     private CopyState state;
     private long generation;
     private int replicas;
@@ -99,6 +101,9 @@ public final class CopyDraft {
     /** See {@link Copy#scaled()}. */
     private @Nullable Resources scaled;
 
+    /** See {@link Copy#clusterValues()}. */
+    private Map<String, String> clusterValues = Map.of();
+
     /** See {@link CronJobHandover#byHand()}. */
     private List<String> suspendedByHand = List.of();
 
@@ -106,6 +111,8 @@ public final class CopyDraft {
         before = copy;
         component = copy.component();
         cluster = copy.cluster();
+        slot = copy.slot();
+        clusterValues = copy.clusterValues();
         state = copy.state();
         generation = copy.generation();
         replicas = copy.replicas();
@@ -130,17 +137,11 @@ public final class CopyDraft {
         }
     }
 
-    /** Creates a Preparing copy with the given number of replicas. */
-    public CopyDraft(ComponentSpec spec, int pods, String cluster, long generation, String reason) {
-        this(spec, cluster, generation, reason);
-        replicas = pods;
-        request = request.plus(spec.perReplica().times(pods - spec.replicas()));
-    }
-
-    /** Creates a Preparing copy. */
+    /** Creates a Preparing copy in the first slot. */
     public CopyDraft(ComponentSpec spec, String cluster, long generation, String reason) {
         before = null;
         component = spec.name();
+        slot = Slot.first(component);
         this.cluster = cluster;
         state = CopyState.Preparing;
         this.generation = generation;
@@ -158,6 +159,7 @@ public final class CopyDraft {
     public CopyDraft(RetainedVolumeClaims kept, long generation, String why) {
         before = null;
         component = kept.component();
+        slot = Slot.first(component);
         cluster = kept.cluster();
         state = CopyState.Retired;
         this.generation = generation;
@@ -176,6 +178,7 @@ public final class CopyDraft {
     public CopyDraft(StrayCopy found, long generation, String why, boolean notInSpec) {
         before = null;
         component = found.component();
+        slot = Slot.first(component);
         cluster = found.cluster();
         state = CopyState.Retired;
         this.generation = generation;
@@ -183,6 +186,29 @@ public final class CopyDraft {
         bindings = List.of();
         reason = why;
         stray = notInSpec;
+    }
+
+    public Slot slot() {
+        return slot;
+    }
+
+    /** Puts the copy into another slot of its component. The copy needs no new command for that. */
+    public void assignTo(Slot other) {
+        slot = other;
+    }
+
+    public Map<String, String> clusterValues() {
+        return clusterValues;
+    }
+
+    public void setClusterValues(Map<String, String> values) {
+        clusterValues = Map.copyOf(values);
+    }
+
+    /** Gives the copy another number of replicas than its component has. */
+    public void resize(ComponentSpec spec, int pods) {
+        replicas = pods;
+        request = spec.totalRequest().plus(spec.perReplica().times(pods - spec.replicas()));
     }
 
     public CopyState state() {
@@ -343,9 +369,9 @@ public final class CopyDraft {
         lastRuns.compute(cronJob, (name, earlier) -> lastRun);
     }
 
-    /** Updates the copy to the newest wish. */
-    public void updateTo(ComponentSpec spec, long newest) {
-        generation = newest;
+    /** Updates the copy to another wish. */
+    public void updateTo(ComponentSpec spec, long wish) {
+        generation = wish;
         replicas = spec.replicas();
         request = spec.totalRequest();
     }
@@ -384,6 +410,7 @@ public final class CopyDraft {
                 || before.replicas() != replicas
                 || before.unannounced() != unannounced
                 || before.paused() != paused
+                || (state.runs() && !before.clusterValues().equals(clusterValues))
                 || !before.bindings().equals(bindings);
     }
 
@@ -423,6 +450,8 @@ public final class CopyDraft {
                 .paused(paused)
                 .jobs(jobs)
                 .scaled(scaled)
+                .slotId(slot.id())
+                .clusterValues(state.runs() ? clusterValues : Map.of())
                 .build();
     }
 

@@ -3,6 +3,7 @@ package io.qonnect.planner.copies.draft;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.decision.Slot;
 
 /**
  * Brings an existing copy in the chosen cluster to the newest wish. Ordinary and exclusive components start
@@ -11,10 +12,12 @@ import io.qonnect.kb.decision.CopyState;
 public final class CopyRenewer {
     private CopyRenewer() {}
 
-    /** Updates the copy on the chosen cluster to the newest wish. A Draining or Retired copy is put back into use. */
-    public static void renew(DecisionDraft draft, ComponentSpec component, CopyDraft copy) {
+    /** Updates the copy on the chosen cluster to the version of its slot. A Draining or Retired copy is put back into use. */
+    public static void renew(DecisionDraft draft, CopyDraft copy) {
+        Slot slot = copy.slot();
+        ComponentSpec component = draft.slots.spec(slot);
         String target = copy.cluster;
-        long newest = draft.input.wish().generation();
+
         boolean renderable =
                 draft.input.usableSheet() != null && draft.input.secrets().allows(component, target);
         Copy before = copy.before;
@@ -26,35 +29,38 @@ public final class CopyRenewer {
             case Retired -> {
                 if (renderable && draft.input.facts().state(target).reachable()) {
                     copy.transitionTo(CopyState.Preparing, "it is wanted again in " + target);
-                    copy.updateTo(component, newest);
+                    draft.update(copy);
                 }
             }
             case Stranded -> {
                 // the cluster returned and the copy is unhealthy: the newest wish may repair it
-                boolean newerSpecMayFix = copy.generation() < newest && !draft.isDone(copy.component);
+                boolean newerSpecMayFix =
+                        draft.isOutdated(copy) && draft.slots.mayUpdate(slot) && !draft.isDone(copy.slot());
                 if (renderable
                         && newerSpecMayFix
                         && draft.hasHeartbeats(copy)
                         && draft.isUnhealthy(copy)
-                        && (draft.isNewlyPlaced(component.name()) || draft.canGrow(copy, component))) {
-                    if (!draft.isNewlyPlaced(component.name())) {
+                        && (draft.isNewlyPlaced(slot) || draft.canGrow(copy, component))) {
+                    if (!draft.isNewlyPlaced(slot)) {
                         draft.grow(copy, component);
                     }
                     copy.transitionTo(CopyState.Preparing, target + " returned; the newest wish is tried there");
-                    copy.updateTo(component, newest);
+                    draft.update(copy);
                 }
             }
             case Preparing, Serving, UNKNOWN -> {}
         }
-        boolean fitsNowhere = draft.isPending(component.name()) && !draft.staysForNow(component.name());
+        boolean fitsNowhere = draft.isPending(slot) && !draft.staysForNow(slot);
         boolean kept = copy.is(CopyState.Serving) && fitsNowhere;
-        boolean bump = renderable && !kept;
-        if (bump && copy.generation() < newest && (copy.is(CopyState.Preparing) || copy.is(CopyState.Serving))) {
-            copy.updateTo(component, newest);
+        boolean bump = renderable && !kept && !draft.slots.waitsForWave(slot);
+        if (bump && draft.isOutdated(copy) && (copy.is(CopyState.Preparing) || copy.is(CopyState.Serving))) {
+            draft.update(copy);
             // record the new wish as the cause only if there is no other cause, such as the failure that
             // made this copy take over
             if (!draft.hasCause()) {
-                draft.addCause(DecisionCause.WishChanged, "the wish of generation " + newest + " is newer");
+                draft.addCause(
+                        DecisionCause.WishChanged,
+                        "the wish of generation " + draft.input.wish().generation() + " is newer");
             }
         }
     }

@@ -12,6 +12,7 @@ public enum DecisionCause {
     ConstraintBroken,
     ClusterDrained,
     ServiceLevel,
+    Rollout,
     Deadline,
     CopyReported,
     BetterOffer,

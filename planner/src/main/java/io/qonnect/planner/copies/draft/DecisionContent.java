@@ -10,6 +10,7 @@ import io.qonnect.kb.decision.MeasuredTraffic;
 import io.qonnect.kb.decision.Pause;
 import io.qonnect.kb.decision.PendingComponent;
 import io.qonnect.kb.decision.RetainedVolumeClaims;
+import io.qonnect.kb.decision.Rollout;
 import io.qonnect.kb.decision.TrialMove;
 import io.qonnect.kb.decision.UndeclaredCopy;
 import java.util.List;
@@ -36,7 +37,8 @@ public record DecisionContent(
         Map<String, TrialMove> trials,
         @Nullable Pause pause,
         List<MeasuredTraffic> traffic,
-        List<UndeclaredCopy> undeclared) {
+        List<UndeclaredCopy> undeclared,
+        @Nullable Rollout rollout) {
     public static DecisionContent of(Decision decision) {
         return new DecisionContent(
                 decision.generation(),
@@ -51,7 +53,8 @@ public record DecisionContent(
                 decision.trials(),
                 decision.pause(),
                 decision.traffic(),
-                decision.undeclared());
+                decision.undeclared(),
+                decision.rollout());
     }
 
     /** Sets this content in a decision that is being built. */
@@ -69,7 +72,8 @@ public record DecisionContent(
                 .trials(trials)
                 .pause(pause)
                 .traffic(traffic)
-                .undeclared(undeclared);
+                .undeclared(undeclared)
+                .rollout(rollout);
     }
 
     private <T> Map<String, Map<String, T>> ofFailures(Function<Failure, T> part) {
@@ -82,7 +86,7 @@ public record DecisionContent(
     /** Whether this content says what a decision says. Words that only a change of versions has changed do not count. */
     public boolean saysSameAs(Decision decision) {
         List<PendingComponent> asRecorded = pending.stream()
-                .map(now -> Optional.ofNullable(decision.pending(now.component()))
+                .map(now -> Optional.ofNullable(decision.pending(now.slot()))
                         .filter(now::isRewordingOf)
                         .orElse(now))
                 .toList();
@@ -100,6 +104,7 @@ public record DecisionContent(
                         trials,
                         pause,
                         traffic,
-                        undeclared));
+                        undeclared,
+                        rollout));
     }
 }

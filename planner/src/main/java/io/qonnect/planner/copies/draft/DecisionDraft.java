@@ -11,6 +11,8 @@ import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.DecisionTrigger;
 import io.qonnect.kb.decision.MeasuredTraffic;
 import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.decision.Rollout;
+import io.qonnect.kb.decision.Slot;
 import io.qonnect.kb.decision.UndeclaredCopy;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.report.CopyCondition;
@@ -21,7 +23,6 @@ import io.qonnect.planner.copies.input.PlanningInput;
 import io.qonnect.planner.selection.CurrentPlacement;
 import io.qonnect.planner.selection.RemainingCapacity;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.HashSet;
@@ -42,6 +43,7 @@ import org.jspecify.annotations.Nullable;
 public final class DecisionDraft {
     public final PlanningInput input;
     public final ObjectOwnershipTracker objects;
+    public final SlotPlan slots;
     public final DataLocations data;
     public final FailureLog failures;
     public final TrialLog trials;
@@ -50,20 +52,21 @@ public final class DecisionDraft {
     /** Capacity of the clusters, minus what this step has assigned already. */
     public final RemainingCapacity remainingCapacity;
 
-    private final Map<String, ClusterChoice> choices = new TreeMap<>();
-    private final Map<String, PendingComponent> pending = new TreeMap<>();
+    private final Map<Slot, ClusterChoice> choices = new TreeMap<>();
+    private final Map<Slot, PendingComponent> pending = new TreeMap<>();
     private final Map<String, Set<String>> fullClusters = new TreeMap<>();
     private final Map<DecisionCause, String> causes = new EnumMap<>(DecisionCause.class);
-    private final Set<String> settled = new TreeSet<>();
-    private final Set<String> newlyPlaced = new TreeSet<>();
-    private final Set<String> offered = new TreeSet<>();
+    private final Set<Slot> settled = new TreeSet<>();
+    private final Set<Slot> newlyPlaced = new TreeSet<>();
+    private final Set<Slot> offered = new TreeSet<>();
 
     /** Copies of this step that take over the pods of a copy that was Available. */
     private final Set<CopyDraft> availableSuccessors = new HashSet<>();
 
     private final Map<String, Map<String, CopyDraft>> copies = new TreeMap<>();
-    private final TreeSet<String> mayStay = new TreeSet<>();
+    private final Set<Slot> mayStay = new TreeSet<>();
     private @Nullable CallGraph calls;
+    private @Nullable Rollout rollout;
     private List<MeasuredTraffic> traffic = List.of();
     private List<UndeclaredCopy> undeclared = List.of();
 
@@ -71,6 +74,7 @@ public final class DecisionDraft {
         this.input = input;
         Decision current = input.current();
         objects = new ObjectOwnershipTracker(input);
+        slots = new SlotPlan(input, objects);
         data = new DataLocations(current);
         triggers = new ReplanTriggers(input);
         failures = new FailureLog(input, triggers);
@@ -84,6 +88,7 @@ public final class DecisionDraft {
             current.choices().forEach(this::setChoice);
             current.pending().forEach(this::markPending);
             undeclared = current.undeclared();
+            rollout = current.rollout();
         }
     }
 
@@ -162,14 +167,31 @@ public final class DecisionDraft {
         return copy != null && copy.is(state);
     }
 
-    /** Returns the copies of a component, ordered by cluster. */
-    public Collection<CopyDraft> copiesOf(String component) {
+    /** Returns the copies in a slot, ordered by cluster. */
+    public List<CopyDraft> copiesOf(Slot slot) {
+        String site = slot.site();
+        Stream<CopyDraft> possible = site == null
+                ? copiesInAllSlots(slot.component()).stream()
+                : Stream.ofNullable(copy(slot.component(), site));
+        return possible.filter(copy -> copy.slot().equals(slot)).toList();
+    }
+
+    /** Returns the copies of a component, ordered by cluster. A rule about one slot needs {@link #copiesOf} instead. */
+    public List<CopyDraft> copiesInAllSlots(String component) {
         return List.copyOf(copies.getOrDefault(component, Map.of()).values());
     }
 
-    /** Returns the other copies of a copy's component. */
+    /** Starts a Preparing copy in a slot, with the version of that slot. */
+    public CopyDraft start(Slot slot, String cluster, String reason) {
+        CopyDraft copy = new CopyDraft(slots.spec(slot), cluster, slots.generation(slot), reason);
+        copy.assignTo(slot);
+        put(copy);
+        return copy;
+    }
+
+    /** Returns the other copies in a copy's slot. */
     public Stream<CopyDraft> othersOf(CopyDraft copy) {
-        return copiesOf(copy.component).stream().filter(other -> other != copy);
+        return copiesOf(copy.slot()).stream().filter(other -> other != copy);
     }
 
     /** Returns all copies, ordered by component, then cluster. */
@@ -179,36 +201,35 @@ public final class DecisionDraft {
         return all;
     }
 
-    /** Returns the cluster chosen for a component; null = none yet. */
-    public @Nullable String target(String component) {
-        ClusterChoice choice = choices.get(component);
-        return choice == null ? null : choice.cluster();
+    /** Returns the cluster of a site, or the cluster chosen for a numbered slot; null = none yet. */
+    public @Nullable String target(Slot slot) {
+        ClusterChoice choice = choices.get(slot);
+        return choice == null ? slot.site() : choice.cluster();
     }
 
-    /** Whether the component consists of Jobs that have all completed, so that it must not start again. */
-    public boolean isDone(String component) {
-        ClusterChoice choice = choices.get(component);
+    /** Whether the slot's component consists of Jobs that have all completed, so that it must not start again. */
+    public boolean isDone(Slot slot) {
+        ClusterChoice choice = choices.get(slot);
         return choice != null && choice.done() != null;
     }
 
     /**
-     * Sets the cluster chosen for a component, with its score ({@code total}) and the reasons. If the cluster is
-     * unchanged, a component whose Jobs have completed stays marked as done.
+     * Sets the cluster chosen for a slot, with its score ({@code total}) and the reasons. A copy that another slot has left there joins this slot. If the cluster is unchanged, a
+     * component whose Jobs have completed stays marked as done.
      */
-    public void chooseCluster(String component, String cluster, double total, List<String> why) {
-        ClusterChoice before = choices.get(component);
-
+    public void chooseCluster(Slot slot, String cluster, double total, List<String> why) {
+        ClusterChoice before = choices.get(slot);
         List<String> reasons = new ArrayList<>(why);
-        data.keptIn(component, cluster)
+        data.keptIn(slot.component(), cluster)
                 .ifPresent(
                         left -> reasons.add("It finds the data there that it left, in its claims: " + left.claims()));
-        ClusterChoice next = new ClusterChoice(component, cluster, target(component), total, reasons);
-        choices.put(
-                component, before != null && before.cluster().equals(cluster) ? next.withDone(before.done()) : next);
+        ClusterChoice next = new ClusterChoice(slot.component(), cluster, target(slot), total, reasons).forSlot(slot);
+        choices.put(slot, before != null && before.cluster().equals(cluster) ? next.withDone(before.done()) : next);
+        Optional.ofNullable(copy(slot.component(), cluster)).ifPresent(copy -> copy.assignTo(slot));
     }
 
-    public @Nullable ClusterChoice choice(String component) {
-        return choices.get(component);
+    public @Nullable ClusterChoice choice(Slot slot) {
+        return choices.get(slot);
     }
 
     public List<ClusterChoice> choices() {
@@ -216,92 +237,92 @@ public final class DecisionDraft {
     }
 
     public void setChoice(ClusterChoice choice) {
-        choices.put(choice.component(), choice);
+        choices.put(choice.slot(), choice);
     }
 
-    public void removeChoice(String component) {
-        choices.remove(component);
+    public void removeChoice(Slot slot) {
+        choices.remove(slot);
     }
 
-    /** Notes that this step moves a component because another cluster scores better. */
-    public void acceptOffer(String component) {
-        offered.add(component);
+    /** Notes that this step moves a slot because another cluster scores better. */
+    public void acceptOffer(Slot slot) {
+        offered.add(slot);
     }
 
-    public boolean hasAcceptedOffer(String component) {
-        return offered.contains(component);
+    public boolean hasAcceptedOffer(Slot slot) {
+        return offered.contains(slot);
     }
 
-    /** Deducts a component's whole request from the capacity of the cluster that was chosen for it. */
-    public void reserve(ComponentSpec component, String cluster) {
-        remainingCapacity.take(cluster, component.totalRequest());
-        newlyPlaced.add(component.name());
+    /** Deducts the whole request of a slot from the capacity of the cluster that was chosen for it. */
+    public void reserve(Slot slot, String cluster) {
+        remainingCapacity.take(cluster, slots.spec(slot).totalRequest());
+        newlyPlaced.add(slot);
     }
 
-    /** Whether this step has reserved the component's whole request. */
-    public boolean isNewlyPlaced(String component) {
-        return newlyPlaced.contains(component);
+    /** Whether this step has reserved the slot's whole request. */
+    public boolean isNewlyPlaced(Slot slot) {
+        return newlyPlaced.contains(slot);
     }
 
     /**
-     * Keeps a component where it is in this decision, as when it was found running there or takes over objects there.
+     * Keeps a slot where it is in this decision, as when it was found running there or takes over objects there.
      */
-    public void settle(String component) {
-        settled.add(component);
+    public void settle(Slot slot) {
+        settled.add(slot);
     }
 
-    public boolean isSettled(String component) {
-        return settled.contains(component);
+    public boolean isSettled(Slot slot) {
+        return settled.contains(slot);
     }
 
-    /** Returns why a component is Pending; null = it is not. */
-    public @Nullable PendingComponent pending(String component) {
-        return pending.get(component);
+    /** Returns why a slot is Pending; null = it is not. */
+    public @Nullable PendingComponent pending(Slot slot) {
+        return pending.get(slot);
     }
 
     public List<PendingComponent> allPending() {
         return List.copyOf(pending.values());
     }
 
-    public boolean isPending(String component) {
-        return pending.containsKey(component);
+    public boolean isPending(Slot slot) {
+        return pending.containsKey(slot);
     }
 
     public void markPending(PendingComponent reason) {
-        pending.put(reason.component(), reason);
+        pending.put(reason.slot(), reason);
     }
 
-    public void markPending(String component, String code, String message) {
-        markPending(new PendingComponent(component, Map.of(code, 1), message));
+    public void markPending(Slot slot, String code, String message) {
+        markPending(new PendingComponent(slot, Map.of(code, 1), message));
     }
 
-    public void clearPending(String component) {
-        pending.remove(component);
+    public void clearPending(Slot slot) {
+        pending.remove(slot);
     }
 
     /** Removes the choices and the reasons of the components for which the test holds. */
     public void forgetComponents(Predicate<String> removed) {
-        choices.keySet().removeIf(removed);
-        pending.keySet().removeIf(removed);
+        choices.keySet().removeIf(slot -> removed.test(slot.component()));
+        pending.keySet().removeIf(slot -> removed.test(slot.component()));
     }
 
     /** Asks for scores without clusters that cannot take a component. A score sheet lists only the best clusters. */
     public void requestScoresWithout(String component, Set<String> clusters) {
-        fullClusters.put(component, clusters);
+        fullClusters.computeIfAbsent(component, none -> new TreeSet<>()).addAll(clusters);
     }
 
     public Map<String, Set<String>> fullClusters() {
         return Collections.unmodifiableMap(fullClusters);
     }
 
-    /** Returns the copy on the cluster chosen for its component; null = none. */
-    public @Nullable CopyDraft targetCopy(String component) {
-        String target = target(component);
-        return target == null ? null : copy(component, target);
+    /** Returns the copy on the cluster chosen for its slot; null = none. */
+    public @Nullable CopyDraft targetCopy(Slot slot) {
+        String target = target(slot);
+        return target == null ? null : copy(slot.component(), target);
     }
 
     public boolean isTarget(CopyDraft copy) {
-        return copy.cluster.equals(target(copy.component));
+        return copy.cluster.equals(target(copy.slot()));
     }
 
     public boolean isReachable(CopyDraft copy) {
@@ -326,9 +347,9 @@ public final class DecisionDraft {
         return since != null && triggers.hasPassed(since + nanos);
     }
 
-    /** Whether a copy of the component serves and its last report says Available. */
-    public boolean serves(String component) {
-        return copiesOf(component).stream().anyMatch(c -> c.is(CopyState.Serving) && isConfirmed(c));
+    /** Whether a copy of the slot serves and its last report says Available. */
+    public boolean serves(Slot slot) {
+        return copiesOf(slot).stream().anyMatch(c -> c.is(CopyState.Serving) && isConfirmed(c));
     }
 
     /**
@@ -376,8 +397,9 @@ public final class DecisionDraft {
 
     /** Whether a component gets no cluster, because a copy outside its declaration may be the real one. */
     public boolean awaitsOperator(String component) {
-        return copiesOf(component).stream().noneMatch(copy -> copy.state().runs())
-                && undeclared.stream().anyMatch(copy -> copy.component().equals(component));
+        return undeclared.stream().anyMatch(copy -> copy.component().equals(component))
+                && copiesInAllSlots(component).stream()
+                        .noneMatch(copy -> copy.state().runs());
     }
 
     public void addCause(DecisionCause cause, String detail) {
@@ -396,15 +418,15 @@ public final class DecisionDraft {
     }
 
     /**
-     * Allows a component that fits nowhere else to stay in its present cluster, so that the newest wish takes effect in
+     * Allows a slot that fits nowhere else to stay in its present cluster, so that the newest wish takes effect in
      * that cluster.
      */
-    public void allowStay(String component) {
-        mayStay.add(component);
+    public void allowStay(Slot slot) {
+        mayStay.add(slot);
     }
 
-    public boolean staysForNow(String component) {
-        return mayStay.contains(component);
+    public boolean staysForNow(Slot slot) {
+        return mayStay.contains(slot);
     }
 
     /**
@@ -413,14 +435,14 @@ public final class DecisionDraft {
      * another cluster lacks that Deployment. Objects that a Preparing copy created itself do not count.
      */
     public boolean hasOnlyInstance(CopyDraft copy, CopyState was) {
-        if (isDone(copy.component) || input.facts().forgotten(copy.cluster)) {
+        if (isDone(copy.slot()) || input.facts().forgotten(copy.cluster)) {
             return false;
         }
         CopyObjects entry = objects.of(copy);
-        List<CopyDraft> others = copiesOf(copy.component).stream()
+        List<CopyDraft> others = copiesOf(copy.slot()).stream()
                 .filter(other -> other != copy && other.is(CopyState.Serving))
                 .toList();
-        List<String> wanted = objects.wantedBy(copy.component);
+        List<String> wanted = slots.objects(copy.slot());
         if (entry.inherited().stream()
                 .filter(wanted::contains)
                 .anyMatch(id ->
@@ -442,8 +464,28 @@ public final class DecisionDraft {
         return !input.spec().isExclusive() && hasOnlyInstance(copy, CopyState.Preparing);
     }
 
-    public boolean runsNewestWish(CopyDraft copy) {
-        return copy.state().runs() && copy.generation() == input.wish().generation();
+    /** Whether a copy runs the version of its slot, which is the newest wish unless that is rolled out in waves. */
+    public boolean runsWantedWish(CopyDraft copy) {
+        return copy.state().runs() && !isOutdated(copy);
+    }
+
+    /** Whether a copy has another version than its slot is to run. */
+    public boolean isOutdated(CopyDraft copy) {
+        return copy.generation() != slots.generation(copy.slot());
+    }
+
+    /** Brings a copy to the version of its slot. */
+    public void update(CopyDraft copy) {
+        copy.updateTo(slots.spec(copy.slot()), slots.generation(copy.slot()));
+    }
+
+    /** Returns how far the newest wish has reached the spread components; null = the application has none. */
+    public @Nullable Rollout rollout() {
+        return rollout;
+    }
+
+    public void setRollout(@Nullable Rollout next) {
+        rollout = next;
     }
 
     /**
@@ -518,6 +560,7 @@ public final class DecisionDraft {
                 trials.all(),
                 deleted ? null : input.pause(),
                 traffic,
-                deleted ? List.of() : undeclared);
+                deleted ? List.of() : undeclared,
+                deleted ? null : rollout);
     }
 }

@@ -5,6 +5,7 @@ import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.Failure;
 import io.qonnect.kb.decision.FailureCause;
 import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.decision.Slot;
 import io.qonnect.planner.copies.input.AwaitedChange;
 import io.qonnect.planner.copies.input.PlanningInput;
 import java.util.Collection;
@@ -27,11 +28,11 @@ public final class FailureLog {
     private final PlanningInput input;
     private final Map<String, Map<String, Failure>> failures = new TreeMap<>();
 
-    /** Components whose serving copy broke and was not repaired in time. They move if they can. */
-    private final Map<String, Failure> broken = new TreeMap<>();
+    /** Slots whose serving copy broke and was not repaired in time. They move if they can. */
+    private final Map<Slot, Failure> broken = new TreeMap<>();
 
     /** The records with which earlier decisions stopped retrying components. */
-    private final Map<String, PendingComponent> abandoned = new TreeMap<>();
+    private final Map<Slot, PendingComponent> abandoned = new TreeMap<>();
 
     private final Set<String> atFault = new TreeSet<>();
 
@@ -44,7 +45,7 @@ public final class FailureLog {
         if (current != null && !input.newGeneration() && !input.resumed()) {
             current.pending().stream()
                     .filter(pending -> pending.has(PendingComponent.REPEATEDLY_FAILED))
-                    .forEach(pending -> abandoned.put(pending.component(), pending));
+                    .forEach(pending -> abandoned.put(pending.slot(), pending));
             load(current.failuresWithCauses(), triggers);
         }
         load(input.failures(), triggers);
@@ -83,7 +84,7 @@ public final class FailureLog {
                     .toList();
             if (!cleared.isEmpty()) {
                 cleared.forEach(places::remove);
-                abandoned.remove(component);
+                abandoned.keySet().removeIf(slot -> slot.component().equals(component));
             }
         });
         failures.values().removeIf(Map::isEmpty);
@@ -117,17 +118,17 @@ public final class FailureLog {
         atFault.add(component);
     }
 
-    /** Marks a component whose serving copy broke and was not repaired in time. */
-    public void markBroken(String component, Failure failure) {
-        broken.put(component, failure);
+    /** Marks a slot whose serving copy broke and was not repaired in time. */
+    public void markBroken(Slot slot, Failure failure) {
+        broken.put(slot, failure);
     }
 
-    public Optional<Failure> breakageOf(String component) {
-        return Optional.ofNullable(broken.get(component));
+    public Optional<Failure> breakageOf(Slot slot) {
+        return Optional.ofNullable(broken.get(slot));
     }
 
-    public boolean isBroken(String component) {
-        return broken.containsKey(component);
+    public boolean isBroken(Slot slot) {
+        return broken.containsKey(slot);
     }
 
     public Optional<Failure> in(String component, String cluster) {
@@ -155,7 +156,7 @@ public final class FailureLog {
      */
     public boolean isExhausted(String component) {
         return attemptsOf(component) >= input.limits().attempts()
-                || abandoned.containsKey(component)
+                || abandoned.keySet().stream().anyMatch(slot -> slot.component().equals(component))
                 || atFault.contains(component);
     }
 
@@ -172,9 +173,9 @@ public final class FailureLog {
                         .count();
     }
 
-    /** Returns the record with which an earlier decision stopped retrying the component; null = none. */
-    public @Nullable PendingComponent abandonment(String component) {
-        return abandoned.get(component);
+    /** Returns the record with which an earlier decision stopped retrying a slot; null = none. */
+    public @Nullable PendingComponent abandonment(Slot slot) {
+        return abandoned.get(slot);
     }
 
     /** Returns a snapshot of all failures, by component and then by cluster. */

@@ -27,7 +27,7 @@ public final class ApplicationFaultDetector {
         return observed != null
                 && !draft.input.resumed()
                 && reportsFault(observed)
-                && draft.copiesOf(copy.component).stream()
+                && draft.copiesInAllSlots(copy.component).stream()
                         .noneMatch(c -> c.generation() == copy.generation() && draft.isConfirmed(c));
     }
 

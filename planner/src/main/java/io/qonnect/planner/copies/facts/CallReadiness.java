@@ -2,6 +2,7 @@ package io.qonnect.planner.copies.facts;
 
 import io.qonnect.kb.application.CrossAppServiceRef;
 import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.decision.Slot;
 import io.qonnect.kb.link.ConnectivityDriverType;
 import io.qonnect.kb.link.ServiceRoute;
 import io.qonnect.kb.name.AppKey;
@@ -61,7 +62,7 @@ public final class CallReadiness {
      */
     public static Optional<String> missing(DecisionDraft draft, CopyDraft copy) {
         CallReadiness readiness = new CallReadiness(draft, copy);
-        return draft.copiesOf(copy.component).stream()
+        Stream<String> ofPredecessors = draft.copiesOf(copy.slot()).stream()
                 .filter(old -> old != copy
                         && (WorkingCopies.works(draft, old)
                                 || (ComponentData.hasData(draft, old) && RecentState.mayStillServe(draft, old))))
@@ -69,7 +70,10 @@ public final class CallReadiness {
                                 RecentState.missingAddress(draft, old, copy).stream(),
                                 readiness.missingCallers(old),
                                 readiness.missingProviders(old))
-                        .flatMap(reasons -> reasons))
+                        .flatMap(reasons -> reasons));
+        // callers switch to a further copy as soon as it serves, so that copy needs the calls that the others make
+        return Stream.concat(
+                        ofPredecessors, SlotSet.workingSiblings(draft, copy).flatMap(readiness::missingProviders))
                 .findFirst();
     }
 
@@ -115,7 +119,7 @@ public final class CallReadiness {
      * autoscaler has scaled it up, or if its copy has no report yet.
      */
     private static boolean provides(DecisionDraft draft, String component, ProvidedService service) {
-        CopyDraft target = draft.targetCopy(component);
+        CopyDraft target = draft.targetCopy(Slot.first(component));
         ObservedCopy observed = target == null || target.before == null ? null : draft.input.seen(target.before);
         boolean scaledToZero = target != null && target.replicas() == 0 && observed != null && observed.wanted() == 0;
         return !scaledToZero && draft.calls().providers(service).contains(component);
@@ -138,13 +142,17 @@ public final class CallReadiness {
 
     /**
      * Returns why some cluster's callers still need the copy that {@code successor} replaces; empty = all have
-     * switched. Callers that are moving themselves are not checked.
+     * switched. Callers that are moving themselves are not checked, nor are sites: one broken site must not veto the move.
      */
     public static Optional<String> notSwitched(DecisionDraft draft, CopyDraft successor) {
-        List<CopyDraft> oldCopies = draft.copiesOf(successor.component).stream()
+        List<CopyDraft> oldCopies = draft.copiesOf(successor.slot()).stream()
                 .filter(old -> old != successor && old.is(CopyState.Serving))
                 .toList();
-        return Stream.concat(nonMovingCopies(draft).map(copy -> copy.cluster), externalCallerClusters(draft).stream())
+        return Stream.concat(
+                        nonMovingCopies(draft)
+                                .filter(copy -> !copy.slot().isSite())
+                                .map(copy -> copy.cluster),
+                        externalCallerClusters(draft).stream())
                 .distinct()
                 .filter(cluster -> draft.input.facts().state(cluster).receivesHeartbeats())
                 .flatMap(cluster -> oldCopies.stream().flatMap(old -> needs(draft, cluster, old, successor).stream()))
@@ -155,7 +163,7 @@ public final class CallReadiness {
     private static Stream<CopyDraft> nonMovingCopies(DecisionDraft draft) {
         return draft.all().stream()
                 .filter(copy -> copy.is(CopyState.Serving) && draft.isTarget(copy) && draft.isReachable(copy))
-                .filter(copy -> !draft.isDone(copy.component));
+                .filter(copy -> !draft.isDone(copy.slot()));
     }
 
     private Optional<String> notSwitched(String from, ServiceRoute route, CopyDraft old) {
@@ -259,7 +267,7 @@ public final class CallReadiness {
 
     private boolean reachesAnyCopy(ProvidedService service) {
         return graph.providers(service).stream()
-                .flatMap(component -> draft.copiesOf(component).stream())
+                .flatMap(component -> draft.copiesInAllSlots(component).stream())
                 .anyMatch(copy -> copy.state().runs()
                         && reachability
                                 .whyNoPath(service, successor.cluster, copy.cluster)
@@ -293,7 +301,7 @@ public final class CallReadiness {
     }
 
     private int serving(String component) {
-        return (int) draft.copiesOf(component).stream()
+        return (int) draft.copiesInAllSlots(component).stream()
                 .filter(copy -> copy.is(CopyState.Serving))
                 .count();
     }

@@ -3,6 +3,7 @@ package io.qonnect.planner.copies.facts;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.ObjectIds;
 import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.decision.Slot;
 import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionDraft;
 import java.util.Collection;
@@ -27,14 +28,15 @@ public final class ComponentData {
                 .map(ObjectIds::name)
                 .filter(draft.input.claims().listed(copy.component)::contains)
                 .toList();
-        return pinsAny(draft, own) || isPinnedByUse(draft, copy.component);
+        return pinsAny(draft, own)
+                || (copy.slot().isSite() ? pinsAny(draft, copy.usedClaims()) : isPinnedByUse(draft, copy.component));
     }
 
     /** Whether the component is tied to a cluster by claims that it uses without listing them. */
     private static boolean isPinnedByUse(DecisionDraft draft, String component) {
         return draft.input.spec().followsUse()
                 && (pinsAny(draft, draft.input.claims().outside(component))
-                        || draft.copiesOf(component).stream()
+                        || draft.copiesInAllSlots(component).stream()
                                 .anyMatch(copy -> copy.state().runs() && pinsAny(draft, copy.usedClaims())));
     }
 
@@ -63,7 +65,7 @@ public final class ComponentData {
                 .isPresent();
         // Keep the component pinned to its data until the new wish has a score sheet, even if that wish excludes the
         // cluster. A wish without a score sheet may never take effect.
-        String target = draft.target(component);
+        String target = draft.target(Slot.first(component));
         boolean stillBound = draft.input.waitsForSheet() && (target == null || target.equals(home));
         return desired || stillBound ? home : null;
     }
@@ -89,7 +91,7 @@ public final class ComponentData {
 
     /** Whether the component must wait, because it cannot start now in the cluster that holds its data. */
     public static boolean waitsForData(DecisionDraft draft, String component) {
-        PendingComponent pending = draft.pending(component);
+        PendingComponent pending = draft.pending(Slot.first(component));
         return isTied(draft, component) && pending != null && pending.has(PendingComponent.DATA_KEPT);
     }
 
@@ -115,5 +117,19 @@ public final class ComponentData {
                         .anyMatch(id -> ObjectIds.isCustom(id)
                                 && !ObjectIds.isShareable(id)
                                 && draft.objects.recipients(donor.component, id).contains(recipient));
+    }
+
+    /** Whether the data of a copy can tie its component to one cluster. Each site has data of its own. */
+    public static boolean canTie(DecisionDraft draft, CopyDraft copy) {
+        return !copy.slot().isSite() && (isUndecided(draft, copy.component) || !isSpread(draft, copy.component));
+    }
+
+    /** Whether the newest wish runs a component in several clusters. */
+    public static boolean isSpread(DecisionDraft draft, String component) {
+        return draft.input
+                .spec()
+                .component(component)
+                .filter(spec -> !spec.runsInOneCluster())
+                .isPresent();
     }
 }

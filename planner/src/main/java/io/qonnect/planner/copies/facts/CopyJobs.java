@@ -67,7 +67,7 @@ public final class CopyJobs {
     static Optional<String> justCompleted(DecisionDraft draft, CopyDraft copy) {
         ObservedCopy last = RecentState.lastReport(draft, copy.before);
         Decision current = draft.input.current();
-        ClusterChoice decided = current == null ? null : current.choice(copy.component);
+        ClusterChoice decided = current == null ? null : current.choice(copy.slot());
         boolean unrecorded = last != null && last.completed() && decided != null && decided.done() == null;
         return unrecorded && (copy.jobs() == null || copy.jobs().equals(hashOfWantedJobs(draft, copy)))
                 ? wantedJobs(draft, copy).stream()

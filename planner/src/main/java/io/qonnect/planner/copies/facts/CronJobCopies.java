@@ -47,7 +47,7 @@ public final class CronJobCopies {
         cronJobs(component)
                 .filter(desired -> !desired.at("/spec/suspend").asBoolean())
                 .forEach(desired -> names.add(name(desired)));
-        for (CopyDraft copy : draft.copiesOf(component.name())) {
+        for (CopyDraft copy : draft.copiesInAllSlots(component.name())) {
             names.addAll(copy.suspended());
             CopyJobs.of(draft, copy).schedules().stream()
                     .filter(s -> !s.suspended())
@@ -231,7 +231,7 @@ public final class CronJobCopies {
     /** Whether another copy of the component has started a run more recently than the given copy. */
     boolean hasNewerRunThan(CopyDraft copy) {
         Instant own = lastRunIn(copy);
-        return draft.copiesOf(copy.component).stream()
+        return draft.copiesOf(copy.slot()).stream()
                 .anyMatch(other -> lastRunIn(other).isAfter(own));
     }
 

@@ -1,6 +1,7 @@
 package io.qonnect.planner.copies.facts;
 
 import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.decision.Slot;
 import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionDraft;
 import io.qonnect.planner.selection.LeaveReason;
@@ -18,27 +19,28 @@ public final class CurrentCopyFinder {
      * returns the {@link #fallback} instead. Without a fallback, the failed copy is returned only if no other cluster
      * will be tried; otherwise the result is null.
      */
-    public static @Nullable CopyDraft of(DecisionDraft draft, String component) {
-        CopyDraft target = draft.targetCopy(component);
+    public static @Nullable CopyDraft of(DecisionDraft draft, Slot slot) {
+        CopyDraft target = draft.targetCopy(slot);
         boolean runs = target != null && (target.is(CopyState.Serving) || target.is(CopyState.Preparing));
-        boolean failed =
-                target != null && target.is(CopyState.Preparing) && draft.failures.hasFailed(component, target.cluster);
+        boolean failed = target != null
+                && target.is(CopyState.Preparing)
+                && draft.failures.hasFailed(slot.component(), target.cluster);
         if (runs && !failed) {
             return target;
         }
-        CopyDraft fallback = fallback(draft, component, target);
+        CopyDraft fallback = fallback(draft, slot, target);
         if (fallback != null) {
             return fallback;
         }
-        return runs && draft.failures.isExhausted(component) ? target : null;
+        return runs && draft.failures.isExhausted(slot.component()) ? target : null;
     }
 
     /**
      * Returns a Serving or Draining copy in a reachable cluster that can be used instead of {@code excluded}; null =
      * none. Prefers a copy that is not failing, then a Serving one, then the newest wish.
      */
-    public static @Nullable CopyDraft fallback(DecisionDraft draft, String component, @Nullable CopyDraft excluded) {
-        Optional<CopyDraft> best = draft.copiesOf(component).stream()
+    public static @Nullable CopyDraft fallback(DecisionDraft draft, Slot slot, @Nullable CopyDraft excluded) {
+        Optional<CopyDraft> best = draft.copiesOf(slot).stream()
                 .filter(c -> c != excluded && draft.isReachable(c) && ComponentData.hasData(draft, c))
                 .filter(c -> c.is(CopyState.Serving) || c.is(CopyState.Draining))
                 .max(Comparator.comparing((CopyDraft c) -> !draft.isFailing(c))
@@ -53,14 +55,14 @@ public final class CurrentCopyFinder {
      * cluster can take the component, this copy keeps running even after it failed: it may recover, and operators can
      * inspect it.
      */
-    public static boolean isLastResort(DecisionDraft draft, String component) {
-        CopyDraft target = draft.targetCopy(component);
+    public static boolean isLastResort(DecisionDraft draft, Slot slot) {
+        CopyDraft target = draft.targetCopy(slot);
         return target != null && target.is(CopyState.Preparing) && draft.isReachable(target);
     }
 
     /** Explains why a component goes back to a copy that still runs. Call this before that choice is recorded. */
     public static String stillRuns(DecisionDraft draft, CopyDraft copy) {
-        String left = draft.target(copy.component);
+        String left = draft.target(copy.slot());
         return PlacementExplainer.head(copy.component, copy.cluster)
                 + (left == null || left.equals(copy.cluster)
                         ? "it still runs there."
@@ -86,6 +88,6 @@ public final class CurrentCopyFinder {
     public static boolean staysWhereItServes(DecisionDraft draft, CopyDraft present) {
         return present.is(CopyState.Serving)
                 && draft.failures.isExhausted(present.component)
-                && (draft.failures.abandonment(present.component) != null || !draft.isTarget(present));
+                && (draft.failures.abandonment(present.slot()) != null || !draft.isTarget(present));
     }
 }

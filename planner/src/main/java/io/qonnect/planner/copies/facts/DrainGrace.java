@@ -49,7 +49,7 @@ public final class DrainGrace {
 
     private boolean hasSuccessor(CopyDraft old) {
         long grace = draft.input.limits().drainGrace();
-        return draft.copiesOf(old.component).stream()
+        return draft.copiesOf(old.slot()).stream()
                 .anyMatch(c -> c.is(CopyState.Serving) && draft.hasBeenAvailableFor(c, grace));
     }
 

@@ -6,6 +6,7 @@ import io.qonnect.kb.application.EntrySpec;
 import io.qonnect.kb.application.EntrySplitter;
 import io.qonnect.kb.application.manifest.ExternalDnsAnnotations;
 import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.decision.Slot;
 import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionDraft;
 import io.qonnect.planner.copies.input.PlanningContext;
@@ -19,19 +20,20 @@ public final class Entries {
      * Whether the component is an entry that is placed without scores. That is so if it belongs to a backend component
      * and has no cluster affinity, or if it already serves in an allowed cluster.
      */
-    public static boolean hasOwnPlacement(DecisionDraft draft, ComponentSpec component) {
+    public static boolean hasOwnPlacement(DecisionDraft draft, Slot slot) {
+        ComponentSpec component = draft.slots.spec(slot);
         EntrySpec entry = component.entry();
         if (entry == null) {
             return false;
         }
         // The limit of a tenant is no choice of a cluster: it only moves an entry that lies outside the limit.
-        String target = draft.target(component.name());
+        String target = draft.target(slot);
         if (entry.of() != null
                 && component.affinity().asWritten().equals(ClusterAffinity.ANY)
                 && (target == null || component.affinity().allows(target))) {
             return true;
         }
-        CopyDraft copy = draft.targetCopy(component.name());
+        CopyDraft copy = draft.targetCopy(slot);
         return copy != null
                 && (copy.is(CopyState.Serving) || copy.is(CopyState.Stranded))
                 && component.affinity().allows(copy.cluster)
@@ -42,11 +44,8 @@ public final class Entries {
     public static boolean isKept(DecisionDraft draft, CopyDraft copy) {
         return draft.isTarget(copy)
                 && !draft.input.facts().forgotten(copy.cluster)
-                && draft.input
-                        .spec()
-                        .component(copy.component)
-                        .filter(c -> hasOwnPlacement(draft, c))
-                        .isPresent();
+                && draft.input.spec().component(copy.component).isPresent()
+                && hasOwnPlacement(draft, copy.slot());
     }
 
     /**
@@ -93,7 +92,7 @@ public final class Entries {
     }
 
     private static boolean isNeededByEntry(DecisionDraft draft, CopyDraft pods) {
-        String successor = draft.target(pods.component);
+        String successor = draft.target(pods.slot());
         CopyDraft entry = EntrySplitter.entryPointOf(draft.input.spec(), pods.component)
                 .map(component -> draft.copy(component.name(), pods.cluster))
                 .orElse(null);

@@ -4,7 +4,7 @@ import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.EntrySpec;
 import io.qonnect.kb.decision.PendingComponent;
-import io.qonnect.kb.score.CandidateCluster;
+import io.qonnect.kb.decision.Slot;
 import io.qonnect.kb.score.ClusterRejection;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.planner.connectivity.CallGraph;
@@ -12,11 +12,8 @@ import io.qonnect.planner.connectivity.ConnectivityDrivers;
 import io.qonnect.planner.connectivity.driver.ProvidedService;
 import io.qonnect.planner.copies.draft.DecisionDraft;
 import io.qonnect.planner.copies.input.AwaitedChange;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Determines in which clusters an entry can reach its backend pods. */
@@ -47,28 +44,16 @@ public final class EntryReachabilityCheck {
     /** Returns the cluster that the wish names for an entry, else its present one; null = it has none yet. */
     private static @Nullable String clusterOf(DecisionDraft draft, ComponentSpec entry) {
         List<String> named = entry.affinity().clusterNames();
-        return named.size() == 1 ? named.get(0) : draft.target(entry.name());
+        return named.size() == 1 ? named.get(0) : draft.target(Slot.first(entry.name()));
     }
 
     private static ComponentScores reachable(DecisionDraft draft, String entry, String from, ComponentScores scores) {
         List<ProvidedService> services = called(draft.input.spec(), entry, scores.component());
-        List<CandidateCluster> candidates = new ArrayList<>();
-        List<ClusterRejection> rejections = new ArrayList<>(scores.rejections());
-        Map<String, Integer> reasons = new TreeMap<>(scores.reasons());
-        for (CandidateCluster candidate : scores.candidates()) {
-            String to = candidate.cluster();
-            Optional<String> why = whyNoWay(draft, services, from, to);
-            if (why.isPresent()) {
-                String text = entry + " in " + from + " has no way to " + to + ": " + why.get();
-                rejections.add(new ClusterRejection(to, PendingComponent.NO_NETWORK_PATH, text));
-                reasons.merge(PendingComponent.NO_NETWORK_PATH, 1, Integer::sum);
-            } else {
-                candidates.add(candidate);
-            }
-        }
-        int feasible = scores.feasible() - (scores.candidates().size() - candidates.size());
-        return new ComponentScores(
-                scores.component(), candidates, feasible, reasons, rejections, scores.offers(), scores.slotOffers());
+        return scores.without(to -> whyNoWay(draft, services, from, to)
+                .map(why -> new ClusterRejection(
+                        to,
+                        PendingComponent.NO_NETWORK_PATH,
+                        entry + " in " + from + " has no way to " + to + ": " + why)));
     }
 
     /** Whether an entry in one cluster can reach all the Services that it calls on a component in another cluster. */

@@ -4,6 +4,7 @@ import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.FencingDelayCalculator;
+import io.qonnect.kb.decision.Slot;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionDraft;
@@ -28,7 +29,7 @@ public final class Fences {
      */
     public static boolean isMoveInProgress(DecisionDraft draft, ComponentSpec desired, ComponentScores scores) {
         String component = desired.name();
-        String target = draft.target(component);
+        String target = draft.target(Slot.first(component));
         return target != null
                 && draft.input.spec().isExclusive()
                 && !draft.input.newGeneration()
@@ -40,7 +41,7 @@ public final class Fences {
 
     /** Returns the copies that may still be running, and for which the choice of a cluster must wait. */
     public static List<CopyDraft> awaitedCopies(DecisionDraft draft, String component) {
-        return draft.copiesOf(component).stream()
+        return draft.copiesOf(Slot.first(component)).stream()
                 .filter(copy -> mayRun(draft, copy))
                 .toList();
     }

@@ -4,6 +4,7 @@ import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.PodPolicyMatcher;
 import io.qonnect.kb.application.manifest.ManifestKind;
 import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.decision.Slot;
 import io.qonnect.planner.copies.draft.DecisionDraft;
 import io.qonnect.planner.copies.input.ObservedCopy;
 import java.util.Set;
@@ -20,11 +21,12 @@ public final class InitialReplicaCalculator {
 
     private InitialReplicaCalculator() {}
 
-    public static int replicas(DecisionDraft draft, ComponentSpec component) {
+    public static int replicas(DecisionDraft draft, Slot slot) {
+        ComponentSpec component = draft.slots.spec(slot);
         boolean scaled = count(component, WORKLOADS) == 1 && hasAutoscaler(component);
         return !scaled
                 ? component.replicas()
-                : draft.copiesOf(component.name()).stream()
+                : draft.copiesOf(slot).stream()
                         .filter(c -> c.is(CopyState.Serving) || c.is(CopyState.Stranded))
                         .mapToInt(c -> c.before == null ? 0 : wanted(draft.input.seen(c.before)))
                         .reduce(component.replicas(), Math::max);

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 public final class MoveCauses {
     private MoveCauses() {}
 
-    /** Returns the causes by component. Components that stay, or get their first cluster, are left out. */
+    /** Returns the causes by {@link Slot#key() slot}. Slots that stay, or get their first cluster, are left out. */
     public static Map<String, MoveCause> of(DecisionDraft draft) {
         Decision before = draft.input.current();
         Map<String, MoveCause> causes = new TreeMap<>();
@@ -29,12 +29,11 @@ public final class MoveCauses {
             return causes;
         }
         for (ClusterChoice choice : draft.choices()) {
-            String component = choice.component();
-            ClusterChoice earlier = before.choice(component);
+            ClusterChoice earlier = before.predecessorOf(choice);
             if (earlier == null
-                    ? before.pending(component) != null
+                    ? before.pending(choice.slot()) != null
                     : !earlier.cluster().equals(choice.cluster())) {
-                causes.put(component, causeOf(draft, before, choice));
+                causes.put(choice.slot().key(), causeOf(draft, before, choice));
             }
         }
         return causes;
@@ -53,16 +52,16 @@ public final class MoveCauses {
         if (draft.trials.hasRequest(component)) {
             return MoveCause.ServiceLevel;
         }
-        if (draft.hasAcceptedOffer(component)) {
+        if (draft.hasAcceptedOffer(choice.slot())) {
             return MoveCause.Gain;
         }
         String followed = followedBy(draft, component);
-        ClusterChoice leader = followed == null ? null : draft.choice(followed);
+        ClusterChoice leader =
+                followed == null ? null : draft.choice(choice.slot().of(followed));
         if (leader != null && leader.cluster().equals(choice.cluster())) {
-            ClusterChoice earlier = before.choice(leader.component());
+            ClusterChoice earlier = before.choice(leader.slot());
             return earlier != null && earlier.cluster().equals(leader.cluster())
-                    ? Objects.requireNonNullElse(
-                            before.lastMove(leader.component()).cause(), MoveCause.UNKNOWN)
+                    ? Objects.requireNonNullElse(before.lastMove(leader.slot()).cause(), MoveCause.UNKNOWN)
                     : causeOf(draft, before, leader);
         }
         return draft.input.newGeneration() ? MoveCause.Wish : MoveCause.Other;
@@ -71,8 +70,8 @@ public final class MoveCauses {
     /** Returns the other clusters that were chosen for a component or have its pods, as an unfinished move has two. */
     private static Set<String> clustersLeft(Decision before, ClusterChoice choice) {
         return Stream.concat(
-                        Stream.ofNullable(before.choice(choice.component())).map(ClusterChoice::cluster),
-                        before.copiesOf(choice.component()).stream()
+                        Stream.ofNullable(before.choice(choice.slot())).map(ClusterChoice::cluster),
+                        before.copiesOf(choice.slot()).stream()
                                 .filter(copy -> copy.state() == CopyState.Serving || copy.state() == CopyState.Stranded)
                                 .map(Copy::cluster))
                 .filter(cluster -> !cluster.equals(choice.cluster()))

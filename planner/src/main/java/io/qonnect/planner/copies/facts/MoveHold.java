@@ -30,7 +30,7 @@ public record MoveHold(String code, String cause, String duration) {
         boolean staysInPause = serves || copy.is(CopyState.Draining);
         boolean forced = draft.input.facts().forced(copy.cluster);
         // A broken copy does no work and has nothing in force, but somebody may be repairing it during a pause.
-        boolean works = !draft.failures.isBroken(copy.component);
+        boolean works = !draft.failures.isBroken(copy.slot());
         return Optional.<MoveHold>empty()
                 .or(() -> serves ? forData(draft, copy) : Optional.empty())
                 .or(() -> staysInPause && !forced ? forPause(draft) : Optional.empty())
@@ -88,7 +88,7 @@ public record MoveHold(String code, String cause, String duration) {
 
     /** Describes a roll-out by partition on which the copy has yet to report. One wish may bring both it and a move. */
     private static Optional<String> unconfirmedCanary(DecisionDraft draft, CopyDraft copy) {
-        if (copy.generation() == draft.input.wish().generation() && draft.isConfirmed(copy)) {
+        if (!draft.isOutdated(copy) && draft.isConfirmed(copy)) {
             return Optional.empty();
         }
         return CopyJobs.manifests(draft, copy).stream()

@@ -4,6 +4,7 @@ import io.qonnect.kb.application.ObjectIds;
 import io.qonnect.kb.application.manifest.ManifestKind;
 import io.qonnect.kb.decision.CopyObjects;
 import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.decision.Slot;
 import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionDraft;
 import io.qonnect.planner.copies.input.ObservedCopy;
@@ -68,13 +69,13 @@ public final class ObjectHandovers {
         if (colocatedCopy != null) {
             return !(donor.all().stream().anyMatch(ObjectIds::isClaim) && hasBegun(draft, colocatedCopy));
         }
-        if (donor.cluster().equals(draft.target(recipient)) && !draft.isDone(recipient)) {
+        if (donor.cluster().equals(draft.target(Slot.first(recipient))) && !draft.isDone(Slot.first(recipient))) {
             return true;
         }
         if (new UnfinishedWork(draft).isFinishing(draft.copy(donor.component(), donor.cluster()), id)) {
             return true;
         }
-        return !draft.isDone(recipient)
+        return !draft.isDone(Slot.first(recipient))
                 && (!servesElsewhere(draft, recipient)
                         || isCalled(draft, donor, id)
                         || lacksAddress(draft, donor, recipient));
@@ -85,7 +86,7 @@ public final class ObjectHandovers {
      */
     private static boolean lacksAddress(DecisionDraft draft, CopyObjects donor, String recipient) {
         CopyDraft old = draft.copy(donor.component(), donor.cluster());
-        CopyDraft successor = draft.targetCopy(recipient);
+        CopyDraft successor = draft.targetCopy(Slot.first(recipient));
         return old != null
                 && successor != null
                 && RecentState.mayStillServe(draft, old)
@@ -94,9 +95,9 @@ public final class ObjectHandovers {
 
     private static boolean servesElsewhere(DecisionDraft draft, String recipient) {
         long steady = draft.input.limits().steadyFor() + draft.input.limits().drainGrace();
-        return draft.copiesOf(recipient).stream()
+        return draft.copiesInAllSlots(recipient).stream()
                 .anyMatch(copy -> copy.is(CopyState.Serving)
-                        && draft.runsNewestWish(copy)
+                        && draft.runsWantedWish(copy)
                         && draft.hasBeenAvailableFor(copy, steady));
     }
 
@@ -120,7 +121,7 @@ public final class ObjectHandovers {
      */
     private static @Nullable CopyDraft newestCopy(DecisionDraft draft, String component, String cluster) {
         CopyDraft copy = draft.copy(component, cluster);
-        return copy != null && draft.runsNewestWish(copy) ? copy : null;
+        return copy != null && draft.runsWantedWish(copy) ? copy : null;
     }
 
     /** Whether the agent has started to apply a copy's latest command. */

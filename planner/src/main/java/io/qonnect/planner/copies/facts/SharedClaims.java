@@ -2,6 +2,7 @@ package io.qonnect.planner.copies.facts;
 
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.cluster.Resources;
+import io.qonnect.kb.decision.Slot;
 import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.kb.score.ScoreSheet;
@@ -38,8 +39,8 @@ public final class SharedClaims {
         Stream<Partner> withData = group.stream()
                 .flatMap(member -> Stream.ofNullable(ComponentData.dataCluster(draft, member))
                         .map(cluster -> new Partner(member, cluster)));
-        Stream<Partner> first =
-                Stream.ofNullable(draft.target(group.get(0))).map(cluster -> new Partner(group.get(0), cluster));
+        Stream<Partner> first = Stream.ofNullable(draft.target(Slot.first(group.get(0))))
+                .map(cluster -> new Partner(group.get(0), cluster));
         return Stream.concat(withData, first)
                 .filter(partner -> !partner.component().equals(component))
                 .findFirst();
@@ -50,8 +51,8 @@ public final class SharedClaims {
         return follows(draft, component)
                 && !ComponentData.isTied(draft, component)
                 && partnerOf(draft, component).isEmpty()
-                && draft.target(component) == null
-                && !draft.isPending(groupOf(draft, component).get(0));
+                && draft.target(Slot.first(component)) == null
+                && !draft.isPending(Slot.first(groupOf(draft, component).get(0)));
     }
 
     /** Returns the components in the order of the wish, except that those that follow a partner come last. */

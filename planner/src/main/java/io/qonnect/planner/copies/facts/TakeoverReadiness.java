@@ -26,12 +26,12 @@ public final class TakeoverReadiness {
         return needed || (lasted && hasAllPaths(draft, copy));
     }
 
-    /**
-     * Whether no other copy works. An old copy that has only just failed may recover, so the new copy is then needed
+    /** Whether no other copy works, in any slot. An old copy that has only just failed may recover, so the new copy is then needed
      * only if it has all paths.
      */
     private static boolean isNeededAtOnce(DecisionDraft draft, CopyDraft copy) {
         return WorkingCopies.hasNoWorkingAlternative(draft, copy)
+                && SlotSet.workingSiblings(draft, copy).findAny().isEmpty()
                 && (!hasRecoverableAlternative(draft, copy) || hasAllPaths(draft, copy));
     }
 
@@ -40,7 +40,7 @@ public final class TakeoverReadiness {
     }
 
     private static boolean hasRecoverableAlternative(DecisionDraft draft, CopyDraft copy) {
-        return draft.copiesOf(copy.component).stream()
+        return draft.copiesOf(copy.slot()).stream()
                 .anyMatch(other -> other != copy && RecentState.mayStillServe(draft, other));
     }
 

@@ -3,6 +3,7 @@ package io.qonnect.planner.copies.facts;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.ObjectIds;
 import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.decision.Slot;
 import io.qonnect.kb.report.BatchJobStatus;
 import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionDraft;
@@ -109,6 +110,7 @@ public final class UnfinishedWork {
         return !CopyJobs.isGivenUp(draft, copy)
                 && CopyJobs.of(draft, copy).schedule(name) != null
                 && CronJobCopies.recipients(draft, copy.component, name).stream()
+                        .map(Slot::first)
                         .map(draft::targetCopy)
                         .anyMatch(recipient ->
                                 recipient != null && recipient.suspended().contains(name));

@@ -43,7 +43,7 @@ public final class WorkingCopies {
      */
     public static boolean hasNoWorkingAlternative(DecisionDraft draft, CopyDraft copy) {
         boolean hasData = ComponentData.hasData(draft, copy);
-        return draft.copiesOf(copy.component).stream()
+        return draft.copiesOf(copy.slot()).stream()
                 .noneMatch(other -> other != copy && (hasData ? works(draft, other) : worksWithAnyData(draft, other)));
     }
 

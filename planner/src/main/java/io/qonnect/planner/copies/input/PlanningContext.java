@@ -17,6 +17,7 @@ import io.qonnect.qos.filter.ClusterAttributes;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Facts about clusters and copies when an application is planned. */
@@ -83,6 +84,12 @@ public interface PlanningContext {
 
     /** Returns the tier and the labels of a cluster; empty = it is not registered. */
     Optional<ClusterAttributes> attributes(String cluster);
+
+    /** Returns the monotonic time at which the tier or the labels of a cluster last changed. */
+    long attributesSince(String cluster);
+
+    /** Returns the names of the registered clusters, sorted. */
+    Set<String> registered();
 
     /** Whether the cluster was removed for good. */
     boolean forgotten(String cluster);

@@ -228,7 +228,10 @@ public record PlanningInput(
      * {@link CopyHistory#since} if that is later.
      */
     private long waitsSince(Copy copy, @Nullable ObservedCopy seen) {
-        long since = clocks.since(copy);
+        // a site that was offline could not start the copy meanwhile
+        long since = copy.slot().isSite()
+                ? Math.max(clocks.since(copy), facts.stateSince(copy.cluster()))
+                : clocks.since(copy);
         return seen == null ? since : Math.max(since, seen.history().since());
     }
 

@@ -4,6 +4,7 @@ import io.qonnect.kb.decision.ClusterChoice;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.Slot;
 import io.qonnect.kb.name.Stamp;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,9 +26,10 @@ public final class StateTimestamps {
     private static final Duration MAX_AGE = Duration.ofDays(3650);
 
     private final Map<String, Entry> copies = new TreeMap<>();
-    private final Map<String, PlacementTime> places = new TreeMap<>();
+    private final Map<Slot, PlacementTime> places = new TreeMap<>();
     private final Map<String, SlowClusterTime> slow = new TreeMap<>();
     private long notBefore;
+    private long decidedAt;
 
     private record Entry(Stamp stamp, CopyState state, long since) {}
 
@@ -42,7 +44,10 @@ public final class StateTimestamps {
     /** Updates the times after a new decision. */
     public void update(@Nullable Decision decision, long nanos, Instant wallClock) {
         Map<String, Entry> oldCopies = new TreeMap<>(copies);
-        Map<String, PlacementTime> oldPlaces = new TreeMap<>(places);
+        // a slot that gets another number keeps its time
+        Map<String, PlacementTime> oldPlaces = new TreeMap<>();
+        places.forEach((slot, place) -> oldPlaces.put(key(slot.component(), place.cluster), place));
+        decidedAt = nanos;
         Map<String, SlowClusterTime> oldSlow = new TreeMap<>(slow);
         slow.clear();
         copies.clear();
@@ -57,19 +62,14 @@ public final class StateTimestamps {
             copies.put(key, same ? old : new Entry(copy.stamp(), copy.state(), nanos));
         }
         for (ClusterChoice choice : decision.choices()) {
-            PlacementTime old = oldPlaces.get(choice.component());
-            boolean same = old != null && old.cluster.equals(choice.cluster());
+            PlacementTime old = oldPlaces.get(key(choice.component(), choice.cluster()));
             places.put(
-                    choice.component(),
-                    same
+                    choice.slot(),
+                    old != null
                             ? old
                             : new PlacementTime(
                                     choice.cluster(),
-                                    nanos
-                                            - age(
-                                                    decision.lastMove(choice.component())
-                                                            .at(),
-                                                    wallClock)));
+                                    nanos - age(decision.lastMove(choice.slot()).at(), wallClock)));
         }
         decision.trials()
                 .forEach((component, trial) -> trial.slow().forEach((cluster, at) -> {
@@ -106,10 +106,15 @@ public final class StateTimestamps {
         return entry == null ? notBefore : Math.max(notBefore, entry.since);
     }
 
-    /** Returns when the present cluster of the component was chosen. */
-    public long placedSince(String component) {
-        PlacementTime place = places.get(component);
+    /** Returns when the present cluster of a slot was chosen. */
+    public long placedSince(Slot slot) {
+        PlacementTime place = places.get(slot);
         return place == null ? notBefore : place.since;
+    }
+
+    /** Returns when the newest decision was made or read. */
+    public long decidedAt() {
+        return decidedAt;
     }
 
     /** Returns when a cluster was found to be slow for the component. */

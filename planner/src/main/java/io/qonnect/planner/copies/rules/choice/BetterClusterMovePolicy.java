@@ -2,17 +2,24 @@ package io.qonnect.planner.copies.rules.choice;
 
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.decision.Slot;
 import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionDraft;
+import io.qonnect.planner.copies.facts.SlotMoveGate;
 import io.qonnect.planner.copies.input.MoveReason;
 import io.qonnect.planner.copies.input.PlanningInput;
 import io.qonnect.planner.selection.SelectionResult;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 
 /** Decides whether a component may move to a better-scoring cluster, and when. */
 final class BetterClusterMovePolicy {
     private final DecisionDraft draft;
     private final PlanningInput input;
+
+    /** Components of which a slot waits to take an offer. Their better placed slots must not take that offer first. */
+    private final Set<String> awaitOffer = new HashSet<>();
 
     BetterClusterMovePolicy(DecisionDraft draft) {
         this.draft = draft;
@@ -25,28 +32,31 @@ final class BetterClusterMovePolicy {
      * cluster after a missed service level.
      */
     boolean mayMove(ComponentSpec component, CopyDraft present) {
-        if (draft.failures.isExhausted(component.name()) || SlowClusterFilter.isOnTrial(draft, component.name())) {
+        if (draft.failures.isExhausted(component.name())
+                || SlowClusterFilter.isOnTrial(draft, component.name())
+                || !SlotMoveGate.allowsOffer(draft, present.slot())
+                || awaitOffer.contains(component.name())) {
             return false;
         }
-        return newWish(present) || failedMove(component.name(), present) || settled(component.name(), present);
+        return newWish(present) || failedMove(present) || settled(present);
     }
 
     boolean newWish(CopyDraft present) {
-        return input.newGeneration() || present.generation() < input.wish().generation();
+        return input.newGeneration() || draft.isOutdated(present);
     }
 
-    private boolean failedMove(String component, CopyDraft present) {
-        String target = draft.target(component);
+    private boolean failedMove(CopyDraft present) {
+        String target = draft.target(present.slot());
         return present.is(CopyState.Serving)
                 && target != null
                 && !draft.isTarget(present)
-                && draft.failures.hasFailed(component, target);
+                && draft.failures.hasFailed(present.component, target);
     }
 
-    private boolean settled(String component, CopyDraft present) {
+    private boolean settled(CopyDraft present) {
         return present.is(CopyState.Serving)
                 && draft.isConfirmed(present)
-                && draft.copiesOf(component).stream().allMatch(c -> c == present || c.is(CopyState.Retired));
+                && draft.copiesOf(present.slot()).stream().allMatch(c -> c == present || c.is(CopyState.Retired));
     }
 
     /**
@@ -54,13 +64,13 @@ final class BetterClusterMovePolicy {
      * on simultaneous moves. Without this delay, a single price change could move all components at once. Moves for a
      * new wish are not delayed.
      */
-    SelectionResult afterCooldown(ComponentSpec component, CopyDraft present, SelectionResult pick) {
+    SelectionResult afterCooldown(CopyDraft present, SelectionResult pick) {
         boolean waits = pick.kind() == SelectionResult.Kind.Offer && !newWish(present) && draft.isTarget(present);
         String destination = pick.cluster();
         if (!waits || destination == null) {
             return pick;
         }
-        if (draft.triggers.hasPassed(cooldownEnd(component.name()))) {
+        if (draft.triggers.hasPassed(cooldownEnd(present.slot()))) {
             return draft.triggers.hasMovePermit(MoveReason.Offer, destination)
                     ? pick
                     : stay(present, pick, "others move first");
@@ -69,11 +79,12 @@ final class BetterClusterMovePolicy {
         return stay(present, pick, "its cooldown is not over");
     }
 
-    long cooldownEnd(String component) {
-        return input.clocks().placedSince(component) + input.spec().cooldownSeconds() * 1_000_000_000L;
+    long cooldownEnd(Slot slot) {
+        return input.clocks().placedSince(slot) + input.spec().cooldownSeconds() * 1_000_000_000L;
     }
 
-    private static SelectionResult stay(CopyDraft present, SelectionResult offer, String why) {
+    private SelectionResult stay(CopyDraft present, SelectionResult offer, String why) {
+        awaitOffer.add(present.component);
         return new SelectionResult(SelectionResult.Kind.Stay, present.cluster, 0, why, Map.of(), offer.refused(), null);
     }
 }

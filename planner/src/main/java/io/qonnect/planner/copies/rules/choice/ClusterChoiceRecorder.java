@@ -3,7 +3,7 @@ package io.qonnect.planner.copies.rules.choice;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.PendingComponent;
-import io.qonnect.kb.score.ComponentScores;
+import io.qonnect.kb.decision.Slot;
 import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionCause;
 import io.qonnect.planner.copies.draft.DecisionDraft;
@@ -11,6 +11,7 @@ import io.qonnect.planner.copies.facts.ComponentData;
 import io.qonnect.planner.copies.facts.CurrentCopyFinder;
 import io.qonnect.planner.copies.facts.MoveHold;
 import io.qonnect.planner.copies.facts.SharedClaims;
+import io.qonnect.planner.copies.facts.SlotSet;
 import io.qonnect.planner.copies.facts.TakeoverReadiness;
 import io.qonnect.planner.copies.input.PlanningInput;
 import io.qonnect.planner.selection.RemainingCapacity;
@@ -44,67 +45,68 @@ final class ClusterChoiceRecorder {
 
     void record(ComponentToPlace open, SelectionResult pick) {
         ComponentSpec component = open.component();
-        ComponentScores scores = open.scores();
+
         CopyDraft present = open.present();
         String name = component.name();
+        Slot slot = open.slot();
         String cluster = pick.cluster();
         draft.triggers.awaitClusters(pick.refused().keySet());
         switch (pick.kind()) {
-            case Nowhere, Stuck -> recordNoCluster(scores, pick, present);
+            case Nowhere, Stuck -> recordNoCluster(slot, pick, present);
             case Place, Offer, Leave -> {
-                draft.clearPending(name);
+                draft.clearPending(slot);
                 if (cluster != null) {
-                    draft.chooseCluster(name, cluster, pick.total(), reasonLines(open, pick));
+                    draft.chooseCluster(slot, cluster, pick.total(), reasonLines(open, pick));
                     if (!draft.trials.hasRequest(name)) {
-                        draft.addCause(cause(pick, name, present), pick.text());
+                        draft.addCause(cause(pick, slot, present), pick.text());
                     }
                     if (pick.kind() == SelectionResult.Kind.Offer) {
-                        draft.acceptOffer(name);
+                        draft.acceptOffer(slot);
                     }
-                    draft.reserve(component, cluster);
+                    draft.reserve(slot, cluster);
                 }
             }
             case Stay -> {
-                draft.clearPending(name);
+                draft.clearPending(slot);
                 if (present != null && (!draft.isTarget(present) || input.newGeneration())) {
                     List<String> why = draft.isTarget(present)
                             ? reasonLines(open, pick)
                             : List.of(CurrentCopyFinder.stillRuns(draft, present));
-                    draft.chooseCluster(name, present.cluster, pick.total(), why);
+                    draft.chooseCluster(slot, present.cluster, pick.total(), why);
                 }
             }
         }
         boolean follows =
-                pick.kind() == SelectionResult.Kind.Stay ? !draft.failures.isExhausted(name) : draft.staysForNow(name);
+                pick.kind() == SelectionResult.Kind.Stay ? !draft.failures.isExhausted(name) : draft.staysForNow(slot);
         if (present != null && follows) {
             draft.grow(present, component);
         }
         PendingExplainer.explain(draft, open, pick);
     }
 
-    private void recordNoCluster(ComponentScores scores, SelectionResult pick, @Nullable CopyDraft present) {
-        String name = scores.component();
+    private void recordNoCluster(Slot slot, SelectionResult pick, @Nullable CopyDraft present) {
+        String name = slot.component();
         boolean tied = ComponentData.isTied(draft, name);
         boolean rejected = pick.kind() == SelectionResult.Kind.Stuck
                 && present != null
                 && present.is(CopyState.Preparing)
-                && !draft.staysForNow(name);
+                && !draft.staysForNow(slot);
         if (rejected && present != null && !tied && TakeoverReadiness.mustKeepRunning(draft, present)) {
             draft.promoteToServing(present);
             rejected = false;
         }
-        boolean lastResort = present == null && CurrentCopyFinder.isLastResort(draft, name);
-        if (!tied && (rejected || (present == null && !lastResort && !strandedThere(name)))) {
-            draft.removeChoice(name);
+        boolean lastResort = present == null && CurrentCopyFinder.isLastResort(draft, slot);
+        if (!tied && (rejected || (present == null && !lastResort && !strandedThere(slot)))) {
+            draft.removeChoice(slot);
         } else if (present != null && !draft.isTarget(present)) {
             draft.chooseCluster(
-                    name, present.cluster, pick.total(), List.of(CurrentCopyFinder.stillRuns(draft, present)));
+                    slot, present.cluster, pick.total(), List.of(CurrentCopyFinder.stillRuns(draft, present)));
         }
         if (!lastResort) {
             String message = pick.kind() == SelectionResult.Kind.Stuck
                     ? pick.text()
-                    : PlacementExplainer.fitsNowhere(name, pick.reasons()) + lacks(name, pick);
-            draft.markPending(new PendingComponent(name, pick.reasons(), message));
+                    : PlacementExplainer.fitsNowhere(SlotSet.describe(draft, slot), pick.reasons()) + lacks(name, pick);
+            draft.markPending(new PendingComponent(slot, pick.reasons(), message));
         }
         Set<String> full = pick.full();
         if (full != null && !tied) {
@@ -132,19 +134,19 @@ final class ClusterChoiceRecorder {
      * Whether the component's chosen cluster was lost with a copy in it. The choice is then kept, because the cluster
      * may return.
      */
-    private boolean strandedThere(String component) {
-        CopyDraft target = draft.targetCopy(component);
+    private boolean strandedThere(Slot slot) {
+        CopyDraft target = draft.targetCopy(slot);
         return target != null && target.is(CopyState.Stranded);
     }
 
-    private DecisionCause cause(SelectionResult pick, String component, @Nullable CopyDraft present) {
+    private DecisionCause cause(SelectionResult pick, Slot slot, @Nullable CopyDraft present) {
         if (input.newGeneration()) {
             return DecisionCause.WishChanged;
         }
         return switch (pick.kind()) {
             case Offer -> DecisionCause.BetterOffer;
             case Leave ->
-                draft.failures.isBroken(component)
+                draft.failures.isBroken(slot)
                         ? DecisionCause.Deadline
                         : present != null
                                         && input.facts()
@@ -153,7 +155,9 @@ final class ClusterChoiceRecorder {
                                 ? DecisionCause.ClusterDrained
                                 : DecisionCause.ConstraintBroken;
             default ->
-                draft.failures.messagesOf(component).isEmpty() ? DecisionCause.CapacityFreed : DecisionCause.Deadline;
+                draft.failures.messagesOf(slot.component()).isEmpty()
+                        ? DecisionCause.CapacityFreed
+                        : DecisionCause.Deadline;
         };
     }
 
@@ -163,7 +167,7 @@ final class ClusterChoiceRecorder {
         if (cluster != null && ComponentData.isTied(draft, component.name())) {
             return ComponentData.choiceReasons(component.name(), cluster);
         }
-        Optional<String> restriction = MoveHold.of(draft, draft.targetCopy(component.name()))
+        Optional<String> restriction = MoveHold.of(draft, draft.targetCopy(open.slot()))
                 .filter(hold -> pick.kind() == SelectionResult.Kind.Stay)
                 .map(MoveHold::cause)
                 .or(() -> SharedClaims.partnerOf(draft, component.name())
@@ -179,7 +183,7 @@ final class ClusterChoiceRecorder {
         passed.entrySet().removeIf(entry -> entry.getKey().equals(cluster));
         Set<String> slow = Set.copyOf(passed.keySet());
         if (draft.trials.hasRequest(component.name())) {
-            passed.remove(draft.target(component.name()));
+            passed.remove(draft.target(open.slot()));
         }
         passed.putAll(draft.failures.messagesOf(component.name()));
         return ClusterChoiceExplainer.of(

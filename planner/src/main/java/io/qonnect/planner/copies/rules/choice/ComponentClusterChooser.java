@@ -5,6 +5,8 @@ import io.qonnect.kb.decision.ClusterChoice;
 import io.qonnect.kb.decision.ComponentSize;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Failure;
+import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.decision.Slot;
 import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.kb.score.ScoreSheet;
@@ -18,6 +20,9 @@ import io.qonnect.planner.copies.facts.EntryReachabilityCheck;
 import io.qonnect.planner.copies.facts.Fences;
 import io.qonnect.planner.copies.facts.MoveHold;
 import io.qonnect.planner.copies.facts.SharedClaims;
+import io.qonnect.planner.copies.facts.SlotConnections;
+import io.qonnect.planner.copies.facts.SlotMoveGate;
+import io.qonnect.planner.copies.facts.SlotSet;
 import io.qonnect.planner.copies.facts.WithheldSecrets;
 import io.qonnect.planner.copies.input.MoveReason;
 import io.qonnect.planner.copies.input.PlanningInput;
@@ -52,10 +57,9 @@ final class ComponentClusterChooser {
     private final BetterClusterMovePolicy offerPolicy;
 
     /**
-     * Components that stay in a draining cluster for now, because their destination has reached its limit on
-     * simultaneous moves.
+     * Slots that stay in a draining cluster for now, because a sibling moves or their destination has reached its limit on simultaneous moves.
      */
-    private final Set<String> awaitMovePermit = new HashSet<>();
+    private final Set<Slot> awaitMovePermit = new HashSet<>();
 
     ComponentClusterChooser(DecisionDraft draft, ScoreSheet sheet) {
         this.draft = draft;
@@ -70,34 +74,43 @@ final class ComponentClusterChooser {
      * is to be chosen now, for example because its Jobs have completed or another rule places it.
      */
     @Nullable
-    ComponentToPlace prepareChoice(ComponentSpec component) {
+    ComponentToPlace prepareChoice(Slot slot) {
+        ComponentSpec component = draft.slots.spec(slot);
         ComponentScores all = sheet.component(component.name()).orElse(null);
         if (all == null
-                || draft.isDone(component.name())
-                || draft.isSettled(component.name())
+                || draft.isDone(slot)
+                || draft.isSettled(slot)
                 || SharedClaims.awaitsPartner(draft, component.name())
-                || Entries.hasOwnPlacement(draft, component)) {
+                || Entries.hasOwnPlacement(draft, slot)) {
+            return null;
+        }
+        if (!slot.isFirst()
+                && draft.target(slot) == null
+                && !draft.triggers.hasPassed(input.facts().siblingsAllowedFrom())) {
+            draft.markPending(PendingComponent.spreadAwaited(slot));
             return null;
         }
         String home = ComponentData.dataCluster(draft, component.name());
-        if (home == null && input.spec().isExclusive() && !servesOrStarts(component.name())) {
+        if (home == null && input.spec().isExclusive() && !servesOrStarts(slot)) {
             List<CopyDraft> awaited = Fences.awaitedCopies(draft, component.name());
-            PendingExplainer.explainFence(draft, component.name(), awaited);
+            PendingExplainer.explainFence(draft, slot, awaited);
             if (!awaited.isEmpty()) {
                 return null;
             }
         }
-        if (home != null && !home.equals(draft.target(component.name()))) {
-            draft.chooseCluster(component.name(), home, 0, ComponentData.choiceReasons(component.name(), home));
+        if (home != null && !home.equals(draft.target(slot))) {
+            draft.chooseCluster(slot, home, 0, ComponentData.choiceReasons(component.name(), home));
         }
-        CopyDraft present = CurrentCopyFinder.of(draft, component.name());
+        CopyDraft present = CurrentCopyFinder.of(draft, slot);
         String only = home != null ? home : requiredCluster(component, present);
         ComponentScores scores = EntryReachabilityCheck.reachable(
                 draft,
                 component,
-                only == null ? SharedClaims.fitting(draft, sheet, all) : CandidateFilter.restrictTo(only, all));
+                only == null
+                        ? openTo(slot, present, SharedClaims.fitting(draft, sheet, all))
+                        : CandidateFilter.restrictTo(only, all));
         if (present == null && Fences.isMoveInProgress(draft, component, scores)) {
-            draft.clearPending(component.name());
+            draft.clearPending(slot);
             return null;
         }
         if (only != null
@@ -108,11 +121,28 @@ final class ComponentClusterChooser {
             all.candidates().forEach(c -> others.add(c.cluster()));
             draft.requestScoresWithout(component.name(), others);
         }
-        return new ComponentToPlace(component, scores, present);
+        return new ComponentToPlace(slot, component, scores, present);
     }
 
-    private boolean servesOrStarts(String component) {
-        return draft.copiesOf(component).stream()
+    /** Removes the clusters that a slot must not choose because of its siblings, or because of its calls. */
+    private ComponentScores openTo(Slot slot, @Nullable CopyDraft present, ComponentScores scores) {
+        ComponentScores apart = SlotSet.openTo(draft, slot, present == null ? null : present.cluster, scores);
+        if (draft.slots.spec(slot).runsInOneCluster()) {
+            return apart;
+        }
+        boolean mayStay = present != null
+                && reasonToLeave(present).isEmpty()
+                && ClusterSelector.exclusion(scores, present.cluster).isEmpty();
+        return apart.without(cluster -> present != null && cluster.equals(present.cluster)
+                ? Optional.empty()
+                : SlotConnections.refusal(draft, slot, cluster)
+                        .or(() -> present != null && mayStay
+                                ? SlotConnections.harmToCallers(draft, slot, present.cluster, cluster)
+                                : Optional.empty()));
+    }
+
+    private boolean servesOrStarts(Slot slot) {
+        return draft.copiesOf(slot).stream()
                 .anyMatch(copy -> copy.is(CopyState.Serving) || copy.is(CopyState.Preparing));
     }
 
@@ -136,7 +166,7 @@ final class ComponentClusterChooser {
         CopyDraft present = open.present();
         if (present == null) {
             return selector(component, open.scores(), excludedClusters(open, null))
-                    .place(!CurrentCopyFinder.isLastResort(draft, component.name()));
+                    .place(!CurrentCopyFinder.isLastResort(draft, open.slot()));
         }
         CurrentPlacement place = placementOf(component, present, offers, tooFar);
         SelectionResult pick = chooseForPlaced(open, present, place);
@@ -144,7 +174,7 @@ final class ComponentClusterChooser {
             postpone(open, pick);
             return pick(open, offers, tooFar);
         }
-        return offerPolicy.afterCooldown(component, present, pick);
+        return offerPolicy.afterCooldown(present, pick);
     }
 
     /**
@@ -161,7 +191,7 @@ final class ComponentClusterChooser {
         String name = open.component().name();
         ServiceLevelMoveRequest request = draft.trials.request(name);
         if (request == null || !isTrialBlocked(open, pick)) {
-            awaitMovePermit.add(name);
+            awaitMovePermit.add(open.slot());
             return;
         }
         draft.trials.withdrawRequest(name);
@@ -193,14 +223,15 @@ final class ComponentClusterChooser {
         return present != null
                 && destinationOf(pick)
                         .filter(destination -> leavesOnlyForDrain(present))
-                        .filter(destination -> !draft.triggers.hasMovePermit(MoveReason.Drain, destination))
+                        .filter(destination -> !SlotMoveGate.allowsDrain(draft, open.slot())
+                                || !draft.triggers.hasMovePermit(MoveReason.Drain, destination))
                         .isPresent();
     }
 
     /** Whether a working copy that is free to move is in a draining cluster, and has not been told to wait yet. */
     private boolean leavesOnlyForDrain(CopyDraft present) {
         boolean drained =
-                input.facts().leaving(present.cluster).isPresent() && !awaitMovePermit.contains(present.component);
+                input.facts().leaving(present.cluster).isPresent() && !awaitMovePermit.contains(present.slot());
         boolean stays = CurrentCopyFinder.staysWhereItServes(draft, present) || isTied(present);
         return drained && !stays && breakage(present).isEmpty();
     }
@@ -229,7 +260,7 @@ final class ComponentClusterChooser {
      * already chosen.
      */
     Optional<Failure> breakage(CopyDraft present) {
-        return draft.failures.breakageOf(present.component).filter(failure -> draft.isTarget(present));
+        return draft.failures.breakageOf(present.slot()).filter(failure -> draft.isTarget(present));
     }
 
     private SelectionResult chooseForPlaced(ComponentToPlace open, CopyDraft present, CurrentPlacement place) {
@@ -238,7 +269,7 @@ final class ComponentClusterChooser {
         Optional<Failure> breakage = breakage(present);
         SelectionResult pick = selector(
                         component,
-                        breakage.isEmpty() ? scores : previousFirst(component.name(), scores),
+                        breakage.isEmpty() ? scores : previousFirst(open.slot(), scores),
                         excludedClusters(open, place))
                 .keep(place);
         if (breakage.isPresent()) {
@@ -256,7 +287,7 @@ final class ComponentClusterChooser {
             ComponentScores counted = tied ? CandidateFilter.withoutRejections(scores) : scores;
             SelectionResult otherwise = selector(component, counted).keep(place.withoutReasonToLeave());
             if (otherwise.kind() != SelectionResult.Kind.Stuck) {
-                draft.allowStay(component.name());
+                draft.allowStay(open.slot());
             }
         }
         return pick;
@@ -266,8 +297,8 @@ final class ComponentClusterChooser {
      * Moves the component's previous cluster to the front of the candidates, so that a broken component prefers to
      * return there.
      */
-    private ComponentScores previousFirst(String component, ComponentScores scores) {
-        ClusterChoice choice = draft.choice(component);
+    private ComponentScores previousFirst(Slot slot, ComponentScores scores) {
+        ClusterChoice choice = draft.choice(slot);
         String previous = choice == null ? null : choice.previous();
         List<CandidateCluster> candidates = new ArrayList<>(scores.candidates());
         candidates.sort(Comparator.comparing(c -> !c.cluster().equals(previous)));
@@ -276,7 +307,7 @@ final class ComponentClusterChooser {
     }
 
     /**
-     * Returns the breakage, the shared claim, the missed service level, the drain or the undeclared label for which a copy must leave its
+     * Returns the breakage, the shared claim, the missed service level, the drain, the label or the call for which a copy must leave its
      * cluster. A drain does not count while the limit on simultaneous moves delays it.
      */
     private Optional<LeaveReason> reasonToLeave(CopyDraft present) {
@@ -288,10 +319,18 @@ final class ComponentClusterChooser {
                         .map(partner -> new LeaveReason(LeaveReason.Kind.SharedClaim, partner.describe(name))))
                 .or(() -> Optional.ofNullable(draft.trials.request(name))
                         .map(request -> new LeaveReason(LeaveReason.Kind.ServiceLevel, request.reason())))
-                .or(() -> input.facts().leaving(present.cluster).filter(drain -> !awaitMovePermit.contains(name)))
-                .or(() -> WithheldSecrets.from(draft, name, present.cluster)
+                .or(() -> input.facts()
+                        .leaving(present.cluster)
+                        .filter(drain -> !awaitMovePermit.contains(present.slot())))
+                .or(() -> WithheldSecrets.from(draft, present.slot(), present.cluster)
                         .filter(refusal -> refusal.code().equals(RejectionCode.LABEL_NOT_DECLARED.text()))
-                        .map(refusal -> new LeaveReason(LeaveReason.Kind.Excluded, refusal.text())));
+                        .map(refusal -> new LeaveReason(LeaveReason.Kind.Excluded, refusal.text())))
+                .or(() -> SlotSet.reasonToPart(draft, present)
+                        .map(why -> new LeaveReason(LeaveReason.Kind.Excluded, why)))
+                .or(() -> draft.hasHeartbeats(present) && input.facts().isCaughtUp(present.cluster)
+                        ? SlotConnections.refusal(draft, present.slot(), present.cluster)
+                                .map(refusal -> new LeaveReason(LeaveReason.Kind.Connection, refusal.text()))
+                        : Optional.empty());
     }
 
     /** Whether the component must stay in its cluster, for its data, a shared claim or a {@link MoveHold}. */
@@ -316,7 +355,7 @@ final class ComponentClusterChooser {
                         .reasonToLeave(place)
                         .isPresent();
         Map<String, String> excluded = new TreeMap<>(SlowClusterFilter.excludedClusters(draft, open, needsCluster));
-        for (CopyDraft copy : draft.copiesOf(open.component().name())) {
+        for (CopyDraft copy : draft.copiesOf(open.slot())) {
             if (place != null && hasReturnedUnhealthy(copy)) {
                 excluded.put(copy.cluster, copy.cluster + " returned, and the copy there is not Available");
             }
@@ -327,7 +366,7 @@ final class ComponentClusterChooser {
 
     private boolean hasReturnedUnhealthy(CopyDraft copy) {
         return copy.is(CopyState.Stranded)
-                && copy.generation() == input.wish().generation()
+                && !draft.isOutdated(copy)
                 && draft.hasHeartbeats(copy)
                 && !draft.isConfirmed(copy);
     }

@@ -17,7 +17,7 @@ record Departure(String cluster, @Nullable String necessity) {
     static Optional<Departure> of(DecisionDraft draft, ComponentToPlace open, SelectionResult pick) {
         String component = open.component().name();
         CopyDraft present = open.present();
-        String target = draft.target(component);
+        String target = draft.target(open.slot());
         String left = target == null && present != null ? present.cluster : target;
         if (left == null || left.equals(pick.cluster())) {
             return Optional.empty();

@@ -14,13 +14,13 @@ public final class EndedHoldRule {
     public static void apply(DecisionDraft draft) {
         for (PendingComponent pending : draft.allPending()) {
             if (MoveHold.isNamedBy(pending) && !isHeldAsSaid(draft, pending)) {
-                draft.clearPending(pending.component());
+                draft.clearPending(pending.slot());
             }
         }
     }
 
     private static boolean isHeldAsSaid(DecisionDraft draft, PendingComponent pending) {
-        return MoveHold.of(draft, draft.targetCopy(pending.component()))
+        return MoveHold.of(draft, draft.targetCopy(pending.slot()))
                 .filter(hold -> pending.has(hold.code()))
                 .isPresent();
     }

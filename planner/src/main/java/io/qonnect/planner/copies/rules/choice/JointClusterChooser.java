@@ -5,6 +5,7 @@ import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.decision.ClusterChoice;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.decision.Slot;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.kb.score.ScoreSheet;
 import io.qonnect.planner.connectivity.UnreachableClusterPairs;
@@ -13,6 +14,7 @@ import io.qonnect.planner.copies.draft.DecisionDraft;
 import io.qonnect.planner.copies.facts.ComponentData;
 import io.qonnect.planner.copies.facts.CurrentCopyFinder;
 import io.qonnect.planner.copies.facts.InitialReplicaCalculator;
+import io.qonnect.planner.copies.facts.SlotSet;
 import io.qonnect.planner.copies.input.ApplicationClusterAvailability;
 import io.qonnect.planner.copies.input.AwaitedChange;
 import io.qonnect.planner.copies.input.MoveReason;
@@ -57,13 +59,16 @@ final class JointClusterChooser {
     private final RoundTripTimeTable table;
     private final UnreachableClusterPairs unreachable;
     private final PricedTraffic traffic;
+    private final SpreadMembers spread;
 
     private JointClusterChooser(
             DecisionDraft draft,
             ComponentClusterChooser chooser,
             RoundTripTimeTable table,
             UnreachableClusterPairs unreachable,
-            PricedTraffic traffic) {
+            PricedTraffic traffic,
+            SpreadMembers spread) {
+        this.spread = spread;
         this.draft = draft;
         this.input = draft.input;
         this.chooser = chooser;
@@ -81,14 +86,19 @@ final class JointClusterChooser {
             return Optional.empty();
         }
         Set<String> clusters = new HashSet<>();
-        sheet.components().forEach(scores -> scores.candidates().forEach(c -> clusters.add(c.cluster())));
-        draft.all().forEach(copy -> clusters.add(copy.cluster));
+        sheet.components().stream()
+                .filter(scores -> spec.component(scores.component())
+                        .filter(ComponentSpec::runsAtAllSites)
+                        .isEmpty())
+                .forEach(scores -> scores.candidates().forEach(c -> clusters.add(c.cluster())));
+        draft.all().stream().filter(copy -> !copy.slot().isSite()).forEach(copy -> clusters.add(copy.cluster));
         draft.choices().forEach(choice -> clusters.add(choice.cluster()));
         draft.input.full().values().forEach(clusters::addAll);
         draft.triggers.await(AwaitedChange.NETWORK_PATHS);
-        UnreachableClusterPairs unreachable = UnreachableClusterPairs.of(
-                spec, clusters.stream().map(draft.input.facts()::network).toList());
-        PricedTraffic traffic = PricedTraffic.of(spec, sheet, draft.traffic());
+        SpreadMembers spread = new SpreadMembers(draft);
+        UnreachableClusterPairs unreachable = spread.addTo(UnreachableClusterPairs.of(
+                spec, clusters.stream().map(draft.input.facts()::network).toList()));
+        PricedTraffic traffic = spread.removeFrom(PricedTraffic.of(spec, sheet, draft.traffic()));
         if (RoundTripTimeTable.affects(spec)) {
             draft.triggers.await(AwaitedChange.ROUND_TRIP_TIMES);
         } else if (unreachable.isEmpty() && !traffic.counts()) {
@@ -96,19 +106,21 @@ final class JointClusterChooser {
         }
         boolean weighedBefore = draft.choices().stream().anyMatch(ClusterChoice::byDistance);
         clusters.addAll(spec.addresses());
-        RoundTripTimeTable table = new RoundTripTimeTable(spec, clusters, draft.input.facts()::distance, weighedBefore);
+        clusters.addAll(spread.places());
+        RoundTripTimeTable table = new RoundTripTimeTable(spec, clusters, spread::distance, weighedBefore);
         if (!table.isWeighed() && !RoundTripTimeTable.hasLimits(spec) && unreachable.isEmpty() && !traffic.counts()) {
             return Optional.empty();
         }
 
-        return Optional.of(new JointClusterChooser(draft, chooser, table, unreachable, traffic));
+        return Optional.of(new JointClusterChooser(draft, chooser, table, unreachable, traffic, spread));
     }
 
     void choose() {
         ApplicationSpec spec = input.spec();
         Map<String, ComponentToPlace> componentsToPlace = new LinkedHashMap<>();
         for (ComponentSpec component : spec.components()) {
-            ComponentToPlace open = chooser.prepareChoice(component);
+            ComponentToPlace open =
+                    SlotSet.isSingle(draft, component) ? chooser.prepareChoice(Slot.first(component.name())) : null;
             if (open != null) {
                 componentsToPlace.put(component.name(), open);
             }
@@ -135,6 +147,7 @@ final class JointClusterChooser {
                 members.add(member);
             }
         }
+        members.addAll(spread.members());
         spec.addresses().forEach(address -> members.add(JointPlacementComponent.at(address)));
         ApplicationClusterAvailability clusters = ApplicationClusterAvailability.of(input);
         return new JointClusterSelector(members, table, unreachable, traffic, clusters, spec.minImprovementPercent())
@@ -148,8 +161,9 @@ final class JointClusterChooser {
     private Map<ComponentToPlace, Optional<SelectionResult>> blockedMoves(
             Map<String, ComponentToPlace> componentsToPlace, JointClusterSelector.Result result) {
         boolean displaces = componentsToPlace.keySet().stream()
-                .anyMatch(name ->
-                        !result.picks().containsKey(name) && !draft.isPending(name) && !draft.trials.hasRequest(name));
+                .anyMatch(name -> !result.picks().containsKey(name)
+                        && !draft.isPending(Slot.first(name))
+                        && !draft.trials.hasRequest(name));
         Map<ComponentToPlace, Optional<SelectionResult>> blocked = new LinkedHashMap<>();
         componentsToPlace.forEach((name, open) -> {
             SelectionResult pick = displaces && draft.trials.hasRequest(name)
@@ -200,9 +214,10 @@ final class JointClusterChooser {
      */
     private @Nullable JointPlacementComponent movingMember(ComponentSpec component) {
         String name = component.name();
-        String target = draft.target(name);
+        String target = draft.target(Slot.first(name));
         if (target == null
-                || draft.isDone(name)
+                || !SlotSet.isSingle(draft, component)
+                || draft.isDone(Slot.first(name))
                 || draft.copy(name, target) != null
                 || !input.facts().state(target).reachable()) {
             return null;
@@ -232,7 +247,7 @@ final class JointClusterChooser {
                 chooser.selector(component, open.scores()).reasonToLeave(at).orElse(null);
         CurrentPlacement place =
                 new CurrentPlacement(at.cluster(), at.request(), at.replicas(), at.mayMove(), at.newWish(), leave);
-        ClusterChoice choice = draft.choice(component.name());
+        ClusterChoice choice = draft.choice(open.slot());
         String workedBefore = choice == null || chooser.breakage(present).isEmpty() ? null : choice.previous();
         MovePolicy movePolicy = movePolicy(present, place, offers);
         return new JointPlacementComponent(
@@ -247,7 +262,7 @@ final class JointClusterChooser {
 
     /** Whether a moved component may still be too small. Its traffic would then seem to outweigh its pods, and move it back. */
     private boolean isRegrowing(String component) {
-        ClusterChoice choice = draft.choice(component);
+        ClusterChoice choice = draft.choice(Slot.first(component));
         return traffic.flows().stream().anyMatch(flow -> flow.touches(component))
                 && choice != null
                 && choice.previous() != null
@@ -255,7 +270,7 @@ final class JointClusterChooser {
                         .component(component)
                         .filter(InitialReplicaCalculator::mayStartSmaller)
                         .isPresent()
-                && !draft.triggers.hasPassed(input.clocks().placedSince(component) + REGROWTH.toNanos());
+                && !draft.triggers.hasPassed(input.clocks().placedSince(Slot.first(component)) + REGROWTH.toNanos());
     }
 
     private MovePolicy movePolicy(CopyDraft present, CurrentPlacement place, boolean offers) {
@@ -271,7 +286,7 @@ final class JointClusterChooser {
         if (!place.mayMove() || !offers || isRegrowing(present.component)) {
             return MovePolicy.ForLimits;
         }
-        return draft.triggers.hasPassed(new BetterClusterMovePolicy(draft).cooldownEnd(present.component))
+        return draft.triggers.hasPassed(new BetterClusterMovePolicy(draft).cooldownEnd(present.slot()))
                 ? MovePolicy.ForOffers
                 : MovePolicy.ForLimits;
     }
@@ -297,7 +312,7 @@ final class JointClusterChooser {
         boolean chosen = pick.kind() != SelectionResult.Kind.Stay || input.newGeneration() || fallsBack;
         Optional<Departure> departure = Departure.of(draft, open, pick);
         recorder.record(open, pick);
-        ClusterChoice choice = draft.choice(name);
+        ClusterChoice choice = draft.choice(open.slot());
         if (choice == null || !chosen) {
             return;
         }
@@ -327,7 +342,7 @@ final class JointClusterChooser {
                     pick.kind(), cluster, pick.total(), pick.text(), pick.reasons(), refused, pick.full());
         }
         recorder.record(open, pick);
-        PendingComponent pending = draft.pending(name);
+        PendingComponent pending = draft.pending(open.slot());
         if (pending != null && CONNECTION_CODES.stream().anyMatch(pending::has) && broken == null) {
             open.scores().candidates().stream()
                     .map(c -> draft.remainingCapacity.refuses(c.cluster(), open.component()))

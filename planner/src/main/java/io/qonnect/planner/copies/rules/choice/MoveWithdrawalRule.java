@@ -24,7 +24,7 @@ public final class MoveWithdrawalRule {
 
     /** Whether the component's new copy has not begun to serve, and has no objects that only it has. */
     private static boolean canWithdraw(DecisionDraft draft, CopyDraft old) {
-        CopyDraft target = draft.targetCopy(old.component);
+        CopyDraft target = draft.targetCopy(old.slot());
         return target != null
                 && target.is(CopyState.Preparing)
                 && target.before != null
@@ -34,7 +34,7 @@ public final class MoveWithdrawalRule {
 
     private static void withdraw(DecisionDraft draft, CopyDraft old, MoveHold hold) {
         String why = old.component + " -> " + old.cluster + ": " + hold.cause() + ", so its move is withdrawn";
-        draft.chooseCluster(old.component, old.cluster, 0, List.of(why + "."));
+        draft.chooseCluster(old.slot(), old.cluster, 0, List.of(why + "."));
         draft.addCause(DecisionCause.CopyReported, why);
     }
 }

@@ -2,6 +2,7 @@ package io.qonnect.planner.copies.rules.choice;
 
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.decision.Slot;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionDraft;
@@ -9,6 +10,7 @@ import io.qonnect.planner.copies.facts.ComponentData;
 import io.qonnect.planner.copies.facts.Fences;
 import io.qonnect.planner.copies.facts.MoveHold;
 import io.qonnect.planner.copies.facts.SharedClaims;
+import io.qonnect.planner.copies.facts.SlotSet;
 import io.qonnect.planner.liveness.ClusterState;
 import io.qonnect.planner.selection.ClusterSelector;
 import io.qonnect.planner.selection.LeaveReason;
@@ -28,59 +30,57 @@ final class PendingExplainer {
 
     /** Replaces the reason that the choice of a cluster has recorded, if a more specific one applies. */
     static void explain(DecisionDraft draft, ComponentToPlace open, SelectionResult pick) {
-        explainExhaustion(draft, open.component().name(), pick);
+        explainExhaustion(draft, open.slot(), pick);
         explainData(draft, open.scores(), pick);
         explainRestriction(draft, open, pick);
     }
 
     /** Marks a component that must never run twice as Pending, if one of its old copies may not stop soon. */
-    static void explainFence(DecisionDraft draft, String component, List<CopyDraft> awaited) {
-        PendingComponent earlier = draft.pending(component);
+    static void explainFence(DecisionDraft draft, Slot slot, List<CopyDraft> awaited) {
+        PendingComponent earlier = draft.pending(slot);
         if (earlier != null
                 && Stream.of(PendingComponent.FENCE_AWAITED, PendingComponent.IN_FORCE, PendingComponent.PAUSED)
                         .anyMatch(earlier::has)) {
-            draft.clearPending(component);
+            draft.clearPending(slot);
         }
         awaited.stream()
                 .flatMap(copy -> Fences.longWait(draft, copy).stream())
                 .findFirst()
-                .ifPresent(why -> draft.markPending(component, PendingComponent.FENCE_AWAITED, why));
+                .ifPresent(why -> draft.markPending(slot, PendingComponent.FENCE_AWAITED, why));
     }
 
     /**
      * Marks a component that has used up its retries as Pending, with its failures as the reason. The mark stays until
      * the component serves the newest wish in an allowed cluster.
      */
-    private static void explainExhaustion(DecisionDraft draft, String component, SelectionResult pick) {
-        if (!draft.failures.isExhausted(component)) {
+    private static void explainExhaustion(DecisionDraft draft, Slot slot, SelectionResult pick) {
+        if (!draft.failures.isExhausted(slot.component())) {
             return;
         }
         switch (pick.kind()) {
             case Nowhere -> {} // no copy runs, and the reason is recorded already
-            case Place, Leave -> draft.markPending(pending(draft, component, pick.cluster()));
-            case Stuck -> repeatEarlier(draft, component);
+            case Place, Leave -> draft.markPending(pending(draft, slot, pick.cluster()));
+            case Stuck -> repeatEarlier(draft, slot);
             case Stay, Offer -> {
-                if (!runsNewest(draft, component)) {
-                    repeatEarlier(draft, component);
+                if (!runsNewest(draft, slot)) {
+                    repeatEarlier(draft, slot);
                 }
             }
         }
     }
 
-    private static boolean runsNewest(DecisionDraft draft, String component) {
-        CopyDraft target = draft.targetCopy(component);
-        return target != null
-                && target.is(CopyState.Serving)
-                && target.generation() == draft.input.wish().generation();
+    private static boolean runsNewest(DecisionDraft draft, Slot slot) {
+        CopyDraft target = draft.targetCopy(slot);
+        return target != null && target.is(CopyState.Serving) && !draft.isOutdated(target);
     }
 
     /**
      * Carries the Pending record over to the next decision, or creates one. From this record, later planning steps and
      * leads know that the retries have stopped.
      */
-    private static void repeatEarlier(DecisionDraft draft, String component) {
-        PendingComponent earlier = draft.failures.abandonment(component);
-        draft.markPending(earlier != null ? earlier : pending(draft, component, null));
+    private static void repeatEarlier(DecisionDraft draft, Slot slot) {
+        PendingComponent earlier = draft.failures.abandonment(slot);
+        draft.markPending(earlier != null ? earlier : pending(draft, slot, null));
     }
 
     /**
@@ -89,15 +89,16 @@ final class PendingExplainer {
      * @param started cluster on which the component was started last, because no copy served; null = nothing was
      *     started
      */
-    private static PendingComponent pending(DecisionDraft draft, String component, @Nullable String started) {
-        Map<String, String> failures = draft.failures.messagesOf(component);
-        PendingComponent earlier = draft.failures.abandonment(component);
+    private static PendingComponent pending(DecisionDraft draft, Slot slot, @Nullable String started) {
+        Map<String, String> failures = draft.failures.messagesOf(slot.component());
+        PendingComponent earlier = draft.failures.abandonment(slot);
         int before = earlier == null ? 0 : earlier.reasons().getOrDefault(PendingComponent.REPEATEDLY_FAILED, 0);
         int times = Math.max(before, failures.size());
-        String text = component + " failed " + (times == 1 ? "" : times + " times ") + "and is left alone"
-                + (started == null ? "" : " in " + started) + " until its wish changes"
-                + (failures.isEmpty() ? "" : ": " + String.join("; ", failures.values()));
-        return new PendingComponent(component, Map.of(PendingComponent.REPEATEDLY_FAILED, times), text);
+        String text =
+                SlotSet.describe(draft, slot) + " failed " + (times == 1 ? "" : times + " times ") + "and is left alone"
+                        + (started == null ? "" : " in " + started) + " until its wish changes"
+                        + (failures.isEmpty() ? "" : ": " + String.join("; ", failures.values()));
+        return new PendingComponent(slot, Map.of(PendingComponent.REPEATEDLY_FAILED, times), text);
     }
 
     /**
@@ -107,15 +108,15 @@ final class PendingExplainer {
     private static void explainData(DecisionDraft draft, ComponentScores scores, SelectionResult pick) {
         String name = scores.component();
         String home = ComponentData.dataCluster(draft, name);
-        PendingComponent pending = draft.pending(name);
+        PendingComponent pending = draft.pending(Slot.first(name));
         boolean stays = pick.kind() == SelectionResult.Kind.Stuck || pick.kind() == SelectionResult.Kind.Nowhere;
         if (home == null || !stays || pending == null || pending.has(PendingComponent.REPEATEDLY_FAILED)) {
             return;
         }
-        CopyDraft copy = draft.targetCopy(name);
+        CopyDraft copy = draft.targetCopy(Slot.first(name));
         boolean runs = copy != null && copy.state().runs() && draft.hasHeartbeats(copy);
         draft.markPending(
-                name,
+                Slot.first(name),
                 PendingComponent.DATA_KEPT,
                 causeAtHome(draft, scores, pick, home) + "; the data of " + name + " is there, in its claims: it "
                         + (runs ? "stays" : "waits for " + home)
@@ -138,7 +139,7 @@ final class PendingExplainer {
     /** Records the hold or the shared claim for which a component cannot go where it should. */
     private static void explainRestriction(DecisionDraft draft, ComponentToPlace open, SelectionResult pick) {
         String name = open.component().name();
-        PendingComponent pending = draft.pending(name);
+        PendingComponent pending = draft.pending(open.slot());
         if (pending == null
                 || draft.failures.isExhausted(name)
                 || (pick.kind() != SelectionResult.Kind.Stuck && pick.kind() != SelectionResult.Kind.Nowhere)) {
@@ -149,14 +150,14 @@ final class PendingExplainer {
         if (present != null && hold.isPresent()) {
             String message = causeToLeave(draft, open, present.cluster) + name + " stays in " + present.cluster + " "
                     + hold.get().duration();
-            draft.markPending(name, hold.get().code(), message);
+            draft.markPending(open.slot(), hold.get().code(), message);
         } else {
             SharedClaims.partnerOf(draft, name).ifPresent(partner -> {
                 String refusal = pick.refused().get(partner.cluster());
                 String cause = causeToLeave(draft, open, partner.cluster());
                 String message = (cause.isEmpty() && refusal != null ? refusal + "; " : cause) + partner.describe(name)
                         + ", so it can run only there";
-                draft.markPending(name, PendingComponent.DATA_KEPT, message);
+                draft.markPending(open.slot(), PendingComponent.DATA_KEPT, message);
             });
         }
     }

@@ -2,11 +2,12 @@ package io.qonnect.planner.copies.rules.choice;
 
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.decision.Slot;
 import io.qonnect.kb.decision.UndeclaredCopy;
 import io.qonnect.kb.report.CopyCondition;
-import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionCause;
 import io.qonnect.planner.copies.draft.DecisionDraft;
+import io.qonnect.planner.copies.facts.SlotSet;
 import io.qonnect.planner.copies.facts.UndeclaredCopies;
 import io.qonnect.planner.copies.input.AwaitedChange;
 import io.qonnect.planner.copies.input.ObservedCopy;
@@ -15,7 +16,6 @@ import io.qonnect.planner.copies.input.PlanningInput;
 import io.qonnect.planner.copies.input.StrayCopy;
 import io.qonnect.planner.selection.ClusterSelector;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +42,9 @@ public final class RunningCopyAdoptionRule {
         }
         List<UndeclaredCopy> undeclared = new ArrayList<>();
         for (ComponentSpec component : draft.input.spec().components()) {
+            if (component.runsAtAllSites()) {
+                continue; // its sites get their copies, whether or not these run already
+            }
             if (draft.input.current() == null || draft.awaitsOperator(component.name())) {
                 undeclared.addAll(adoptOrWait(draft, component));
             } else {
@@ -75,7 +78,7 @@ public final class RunningCopyAdoptionRule {
                 .removeIf(cluster -> !draft.input.secrets().allows(component, cluster)
                         || (recorded.contains(cluster) && isScoredAsOutside(draft, name, cluster)));
         if (draft.awaitsOperator(name)) {
-            draft.clearPending(name);
+            draft.clearPending(Slot.first(name));
             draft.data.forgetHomes((pinned, cluster) -> pinned.equals(name));
         }
         boolean ambiguous = draft.input.spec().isExclusive() && running.size() + undeclared.size() > 1;
@@ -84,11 +87,7 @@ public final class RunningCopyAdoptionRule {
                 .filter(cluster -> draft.input.secrets().allows(component, cluster))
                 .findFirst();
         if (!running.isEmpty() && !ambiguous) {
-            adopt(
-                    draft,
-                    component,
-                    Collections.max(running.entrySet(), Map.Entry.comparingByValue(FITNESS))
-                            .getKey());
+            adoptBest(draft, component, running);
         } else if (!undeclared.isEmpty()) {
             waitFor(
                     draft,
@@ -111,15 +110,27 @@ public final class RunningCopyAdoptionRule {
                 .anyMatch(scores -> ClusterSelector.isOutsideDeclaration(scores, cluster));
     }
 
-    private static void adopt(DecisionDraft draft, ComponentSpec component, String cluster) {
-        String name = component.name();
-        draft.chooseCluster(name, cluster, 0, List.of(name + " -> " + cluster + ": it runs there already."));
-        draft.put(
-                new CopyDraft(component, cluster, draft.input.wish().generation(), "found running; not yet confirmed"));
+    /** Gives each slot one of the running copies. A copy whose label value an adopted one has already is taken last. */
+    private static void adoptBest(DecisionDraft draft, ComponentSpec component, Map<String, ObservedCopy> running) {
+        List<String> ranked = running.entrySet().stream()
+                .sorted(Map.Entry.comparingByValue(FITNESS.reversed()))
+                .map(Map.Entry::getKey)
+                .toList();
+        List<Slot> slots = draft.slots.of(component.name());
+        List<String> best = SlotSet.apartFirst(draft, component.name(), ranked, cluster -> cluster);
+        for (int i = 0; i < Math.min(slots.size(), best.size()); i++) {
+            adopt(draft, slots.get(i), best.get(i));
+        }
+    }
+
+    private static void adopt(DecisionDraft draft, Slot slot, String cluster) {
+        draft.chooseCluster(
+                slot, cluster, 0, List.of(slot.component() + " -> " + cluster + ": it runs there already."));
+        draft.start(slot, cluster, "found running; not yet confirmed");
         // pins a copy with claims before it is confirmed, or scores that rule its cluster out would replace it by an
         // empty one
-        draft.data.setHome(name, cluster);
-        draft.settle(name);
+        draft.data.setHome(slot.component(), cluster);
+        draft.settle(slot);
     }
 
     /**
@@ -127,10 +138,10 @@ public final class RunningCopyAdoptionRule {
      * earlier release, which does not know undeclared copies, lets a component with claims wait too.
      */
     private static void waitFor(DecisionDraft draft, UndeclaredCopy copy, String message) {
-        draft.settle(copy.component());
-        draft.removeChoice(copy.component());
+        draft.slots.of(copy.component()).forEach(draft::settle);
+        draft.removeChoice(Slot.first(copy.component()));
         draft.data.setHome(copy.component(), copy.cluster());
-        draft.markPending(copy.component(), PendingComponent.SECRETS_WITHHELD, message);
+        draft.markPending(Slot.first(copy.component()), PendingComponent.SECRETS_WITHHELD, message);
     }
 
     /**

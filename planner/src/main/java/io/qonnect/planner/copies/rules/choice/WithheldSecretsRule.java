@@ -1,8 +1,8 @@
 package io.qonnect.planner.copies.rules.choice;
 
 import io.qonnect.kb.application.ComponentSecrets;
-import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.decision.Slot;
 import io.qonnect.planner.copies.draft.DecisionDraft;
 import io.qonnect.planner.copies.facts.WithheldSecrets;
 import io.qonnect.planner.copies.input.AwaitedChange;
@@ -18,31 +18,31 @@ public final class WithheldSecretsRule {
     private WithheldSecretsRule() {}
 
     public static void apply(DecisionDraft draft) {
-        for (ComponentSpec component : draft.input.spec().components()) {
-            String name = component.name();
-            String target = draft.target(name);
+        for (Slot slot : draft.slots.all()) {
+            String target = draft.target(slot);
             if (target != null
-                    && !draft.isDone(name)
+                    && !draft.isDone(slot)
                     && draft.input.facts().attributes(target).isPresent()) {
-                WithheldSecrets.from(draft, name, target)
-                        .ifPresent(refusal -> markPending(draft, name, target, refusal));
+                WithheldSecrets.from(draft, slot, target)
+                        .ifPresent(refusal -> markPending(draft, slot, target, refusal));
             }
-            if (draft.isPending(name) && ComponentSecrets.hasAny(component)) {
+            if (draft.isPending(slot) && ComponentSecrets.hasAny(draft.slots.spec(slot))) {
                 draft.triggers.await(AwaitedChange.CLUSTER_ATTRIBUTES);
             }
         }
     }
 
     /** Adds the reason to those that the component has. Other rules and readers look for their codes. */
-    private static void markPending(DecisionDraft draft, String component, String cluster, ExclusionReason refusal) {
-        PendingComponent earlier = draft.pending(component);
+    private static void markPending(DecisionDraft draft, Slot slot, String cluster, ExclusionReason refusal) {
+        String component = slot.component();
+        PendingComponent earlier = draft.pending(slot);
         Map<String, Integer> reasons = new TreeMap<>(earlier == null ? Map.of() : earlier.reasons());
         if (reasons.put(PendingComponent.SECRETS_WITHHELD, 1) == null) {
             String message = "The newest version of " + component + " has Secrets, and is not sent to " + cluster + ". "
                     + refusal.text() + " To send it, allow " + cluster + " for " + component
                     + ", or declare its tier or labels.";
             draft.markPending(new PendingComponent(
-                    component, reasons, earlier == null ? message : message + " Besides, " + earlier.message()));
+                    slot, reasons, earlier == null ? message : message + " Besides, " + earlier.message()));
         }
     }
 }

@@ -7,6 +7,7 @@ import io.qonnect.kb.decision.CopyObjects;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.decision.Slot;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.kb.score.ScoreSheet;
 import io.qonnect.planner.copies.draft.CopyDraft;
@@ -68,7 +69,7 @@ public final class ApplicationTakeOverRule {
     public static void apply(DecisionDraft draft) {
         ScoreSheet sheet = draft.input.usableSheet();
         if (sheet != null && !draft.input.wish().transfersOrNone().from().isEmpty()) {
-            for (ComponentSpec component : draft.input.spec().components()) {
+            for (ComponentSpec component : draft.input.spec().singleComponents()) {
                 sheet.component(component.name()).ifPresent(new ApplicationTakeOverRule(draft, component)::place);
             }
         }
@@ -91,7 +92,8 @@ public final class ApplicationTakeOverRule {
             return;
         }
         dataClusters.forEach(cluster -> draft.data.setHome(name, cluster));
-        if (draft.copiesOf(name).stream().anyMatch(copy -> copy.state().runs())) {
+        if (draft.copiesOf(Slot.first(name)).stream()
+                .anyMatch(copy -> copy.state().runs())) {
             return;
         }
         String required = ComponentData.dataCluster(draft, name);
@@ -158,12 +160,15 @@ public final class ApplicationTakeOverRule {
     /** Starts the copy. It serves at once if the giver's copy does, because giving it up would delete those pods. */
     private void start(Source source) {
         String why = "it takes over objects of the application " + source.giver() + " there";
-        if (!source.cluster().equals(draft.target(name))) {
+        if (!source.cluster().equals(draft.target(Slot.first(name)))) {
             draft.chooseCluster(
-                    name, source.cluster(), 0, List.of(name + " -> " + source.cluster() + ": " + why + "."));
+                    Slot.first(name),
+                    source.cluster(),
+                    0,
+                    List.of(name + " -> " + source.cluster() + ": " + why + "."));
         }
-        draft.settle(name);
-        draft.clearPending(name);
+        draft.settle(Slot.first(name));
+        draft.clearPending(Slot.first(name));
         draft.addCause(
                 DecisionCause.WishChanged,
                 name + " takes over objects of " + source.giver() + " in " + source.cluster());
@@ -182,7 +187,7 @@ public final class ApplicationTakeOverRule {
     }
 
     private void keepPending(String code, String message) {
-        draft.settle(name);
-        draft.markPending(name, code, message);
+        draft.settle(Slot.first(name));
+        draft.markPending(Slot.first(name), code, message);
     }
 }

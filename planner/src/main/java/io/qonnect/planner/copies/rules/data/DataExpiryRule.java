@@ -5,8 +5,7 @@ import io.qonnect.planner.copies.facts.ComponentData;
 import io.qonnect.planner.copies.input.PlanningContext;
 
 /**
- * Forgets where a component's data is once the cluster is removed for good, or the component has no claim that pins it
- * any more.
+ * Forgets where a component's data is once the cluster is removed for good, the component has no claim that pins it any more, or it is spread.
  */
 public final class DataExpiryRule {
     private DataExpiryRule() {}
@@ -15,6 +14,8 @@ public final class DataExpiryRule {
         PlanningContext context = draft.input.facts();
         draft.data.forgetKept(kept -> context.forgotten(kept.cluster()));
         draft.data.forgetHomes((component, cluster) -> context.forgotten(cluster)
-                || (!ComponentData.isUndecided(draft, component) && !ComponentData.hasPinningClaims(draft, component)));
+                || (!ComponentData.isUndecided(draft, component)
+                        && (!ComponentData.hasPinningClaims(draft, component)
+                                || ComponentData.isSpread(draft, component))));
     }
 }

@@ -2,6 +2,7 @@ package io.qonnect.planner.copies.rules.data;
 
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.decision.Slot;
 import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionDraft;
 import io.qonnect.planner.copies.facts.ComponentData;
@@ -19,7 +20,7 @@ public final class DataInheritanceRule {
         if (draft.input.usableSheet() == null || !draft.input.spec().followsUse()) {
             return;
         }
-        for (ComponentSpec component : draft.input.spec().components()) {
+        for (ComponentSpec component : draft.input.spec().singleComponents()) {
             draft.all().stream()
                     .filter(donor -> !draft.data.hasHome(component.name()) && passesDataTo(draft, donor, component))
                     .findFirst()
@@ -37,7 +38,8 @@ public final class DataInheritanceRule {
                 && !donor.component.equals(component.name())
                 && !draft.input.facts().forgotten(donor.cluster)
                 && ComponentData.wantsDataIn(component, donor.cluster)
-                && draft.copiesOf(component.name()).stream().noneMatch(own -> own.is(CopyState.Serving) && own.claims())
+                && draft.copiesOf(Slot.first(component.name())).stream()
+                        .noneMatch(own -> own.is(CopyState.Serving) && own.claims())
                 && (ComponentData.handsOverCustomResource(draft, donor, component.name())
                         || (donor.generation() < draft.input.wish().generation()
                                 && Collections.disjoint(

@@ -4,6 +4,7 @@ import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.ObjectIds;
 import io.qonnect.kb.decision.CopyObjects;
 import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.decision.Slot;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.kb.score.ScoreSheet;
 import io.qonnect.planner.copies.draft.CopyDraft;
@@ -39,7 +40,7 @@ public final class HandoverPlacementRule {
         ScoreSheet sheet = draft.input.usableSheet();
         HandoverPlacementRule rule = new HandoverPlacementRule(draft);
         if (sheet != null && !rule.donors.isEmpty()) {
-            for (ComponentSpec component : draft.input.spec().components()) {
+            for (ComponentSpec component : draft.input.spec().singleComponents()) {
                 if (!draft.data.isDivided(component.name())) {
                     sheet.component(component.name()).ifPresent(scores -> rule.place(component, scores));
                 }
@@ -50,8 +51,8 @@ public final class HandoverPlacementRule {
     private void place(ComponentSpec component, ComponentScores scores) {
         String name = component.name();
         String home = ComponentData.dataCluster(draft, name);
-        boolean isNew =
-                draft.copiesOf(name).stream().noneMatch(copy -> copy.state().runs());
+        boolean isNew = draft.copiesOf(Slot.first(name)).stream()
+                .noneMatch(copy -> copy.state().runs());
         donors.stream()
                 .filter(donor -> home == null
                         ? isNew && ClusterSelector.mayStayIn(scores, donor.cluster())
@@ -89,11 +90,12 @@ public final class HandoverPlacementRule {
     private void inherit(ComponentSpec component, CopyDraft donor, boolean isNew) {
         String name = component.name();
         String why = "it takes over objects of " + donor.component + " there";
-        if (!donor.cluster.equals(draft.target(name))) {
-            draft.chooseCluster(name, donor.cluster, 0, List.of(name + " -> " + donor.cluster + ": " + why + "."));
+        if (!donor.cluster.equals(draft.target(Slot.first(name)))) {
+            draft.chooseCluster(
+                    Slot.first(name), donor.cluster, 0, List.of(name + " -> " + donor.cluster + ": " + why + "."));
         }
-        draft.settle(name);
-        draft.clearPending(name);
+        draft.settle(Slot.first(name));
+        draft.clearPending(Slot.first(name));
         draft.addCause(
                 DecisionCause.WishChanged, name + " takes over objects of " + donor.component + " in " + donor.cluster);
         if (draft.input.spec().isExclusive()) {

@@ -14,7 +14,7 @@ public final class ObjectBackfillRule {
 
     public static void apply(DecisionDraft draft) {
         for (CopyDraft copy : draft.all()) {
-            if (draft.runsNewestWish(copy) && !draft.objects.knows(copy.component, copy.cluster)) {
+            if (draft.runsWantedWish(copy) && !draft.objects.knows(copy.component, copy.cluster)) {
                 draft.objects.put(new CopyObjects(
                         copy.component, copy.cluster, draft.objects.wantedBy(copy.component), List.of(), false));
             }

@@ -49,7 +49,7 @@ public final class ObjectHandoverRule {
             }
         }
         for (CopyDraft copy : draft.all()) {
-            if (draft.runsNewestWish(copy)) {
+            if (draft.runsWantedWish(copy)) {
                 CopyObjects entry = draft.objects.of(copy);
                 Set<String> inherited = new HashSet<>(offeredByCluster.getOrDefault(copy.cluster, Set.of()));
                 if (startsAgain(copy) && !draft.input.spec().isExclusive()) {
@@ -57,12 +57,12 @@ public final class ObjectHandoverRule {
                             .filter(id -> !ObjectIds.isShareable(id))
                             .forEach(inherited::add);
                 }
-                draft.objects.put(entry.with(draft.objects.wantedBy(copy.component), entry.held(), inherited));
+                draft.objects.put(entry.with(draft.slots.objects(copy.slot()), entry.held(), inherited));
             }
         }
         keepDonors(draft);
         for (CopyDraft copy : draft.all()) {
-            if (draft.runsNewestWish(copy)) {
+            if (draft.runsWantedWish(copy)) {
                 hold(draft, copy, held.getOrDefault(copy, List.of()), heldForOthers.getOrDefault(copy, List.of()));
             }
         }

@@ -3,6 +3,7 @@ package io.qonnect.planner.copies.rules.data;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.ObjectIds;
 import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.decision.Slot;
 import io.qonnect.kb.report.ExpiringClaim;
 import io.qonnect.kb.score.ScoreSheet;
 import io.qonnect.planner.copies.draft.DecisionDraft;
@@ -29,7 +30,7 @@ public final class RetainedClaimRule {
         if (sheet == null || retained.isEmpty()) {
             return;
         }
-        for (ComponentSpec component : draft.input.spec().components()) {
+        for (ComponentSpec component : draft.input.spec().singleComponents()) {
             if (!draft.data.hasHome(component.name())) {
                 Stream.concat(deleting(draft, component, retained.keySet()), retaining(draft, component, retained))
                         .filter(cluster -> !draft.input.facts().forgotten(cluster)
@@ -88,7 +89,7 @@ public final class RetainedClaimRule {
         return claim.application().equals(draft.input.application())
                 && draft.input.spec().pins(claim.name())
                 && component.entry() == null
-                && draft.copiesOf(component.name()).stream()
+                && draft.copiesOf(Slot.first(component.name())).stream()
                         .noneMatch(copy -> copy.is(CopyState.Serving) || copy.is(CopyState.Stranded))
                 && draft.objects.wantedBy(component.name()).stream()
                         .anyMatch(id -> ObjectIds.isCustom(id) && !ObjectIds.isShareable(id))

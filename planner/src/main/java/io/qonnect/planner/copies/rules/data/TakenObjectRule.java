@@ -18,7 +18,7 @@ public final class TakenObjectRule {
     public static void apply(DecisionDraft draft) {
         for (CopyObjects entry : draft.objects.all()) {
             CopyDraft copy = draft.copy(entry.component(), entry.cluster());
-            List<String> taken = copy != null && draft.runsNewestWish(copy)
+            List<String> taken = copy != null && draft.runsWantedWish(copy)
                     ? List.of()
                     : draft.objects.objectsToHandOver(entry).stream()
                             .filter(id -> ObjectHandovers.isTaken(draft, entry, id))

@@ -5,6 +5,7 @@ import io.qonnect.kb.application.ObjectIds;
 import io.qonnect.kb.decision.CopyObjects;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.decision.Slot;
 import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionDraft;
 import io.qonnect.planner.copies.facts.ComponentData;
@@ -39,7 +40,7 @@ public final class VolumeHandoverRule {
     private static void pinRecipients(DecisionDraft draft, List<CopyObjects> donors) {
         Map<String, List<String>> clustersByRecipient = new TreeMap<>();
         Set<String> involved = new TreeSet<>();
-        for (ComponentSpec component : draft.input.spec().components()) {
+        for (ComponentSpec component : draft.input.spec().singleComponents()) {
             List<CopyObjects> dataDonors = donors.stream()
                     .filter(donor -> handsOverData(draft, donor, component.name()))
                     .toList();
@@ -70,6 +71,7 @@ public final class VolumeHandoverRule {
         for (CopyDraft copy : draft.all()) {
             List<String> wanted = draft.objects.wantedBy(copy.component);
             if (isCutOff(draft, copy)
+                    && ComponentData.canTie(draft, copy)
                     && !draft.data.hasHome(copy.component)
                     && draft.objects.of(copy).all().stream()
                             .anyMatch(id -> ObjectIds.isClaim(id)
@@ -163,16 +165,16 @@ public final class VolumeHandoverRule {
 
     private static void tie(DecisionDraft draft, String component, String home) {
         draft.data.setHome(component, home);
-        if (ComponentData.isTied(draft, component) && !home.equals(draft.target(component))) {
-            draft.chooseCluster(component, home, 0, ComponentData.choiceReasons(component, home));
+        if (ComponentData.isTied(draft, component) && !home.equals(draft.target(Slot.first(component)))) {
+            draft.chooseCluster(Slot.first(component), home, 0, ComponentData.choiceReasons(component, home));
         }
     }
 
     private static void markPending(DecisionDraft draft, String component, String divided, List<String> clusters) {
-        draft.settle(component);
+        draft.settle(Slot.first(component));
         draft.data.markDivided(component);
         draft.markPending(
-                component,
+                Slot.first(component),
                 PendingComponent.DATA_KEPT,
                 "the claims of " + divided + " have their data in " + String.join(" and in ", clusters)
                         + ", and a component runs in one cluster, so no claim changes its component. Keep the claims in separate components, or name one"

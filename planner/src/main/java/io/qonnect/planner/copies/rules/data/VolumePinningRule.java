@@ -26,6 +26,7 @@ public final class VolumePinningRule {
             if (draft.isTarget(copy)
                     && (copy.is(CopyState.Serving) || wasLostBeforeItWasPinned(draft, copy))
                     && copy.claims()
+                    && ComponentData.canTie(draft, copy)
                     && (ComponentData.isUndecided(draft, copy.component)
                             ? !hasReplacedClaim(draft, copy)
                             : ComponentData.hasPinningClaims(draft, copy.component))

@@ -2,6 +2,7 @@ package io.qonnect.planner.copies.rules.entry;
 
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.decision.Slot;
 import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionDraft;
 import io.qonnect.planner.copies.facts.Entries;
@@ -23,21 +24,18 @@ public final class EntryOverlapRule {
         if (draft.input.usableSheet() == null) {
             return;
         }
-        for (ComponentSpec component : draft.input.spec().components()) {
+        for (Slot slot : draft.slots.numbered()) {
+            ComponentSpec component = draft.slots.spec(slot);
             if (component.entry() != null && !draft.input.spec().isExclusive()) {
-                draft.copiesOf(component.name()).forEach(copy -> drainAfterLoss(draft, copy));
+                draft.copiesOf(slot).forEach(copy -> drainAfterLoss(draft, copy));
             }
-            List<CopyDraft> copies = draft.copiesOf(component.name()).stream()
+            List<CopyDraft> copies = draft.copiesOf(slot).stream()
                     .filter(copy -> copy.state().runs() && !copy.is(CopyState.Stranded))
                     .sorted(Comparator.comparing((CopyDraft copy) -> !copy.is(CopyState.Serving))
                             .thenComparing(copy -> !draft.isTarget(copy)))
                     .toList();
             for (CopyDraft copy : copies) {
-                announce(
-                        draft,
-                        component,
-                        copy,
-                        component.entry() == null || (copy == copies.get(0) && mayAnnounce(draft, copy)));
+                announce(draft, copy, component.entry() == null || (copy == copies.get(0) && mayAnnounce(draft, copy)));
             }
         }
     }
@@ -66,15 +64,15 @@ public final class EntryOverlapRule {
         boolean hasName = copy.before != null
                 && !copy.before.unannounced()
                 && copy.before.state().runs();
-        return hasName || draft.copiesOf(copy.component).size() == 1 || Entries.mayTakeOver(draft, copy);
+        return hasName || draft.copiesOf(copy.slot()).size() == 1 || Entries.mayTakeOver(draft, copy);
     }
 
-    private static void announce(DecisionDraft draft, ComponentSpec component, CopyDraft copy, boolean announced) {
+    private static void announce(DecisionDraft draft, CopyDraft copy, boolean announced) {
         if (copy.unannounced() == announced) {
             copy.setUnannounced(!announced);
             // update the copy, because commands are rendered from the newest wish only; this is safe
             // because an entry has no pods to restart
-            copy.updateTo(component, draft.input.wish().generation());
+            draft.update(copy);
         }
     }
 }

@@ -1,15 +1,16 @@
 package io.qonnect.planner.copies.rules.entry;
 
-import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.EntrySpec;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.decision.Slot;
 import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionCause;
 import io.qonnect.planner.copies.draft.DecisionDraft;
 import io.qonnect.planner.copies.facts.CurrentCopyFinder;
 import io.qonnect.planner.copies.facts.Entries;
 import io.qonnect.planner.copies.facts.EntryReachabilityCheck;
+import io.qonnect.planner.copies.facts.SlotSet;
 import io.qonnect.planner.selection.LeaveReason;
 import java.util.List;
 import java.util.Map;
@@ -31,36 +32,36 @@ public final class EntryPlacementRule {
         if (draft.input.usableSheet() == null) {
             return;
         }
-        for (ComponentSpec component : draft.input.spec().components()) {
-            EntrySpec entry = component.entry();
-            if (entry != null && Entries.hasOwnPlacement(draft, component) && !draft.awaitsOperator(component.name())) {
-                draft.clearPending(component.name());
-                String parentComponent = entry.of();
-                if (entry.policy() == EntrySpec.Policy.Follows && parentComponent != null) {
-                    follow(draft, component.name(), parentComponent);
+        for (Slot slot : draft.slots.numbered()) {
+            EntrySpec entry = draft.slots.spec(slot).entry();
+            if (entry != null && Entries.hasOwnPlacement(draft, slot) && !draft.awaitsOperator(slot.component())) {
+                draft.clearPending(slot);
+                Slot pods = entry.of() == null ? null : slot.of(entry.of());
+                if (entry.policy() == EntrySpec.Policy.Follows && pods != null) {
+                    follow(draft, slot, pods);
                 } else {
-                    stay(draft, component.name(), parentComponent);
+                    stay(draft, slot, pods);
                 }
             }
         }
     }
 
-    private static void stay(DecisionDraft draft, String name, @Nullable String parentComponent) {
-        if (isPlaced(draft, name)) {
-            explainKept(draft, name);
-        } else if (parentComponent != null) {
-            String cluster = servingCluster(draft, parentComponent);
+    private static void stay(DecisionDraft draft, Slot slot, @Nullable Slot pods) {
+        if (isPlaced(draft, slot)) {
+            explainKept(draft, slot);
+        } else if (pods != null) {
+            String cluster = servingCluster(draft, pods);
             choose(
                     draft,
-                    name,
-                    cluster == null ? draft.target(parentComponent) : cluster,
-                    "it starts beside " + parentComponent + ", and stays");
+                    slot,
+                    cluster == null ? draft.target(pods) : cluster,
+                    "it starts beside " + pods.component() + ", and stays");
         }
     }
 
-    private static boolean isPlaced(DecisionDraft draft, String name) {
-        String target = draft.target(name);
-        CopyDraft copy = draft.targetCopy(name);
+    private static boolean isPlaced(DecisionDraft draft, Slot slot) {
+        String target = draft.target(slot);
+        CopyDraft copy = draft.targetCopy(slot);
         return target != null
                 && !draft.input.facts().forgotten(target)
                 && (copy == null
@@ -68,34 +69,34 @@ public final class EntryPlacementRule {
                         : copy.state().runs());
     }
 
-    private static @Nullable String servingCluster(DecisionDraft draft, String component) {
-        return draft.copiesOf(component).stream()
+    private static @Nullable String servingCluster(DecisionDraft draft, Slot slot) {
+        return draft.copiesOf(slot).stream()
                 .filter(copy -> copy.is(CopyState.Serving) && draft.isReachable(copy))
                 .map(copy -> copy.cluster)
                 .findFirst()
                 .orElse(null);
     }
 
-    private static void follow(DecisionDraft draft, String name, String parentComponent) {
-        String wanted = draft.target(parentComponent);
-        String present = servingCluster(draft, name);
+    private static void follow(DecisionDraft draft, Slot slot, Slot pods) {
+        String wanted = draft.target(pods);
+        String present = servingCluster(draft, slot);
         if (wanted != null
                 && present != null
                 && !present.equals(wanted)
-                && waitsForPods(draft, name, parentComponent, present, wanted)) {
-            choose(draft, name, present, "it passes calls on until " + parentComponent + " serves in " + wanted);
+                && waitsForPods(draft, slot, pods, present, wanted)) {
+            choose(draft, slot, present, "it passes calls on until " + pods.component() + " serves in " + wanted);
             return;
         }
-        CopyDraft working = wanted != null && draft.failures.hasFailed(name, wanted)
-                ? CurrentCopyFinder.fallback(draft, name, draft.copy(name, wanted))
+        CopyDraft working = wanted != null && draft.failures.hasFailed(slot.component(), wanted)
+                ? CurrentCopyFinder.fallback(draft, slot, draft.copy(slot.component(), wanted))
                 : null;
         if (working != null) {
-            choose(draft, name, working.cluster, "it passes calls on, because it failed in " + wanted);
-        } else if (wanted != null || !isPlaced(draft, name)) {
-            choose(draft, name, wanted, "it follows " + parentComponent);
+            choose(draft, slot, working.cluster, "it passes calls on, because it failed in " + wanted);
+        } else if (wanted != null || !isPlaced(draft, slot)) {
+            choose(draft, slot, wanted, "it follows " + pods.component());
         }
-        if (working != null || draft.isPending(parentComponent)) {
-            explainKept(draft, name);
+        if (working != null || draft.isPending(pods)) {
+            explainKept(draft, slot);
         }
     }
 
@@ -107,24 +108,24 @@ public final class EntryPlacementRule {
      * need to call the entry's Services. That exception does not apply if the entry has a Draining copy in the new
      * cluster, because that copy would serve again before the pods are ready.
      */
-    private static boolean waitsForPods(
-            DecisionDraft draft, String name, String parentComponent, String from, String to) {
-        return !draft.hasCopy(parentComponent, to, CopyState.Serving)
-                && (EntryReachabilityCheck.reaches(draft, name, from, parentComponent, to)
-                        || draft.hasCopy(name, to, CopyState.Draining));
+    private static boolean waitsForPods(DecisionDraft draft, Slot slot, Slot pods, String from, String to) {
+        return !draft.hasCopy(pods.component(), to, CopyState.Serving)
+                && (EntryReachabilityCheck.reaches(draft, slot.component(), from, pods.component(), to)
+                        || draft.hasCopy(slot.component(), to, CopyState.Draining));
     }
 
     /**
      * Records the cluster of an entry. A null cluster means that its backend pods have none yet, and makes the entry
      * Pending.
      */
-    private static void choose(DecisionDraft draft, String name, @Nullable String cluster, String why) {
+    private static void choose(DecisionDraft draft, Slot slot, @Nullable String cluster, String why) {
         if (cluster == null) {
-            draft.removeChoice(name);
-            draft.markPending(new PendingComponent(name, Map.of(), name + " waits until its pods have a cluster."));
-        } else if (!cluster.equals(draft.target(name))) {
-            String reason = name + " -> " + cluster + ": " + why;
-            draft.chooseCluster(name, cluster, 0, List.of(reason + "."));
+            draft.removeChoice(slot);
+            draft.markPending(
+                    new PendingComponent(slot, Map.of(), slot.component() + " waits until its pods have a cluster."));
+        } else if (!SlotSet.chosenClusters(draft, slot.component()).contains(cluster)) {
+            String reason = slot.component() + " -> " + cluster + ": " + why;
+            draft.chooseCluster(slot, cluster, 0, List.of(reason + "."));
             if (!draft.hasCause()) {
                 draft.addCause(
                         draft.input.newGeneration() ? DecisionCause.WishChanged : DecisionCause.CopyReported, reason);
@@ -133,8 +134,8 @@ public final class EntryPlacementRule {
     }
 
     /** Records why an entry keeps a cluster that is drained or Lost. */
-    private static void explainKept(DecisionDraft draft, String name) {
-        CopyDraft copy = draft.targetCopy(name);
+    private static void explainKept(DecisionDraft draft, Slot slot) {
+        CopyDraft copy = draft.targetCopy(slot);
         if (copy == null) {
             return;
         }
@@ -143,11 +144,11 @@ public final class EntryPlacementRule {
                 ? Optional.of(copy.cluster + " is lost")
                 : draft.input.facts().leaving(copy.cluster).map(LeaveReason::text);
         if (cause.isPresent()) {
-            draft.allowStay(name);
-            String message = cause.get() + "; " + name + " has the address that users know there: it "
+            draft.allowStay(slot);
+            String message = cause.get() + "; " + slot.component() + " has the address that users know there: it "
                     + (lost ? "waits for " + copy.cluster : "stays")
                     + ". To give it a new address, name another cluster for the entry";
-            draft.markPending(name, PendingComponent.DATA_KEPT, message);
+            draft.markPending(slot, PendingComponent.DATA_KEPT, message);
         }
     }
 }

@@ -3,6 +3,7 @@ package io.qonnect.planner.copies.rules.exclusive;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Failure;
+import io.qonnect.kb.decision.Slot;
 import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.CopyRenewer;
 import io.qonnect.planner.copies.draft.DecisionCause;
@@ -26,9 +27,9 @@ public final class ExclusiveStartRule {
             return; // the clusters for the newest wish are not known yet
         }
         for (ComponentSpec component : draft.input.spec().components()) {
-            String target = draft.target(component.name());
+            String target = draft.target(Slot.first(component.name()));
             retire(draft, component.name(), target);
-            if (target != null && !draft.isPending(component.name())) {
+            if (target != null && !draft.isPending(Slot.first(component.name()))) {
                 ObjectHandovers.donorsOfWorkloads(draft, component.name(), target).stream()
                         .filter(donor -> donor.state().runs())
                         .forEach(donor -> donor.transitionTo(
@@ -38,7 +39,7 @@ public final class ExclusiveStartRule {
             }
         }
         for (ComponentSpec component : draft.input.spec().components()) {
-            String target = draft.target(component.name());
+            String target = draft.target(Slot.first(component.name()));
             if (target != null
                     && ObjectHandovers.donorsOfWorkloads(draft, component.name(), target).stream()
                             .noneMatch(donor -> Fences.mayRun(draft, donor))) {
@@ -52,8 +53,9 @@ public final class ExclusiveStartRule {
      * become exclusive; the copy in the target cluster is then kept only if it serves.
      */
     private static void retire(DecisionDraft draft, String component, @Nullable String target) {
-        List<CopyDraft> running =
-                draft.copiesOf(component).stream().filter(c -> c.state().runs()).toList();
+        List<CopyDraft> running = draft.copiesOf(Slot.first(component)).stream()
+                .filter(c -> c.state().runs())
+                .toList();
         for (CopyDraft copy : running) {
             boolean stays = copy.cluster.equals(target) && (running.size() == 1 || copy.is(CopyState.Serving));
             if (!stays) {
@@ -70,11 +72,11 @@ public final class ExclusiveStartRule {
     private static void start(DecisionDraft draft, ComponentSpec component, String target) {
         CopyDraft copy = draft.copy(component.name(), target);
         if (copy != null && copy.state().runs()) {
-            CopyRenewer.renew(draft, component, copy);
+            CopyRenewer.renew(draft, copy);
         } else if (copy == null
                 && draft.input.secrets().allows(component, target)
                 && !ComponentData.waitsForData(draft, component.name())
-                && draft.copiesOf(component.name()).stream().noneMatch(c -> Fences.mayRun(draft, c))) {
+                && draft.copiesOf(Slot.first(component.name())).stream().noneMatch(c -> Fences.mayRun(draft, c))) {
             long newest = draft.input.wish().generation();
             draft.put(new CopyDraft(component, target, newest, "chosen; not yet Available"));
         }

@@ -32,32 +32,31 @@ public final class BrokenCopyRule {
     public static void apply(DecisionDraft draft) {
         for (CopyDraft copy : draft.all()) {
             Copy before = copy.before;
-            if (before == null
-                    || !isEligible(draft, copy)
-                    || copy.generation() < draft.input.wish().generation()) {
+            if (before == null || !isEligible(draft, copy) || draft.isOutdated(copy)) {
                 continue;
             }
             persistentFailure(draft, before)
                     .filter(failure -> providersAreHealthy(draft, copy, before))
-                    .ifPresent(failure -> draft.failures.markBroken(copy.component, failure));
+                    .ifPresent(failure -> draft.failures.markBroken(copy.slot(), failure));
         }
     }
 
     /**
      * Whether a copy is a candidate for replacement: it is Serving in its chosen cluster, but no serving copy of the
-     * component is Available. A component is skipped if a move cannot help or is not allowed, for example because its
-     * image is faulty or its volumes are in this cluster.
+     * component is Available. A component is skipped if a move cannot help or is not allowed, for example because its image is faulty, it is trying the version of a roll-out, or its volumes are in this cluster.
      */
     private static boolean isEligible(DecisionDraft draft, CopyDraft copy) {
         return copy.is(CopyState.Serving)
+                && !copy.slot().isSite()
+                && !draft.slots.isAdmitted(copy.slot())
                 && !copy.changed()
                 && draft.isTarget(copy)
                 && draft.hasHeartbeats(copy)
-                && !draft.isDone(copy.component)
+                && !draft.isDone(copy.slot())
                 && !ApplicationFaultDetector.isAtFault(draft, copy)
                 && !draft.failures.isExhausted(copy.component)
                 && !ComponentData.isTied(draft, copy.component)
-                && !draft.serves(copy.component);
+                && !draft.serves(copy.slot());
     }
 
     /** Returns why the copy is broken, if it has been broken for longer than its cluster is given to repair it. */
@@ -84,9 +83,9 @@ public final class BrokenCopyRule {
      * then the likely cause of the failure, and the new cluster gets less time to repair the copy.
      */
     private static boolean wasRecentlyMoved(DecisionDraft draft, Copy copy) {
-        ClusterChoice choice = draft.choice(copy.component());
+        ClusterChoice choice = draft.choice(copy.slot());
         String previous = choice == null ? null : choice.previous();
-        long recentUntil = draft.input.clocks().placedSince(copy.component())
+        long recentUntil = draft.input.clocks().placedSince(copy.slot())
                 + draft.input.limits().startDeadline();
         return previous != null
                 && !previous.equals(copy.cluster())

@@ -21,7 +21,7 @@ import java.util.function.Predicate;
  * Detects copies that failed or missed a deadline, and records their cluster as failed, so that the next placement
  * avoids that cluster. The rule checks Preparing copies. It also checks a replacement while the previous copy is still
  * Available, for failures of the replacement itself and of the components that call it. A replacement fails as soon as
- * it is no longer Available, because the previous copy can take over at once.
+ * it is no longer Available, because the previous copy can take over at once. Sites neither fail nor make a move fail.
  */
 public final class CopyDeadlineRule {
     /** A Preparing copy fails after it stopped being Available this many times. */
@@ -32,7 +32,7 @@ public final class CopyDeadlineRule {
     public static void apply(DecisionDraft draft) {
         for (CopyDraft copy : draft.all()) {
             Copy before = copy.before;
-            if (before == null || copy.changed()) {
+            if (before == null || copy.changed() || copy.slot().isSite()) {
                 continue;
             }
             if (copy.is(CopyState.Preparing)) {
@@ -66,7 +66,7 @@ public final class CopyDeadlineRule {
      * there. A copy that may recover stays if it has the only address or a running Job.
      */
     private static void fallBackIfBroken(DecisionDraft draft, CopyDraft copy) {
-        CopyDraft target = draft.targetCopy(copy.component);
+        CopyDraft target = draft.targetCopy(copy.slot());
         Optional<Failure> breakage =
                 copy.before == null || copy.changed() || !copy.is(CopyState.Serving) || draft.isTarget(copy)
                         ? Optional.empty()
@@ -75,7 +75,7 @@ public final class CopyDeadlineRule {
             return;
         }
         String why = breakage.get().message();
-        draft.copiesOf(copy.component).stream()
+        draft.copiesOf(copy.slot()).stream()
                 .filter(c -> c != copy && (c.is(CopyState.Serving) || c.is(CopyState.Draining)))
                 .filter(c -> draft.hasReadyPods(c) && ComponentData.hasData(draft, c))
                 .filter(c -> !RecentState.mayStillServe(draft, copy)
@@ -104,7 +104,7 @@ public final class CopyDeadlineRule {
      */
     private static void checkPaths(DecisionDraft draft, CopyDraft copy, Copy before) {
         boolean steady = draft.isTarget(copy)
-                && before.generation() == draft.input.wish().generation()
+                && !isOutdated(draft, before)
                 && draft.hasBeenAvailableFor(copy, draft.input.limits().steadyFor());
         Optional<String> missing = steady ? CallReadiness.missing(draft, copy) : Optional.empty();
         if (missing.isEmpty()) {
@@ -123,7 +123,7 @@ public final class CopyDeadlineRule {
     private static void checkCallers(DecisionDraft draft, CopyDraft replacement, Copy before) {
         if (replacement.is(CopyState.Serving)
                 && before.state() == CopyState.Serving
-                && before.generation() == draft.input.wish().generation()
+                && !isOutdated(draft, before)
                 && draft.isConfirmed(replacement)) {
             CallReadiness.notSwitched(draft, replacement)
                     .or(() -> missingAddress(draft, replacement))
@@ -133,7 +133,7 @@ public final class CopyDeadlineRule {
     }
 
     private static Optional<String> missingAddress(DecisionDraft draft, CopyDraft replacement) {
-        return draft.copiesOf(replacement.component).stream()
+        return draft.copiesOf(replacement.slot()).stream()
                 .filter(old -> old != replacement && old.state().runs())
                 .flatMap(old -> RecentState.missingAddress(draft, old, replacement).stream())
                 .findFirst();
@@ -165,7 +165,7 @@ public final class CopyDeadlineRule {
     }
 
     private static Optional<Failure> breakage(DecisionDraft draft, Copy copy) {
-        return copy.generation() < draft.input.wish().generation() ? Optional.empty() : draft.input.breakage(copy);
+        return isOutdated(draft, copy) ? Optional.empty() : draft.input.breakage(copy);
     }
 
     /**
@@ -173,7 +173,7 @@ public final class CopyDeadlineRule {
      * failed, because its failure says nothing about the newest version.
      */
     private static Optional<Failure> late(DecisionDraft draft, Copy copy) {
-        if (copy.generation() < draft.input.wish().generation()) {
+        if (isOutdated(draft, copy)) {
             return Optional.empty();
         }
         Optional<Failure> failure = draft.input.startFailure(copy);
@@ -206,7 +206,7 @@ public final class CopyDeadlineRule {
     private static boolean replaces(DecisionDraft draft, CopyDraft copy, Predicate<CopyDraft> works) {
         return copy.is(CopyState.Serving)
                 && draft.isTarget(copy)
-                && draft.copiesOf(copy.component).stream()
+                && draft.copiesOf(copy.slot()).stream()
                         .filter(c -> c != copy && (c.is(CopyState.Serving) || c.is(CopyState.Draining)))
                         .filter(c -> ComponentData.hasData(draft, c))
                         .anyMatch(works);
@@ -215,7 +215,7 @@ public final class CopyDeadlineRule {
     /** Whether a copy that may recover has an address, and the copies that could take over from it have none. */
     private static boolean hasOnlyAddress(DecisionDraft draft, CopyDraft copy) {
         return RecentState.mayStillServe(draft, copy)
-                && draft.copiesOf(copy.component).stream()
+                && draft.copiesOf(copy.slot()).stream()
                         .filter(other -> other != copy && (other.is(CopyState.Serving) || other.is(CopyState.Draining)))
                         .allMatch(other ->
                                 RecentState.missingAddress(draft, copy, other).isPresent());
@@ -236,6 +236,7 @@ public final class CopyDeadlineRule {
         for (CopyDraft consumer : draft.all()) {
             Copy before = consumer.before;
             if (before == null
+                    || consumer.slot().isSite()
                     || consumer.changed()
                     || !before.wasAvailable()
                     || !(consumer.is(CopyState.Serving) || consumer.is(CopyState.Preparing))
@@ -257,5 +258,10 @@ public final class CopyDeadlineRule {
                 return;
             }
         }
+    }
+
+    private static boolean isOutdated(DecisionDraft draft, Copy copy) {
+        CopyDraft now = draft.copy(copy.component(), copy.cluster());
+        return copy.generation() != draft.slots.generation(now == null ? copy.slot() : now.slot());
     }
 }

@@ -4,6 +4,7 @@ import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.decision.ClusterChoice;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.decision.Slot;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.record.JsonHash;
 import io.qonnect.kb.report.CopyCondition;
@@ -25,8 +26,8 @@ public final class CompletedJobRule {
     private CompletedJobRule() {}
 
     public static void apply(DecisionDraft draft) {
-        for (ComponentSpec component : draft.input.spec().components()) {
-            ClusterChoice choice = draft.choice(component.name());
+        for (ComponentSpec component : draft.input.spec().singleComponents()) {
+            ClusterChoice choice = draft.choice(Slot.first(component.name()));
             if (choice == null) {
                 continue;
             }
@@ -37,9 +38,9 @@ public final class CompletedJobRule {
                 draft.addCause(
                         DecisionCause.CopyReported, component.name() + " has done its work in " + choice.cluster());
             }
-            if (draft.isDone(component.name())) {
-                draft.clearPending(component.name());
-                draft.copiesOf(component.name()).forEach(copy -> leaveIfRequired(draft, copy));
+            if (draft.isDone(Slot.first(component.name()))) {
+                draft.clearPending(Slot.first(component.name()));
+                draft.copiesOf(Slot.first(component.name())).forEach(copy -> leaveIfRequired(draft, copy));
             }
         }
     }
@@ -49,7 +50,7 @@ public final class CompletedJobRule {
      * counts even if a new wish or the loss of the cluster arrives in the same step.
      */
     private static boolean isComplete(DecisionDraft draft, ComponentSpec component) {
-        CopyDraft copy = draft.targetCopy(component.name());
+        CopyDraft copy = draft.targetCopy(Slot.first(component.name()));
         ObservedCopy observed = copy == null || copy.before == null ? null : draft.input.seen(copy.before);
         if (copy == null
                 || observed == null
@@ -78,9 +79,9 @@ public final class CompletedJobRule {
 
     private static void leaveDrainedCluster(DecisionDraft draft, CopyDraft copy, String leaving) {
         if (draft.isTarget(copy) && ComponentData.hasPinningClaims(draft, copy.component)) {
-            draft.allowStay(copy.component);
+            draft.allowStay(copy.slot());
             draft.markPending(
-                    copy.component,
+                    copy.slot(),
                     PendingComponent.DATA_KEPT,
                     leaving + "; " + copy.component + " has done its work there, and its claims may hold the"
                             + " results: it stays until its wish changes or is deleted");

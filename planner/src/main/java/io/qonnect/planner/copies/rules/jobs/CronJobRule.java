@@ -2,6 +2,7 @@ package io.qonnect.planner.copies.rules.jobs;
 
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.decision.Slot;
 import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionCause;
 import io.qonnect.planner.copies.draft.DecisionDraft;
@@ -19,7 +20,7 @@ import java.util.stream.Stream;
  * copy then suspends its CronJobs and reports their last runs, and the new copy continues the schedules from those
  * runs. The old copy stays until its runs have ended.
  *
- * <p>First placements and failovers start their CronJobs at once, because a copy in a Lost cluster is not waited for.
+ * <p>First placements and failovers start their CronJobs at once, because a copy in a Lost cluster is not waited for. Each site runs its own CronJobs.
  */
 public final class CronJobRule {
     private final DecisionDraft draft;
@@ -37,9 +38,9 @@ public final class CronJobRule {
     }
 
     private void assignCronJobs() {
-        for (ComponentSpec component : draft.input.spec().components()) {
+        for (ComponentSpec component : draft.input.spec().singleComponents()) {
             for (CronJobCopies cronJob : CronJobCopies.of(draft, component)) {
-                List<CopyDraft> copies = draft.copiesOf(component.name()).stream()
+                List<CopyDraft> copies = draft.copiesOf(Slot.first(component.name())).stream()
                         .filter(c -> c.state().runs() && !CopyJobs.isGivenUp(draft, c) && !cronJob.isUnknownTo(c))
                         .toList();
                 copies.stream()
@@ -77,7 +78,7 @@ public final class CronJobRule {
         // only a Serving copy takes a CronJob over from another component, because a Preparing copy may still be given
         // up
         boolean ready = ownerCopy.is(CopyState.Serving);
-        Stream<CopyDraft> yielding = ready && draft.runsNewestWish(ownerCopy) ? waiting.stream() : Stream.empty();
+        Stream<CopyDraft> yielding = ready && draft.runsWantedWish(ownerCopy) ? waiting.stream() : Stream.empty();
         for (CopyDraft copy : Stream.concat(copies.stream(), yielding).toList()) {
             if (copy != ownerCopy && cronJob.isActiveIn(copy)) {
                 copy.suspend(cronJob.name);

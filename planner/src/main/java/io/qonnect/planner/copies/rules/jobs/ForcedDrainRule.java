@@ -25,7 +25,7 @@ public final class ForcedDrainRule {
      */
     public static void apply(DecisionDraft draft) {
         for (CopyDraft copy : draft.all()) {
-            CopyDraft target = draft.targetCopy(copy.component);
+            CopyDraft target = draft.targetCopy(copy.slot());
             boolean leaves = copy.is(CopyState.Serving)
                     && target != null
                     && target != copy

@@ -20,7 +20,9 @@ public final class ManualSuspensionRule {
 
     public static void apply(DecisionDraft draft) {
         for (CopyDraft copy : draft.all()) {
-            if (copy.state().runs() && copy.generation() == draft.input.wish().generation()) {
+            if (copy.state().runs()
+                    && !copy.slot().isSite()
+                    && copy.generation() == draft.input.wish().generation()) {
                 List<String> suspended = draft.objects.wantedBy(copy.component).stream()
                         .filter(id -> ObjectIds.kind(id).equals("CronJob"))
                         .map(ObjectIds::name)

@@ -4,6 +4,7 @@ import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.decision.CopyObjects;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Failure;
+import io.qonnect.kb.decision.Slot;
 import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.CopyRenewer;
 import io.qonnect.planner.copies.draft.DecisionCause;
@@ -23,9 +24,9 @@ public final class CopyStartRule {
     private CopyStartRule() {}
 
     public static void apply(DecisionDraft draft) {
-        for (ComponentSpec component : draft.input.spec().components()) {
-            String target = draft.target(component.name());
-            for (CopyDraft copy : draft.copiesOf(component.name())) {
+        for (Slot slot : draft.slots.all()) {
+            String target = draft.target(slot);
+            for (CopyDraft copy : draft.copiesOf(slot)) {
                 if (!copy.is(CopyState.Preparing) || copy.cluster.equals(target)) {
                     continue;
                 }
@@ -37,7 +38,7 @@ public final class CopyStartRule {
                 }
             }
             if (target != null) {
-                startOrRenew(draft, component, target);
+                startOrRenew(draft, slot, target);
             }
         }
     }
@@ -61,22 +62,22 @@ public final class CopyStartRule {
                 .orElse("its place is no longer wanted");
     }
 
-    private static void startOrRenew(DecisionDraft draft, ComponentSpec component, String target) {
-        long newest = draft.input.wish().generation();
+    private static void startOrRenew(DecisionDraft draft, Slot slot, String target) {
+        ComponentSpec component = draft.slots.spec(slot);
         boolean renderable = draft.input.usableSheet() != null;
         CopyDraft copy = draft.copy(component.name(), target);
-        boolean needsNoStart = draft.isDone(component.name()) || ComponentData.waitsForData(draft, component.name());
+        boolean needsNoStart = draft.isDone(slot) || ComponentData.waitsForData(draft, component.name());
         if (needsNoStart && (copy == null || copy.is(CopyState.Retired))) {
             return;
         }
         if (copy == null) {
             if (renderable && draft.input.secrets().allows(component, target)) {
-                int replicas = InitialReplicaCalculator.replicas(draft, component);
-                draft.put(new CopyDraft(component, replicas, target, newest, "chosen; not yet Available"));
+                int replicas = InitialReplicaCalculator.replicas(draft, slot);
+                draft.start(slot, target, "chosen; not yet Available").resize(component, replicas);
             }
             return;
         }
-        CopyRenewer.renew(draft, component, copy);
+        CopyRenewer.renew(draft, copy);
     }
 
     /**
@@ -86,8 +87,7 @@ public final class CopyStartRule {
      */
     private static boolean isHandingOverCronJob(DecisionDraft draft, CopyDraft copy) {
         CopyObjects entry = draft.objects.of(copy);
-        boolean replaced =
-                draft.target(copy.component) != null && !draft.failures.hasFailed(copy.component, copy.cluster);
+        boolean replaced = draft.target(copy.slot()) != null && !draft.failures.hasFailed(copy.component, copy.cluster);
         return (replaced
                         && entry.inherited().stream().anyMatch(UnfinishedWork::isCronJob)
                         && new UnfinishedWork(draft).hasWork(copy))

@@ -10,6 +10,7 @@ import io.qonnect.planner.copies.draft.DecisionDraft;
 import io.qonnect.planner.copies.facts.ComponentData;
 import io.qonnect.planner.copies.facts.Entries;
 import io.qonnect.planner.copies.facts.Fences;
+import io.qonnect.planner.copies.facts.Sites;
 import io.qonnect.planner.copies.facts.TakeoverReadiness;
 import io.qonnect.planner.copies.input.ObservedCopy;
 import io.qonnect.qos.explain.PlacementExplainer;
@@ -23,10 +24,24 @@ public final class CopyStateUpdateRule {
         for (CopyDraft copy : draft.all()) {
             if (copy.is(CopyState.Retired)) {
                 forgetIfGone(draft, copy);
+            } else if (copy.slot().isSite()) {
+                updateSite(draft, copy);
             } else if (!draft.input.wish().deleted()) {
                 update(draft, copy);
             }
         }
+    }
+
+    /** Lets the copy of a site serve. A site keeps its state while it is offline, since no other cluster could replace it. */
+    private static void updateSite(DecisionDraft draft, CopyDraft copy) {
+        if (copy.is(CopyState.Preparing) && draft.isConfirmed(copy) && Sites.mayRecordReport(draft, copy)) {
+            markServing(draft, copy);
+        }
+    }
+
+    private static void markServing(DecisionDraft draft, CopyDraft copy) {
+        copy.transitionTo(CopyState.Serving, "it has become available");
+        draft.addCause(DecisionCause.CopyReported, copy.component + " is Available in " + copy.cluster);
     }
 
     private static void update(DecisionDraft draft, CopyDraft copy) {
@@ -48,8 +63,7 @@ public final class CopyStateUpdateRule {
             }
             draft.addCause(DecisionCause.ClusterLost, copy.cluster + " is lost");
         } else if (draft.isConfirmed(copy) && TakeoverReadiness.isDue(draft, copy)) {
-            copy.transitionTo(CopyState.Serving, "it has become available");
-            draft.addCause(DecisionCause.CopyReported, copy.component + " is Available in " + copy.cluster);
+            markServing(draft, copy);
         } else if (copy.claims()
                 && draft.input.newGeneration()
                 && draft.input.usableSheet() != null
@@ -74,13 +88,13 @@ public final class CopyStateUpdateRule {
      * Lets a copy whose cluster was lost serve again, if it is reported Available before a working replacement serves.
      */
     private static void updateStranded(DecisionDraft draft, CopyDraft copy) {
-        CopyDraft target = draft.targetCopy(copy.component);
+        CopyDraft target = draft.targetCopy(copy.slot());
         boolean replaced = target != null && target != copy && target.is(CopyState.Serving) && !draft.isFailing(target);
         if (!replaced && ComponentData.hasData(draft, copy) && draft.isConfirmed(copy)) {
             String why = copy.cluster + " returned before a replacement was Available";
             copy.transitionTo(CopyState.Serving, why);
             draft.chooseCluster(
-                    copy.component,
+                    copy.slot(),
                     copy.cluster,
                     0,
                     List.of(PlacementExplainer.head(copy.component, copy.cluster) + "it goes back because " + why
@@ -96,7 +110,7 @@ public final class CopyStateUpdateRule {
         if (draft.input.facts().forgotten(copy.cluster)) {
             draft.forget(copy);
             draft.addCause(DecisionCause.ClusterLost, copy.cluster + " is gone for good");
-        } else if (copy.before != null && draft.input.gone(copy.before)) {
+        } else if (copy.before != null && draft.input.gone(copy.before) && Sites.mayRecordReport(draft, copy)) {
             draft.forget(copy);
             recordKeptClaims(draft, copy);
             draft.addCause(DecisionCause.CopyReported, copy.component + " is gone from " + copy.cluster);

@@ -49,7 +49,7 @@ public final class DrainGracePeriodRule {
 
     /** Whether users still reach the copy at an address, while its successor has none. */
     private boolean hasOnlyAddress(CopyDraft copy) {
-        CopyDraft successor = draft.targetCopy(copy.component);
+        CopyDraft successor = draft.targetCopy(copy.slot());
         return successor != null
                 && ComponentData.hasData(draft, copy)
                 && RecentState.mayStillServe(draft, copy)

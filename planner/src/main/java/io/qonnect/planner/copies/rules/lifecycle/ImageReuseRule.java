@@ -3,6 +3,7 @@ package io.qonnect.planner.copies.rules.lifecycle;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.Slot;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.report.BuiltImage;
 import io.qonnect.planner.copies.draft.CopyDraft;
@@ -27,26 +28,26 @@ public final class ImageReuseRule {
             // record the images when a copy starts, and also when an exclusive copy stops, because that copy is gone
             // before its successor starts
             if (copy.state().runs() ? !ran : ran && draft.input.spec().isExclusive()) {
-                copy.setImages(newest(draft, copy.component));
+                copy.setImages(newest(draft, copy.slot()));
             } else if (copy.changed() && !copy.is(CopyState.Preparing)) {
                 copy.setImages(List.of()); // the copy's objects already exist and record their images
             }
         }
     }
 
-    private static List<BuiltImage> newest(DecisionDraft draft, String component) {
-        ComponentKey key = draft.input.application().component(component);
-        return draft.copiesOf(component).stream()
+    private static List<BuiltImage> newest(DecisionDraft draft, Slot slot) {
+        ComponentKey key = draft.input.application().component(slot.component());
+        return draft.copiesOf(slot).stream()
                 .map(other -> draft.input.facts().observed(other.cluster, key))
                 .filter(observed -> observed != null && !observed.images().isEmpty())
                 .max(Comparator.comparing(ObservedCopy::stamp))
                 .map(ObservedCopy::images)
-                .orElseGet(() -> kept(draft.input.current(), component));
+                .orElseGet(() -> slot.isSite() ? List.of() : kept(draft.input.current(), slot));
     }
 
-    private static List<BuiltImage> kept(@Nullable Decision last, String component) {
+    private static List<BuiltImage> kept(@Nullable Decision last, Slot slot) {
         return Stream.ofNullable(last)
-                .flatMap(decision -> decision.copiesOf(component).stream())
+                .flatMap(decision -> decision.copiesOf(slot).stream())
                 .map(Copy::images)
                 .filter(images -> !images.isEmpty())
                 .findFirst()

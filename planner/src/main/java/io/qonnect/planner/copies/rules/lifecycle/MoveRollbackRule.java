@@ -1,6 +1,7 @@
 package io.qonnect.planner.copies.rules.lifecycle;
 
 import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.decision.Slot;
 import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionCause;
 import io.qonnect.planner.copies.draft.DecisionDraft;
@@ -17,11 +18,11 @@ public final class MoveRollbackRule {
     private MoveRollbackRule() {}
 
     public static void apply(DecisionDraft draft) {
-        draft.input.spec().components().forEach(component -> rollBack(draft, component.name()));
+        draft.slots.numbered().forEach(slot -> rollBack(draft, slot));
     }
 
-    private static void rollBack(DecisionDraft draft, String component) {
-        Collection<CopyDraft> copies = draft.copiesOf(component);
+    private static void rollBack(DecisionDraft draft, Slot slot) {
+        Collection<CopyDraft> copies = draft.copiesOf(slot);
         List<CopyDraft> serving =
                 copies.stream().filter(c -> c.is(CopyState.Serving)).toList();
         boolean needsOne = serving.isEmpty()
@@ -36,7 +37,8 @@ public final class MoveRollbackRule {
                 .min(Comparator.comparing(c -> !isAvailable(draft, c)))
                 .ifPresent(copy -> {
                     copy.transitionTo(CopyState.Serving, "its successor no longer serves");
-                    draft.addCause(DecisionCause.ClusterLost, "the successor of " + component + " no longer serves");
+                    draft.addCause(
+                            DecisionCause.ClusterLost, "the successor of " + slot.component() + " no longer serves");
                 });
     }
 

@@ -16,8 +16,7 @@ public final class PauseRule {
     public static void apply(DecisionDraft draft) {
         boolean paused = draft.input.pause() != null;
         for (CopyDraft copy : draft.all()) {
-            if ((copy.is(CopyState.Serving) || copy.is(CopyState.Preparing))
-                    && copy.generation() == draft.input.wish().generation()) {
+            if ((copy.is(CopyState.Serving) || copy.is(CopyState.Preparing)) && !draft.isOutdated(copy)) {
                 copy.setPaused(paused);
             }
         }

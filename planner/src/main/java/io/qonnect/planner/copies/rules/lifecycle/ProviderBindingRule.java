@@ -5,6 +5,7 @@ import io.qonnect.kb.application.Dependency;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.PendingComponent;
 import io.qonnect.kb.decision.ProviderBinding;
+import io.qonnect.kb.decision.Slot;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.kb.score.ScoreSheet;
 import io.qonnect.planner.connectivity.values.PlaceholderHostResolver;
@@ -12,6 +13,9 @@ import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionCause;
 import io.qonnect.planner.copies.draft.DecisionDraft;
 import io.qonnect.planner.copies.facts.ComponentData;
+import io.qonnect.planner.copies.facts.ProviderSlots;
+import io.qonnect.planner.copies.facts.RecentState;
+import io.qonnect.planner.copies.input.ObservedCopy;
 import io.qonnect.planner.copies.input.PlanningContext;
 import io.qonnect.planner.selection.ClusterSelector;
 import java.util.ArrayList;
@@ -42,20 +46,30 @@ public final class ProviderBindingRule {
             return;
         }
         ProviderBindingRule rule = new ProviderBindingRule(draft);
-        for (ComponentSpec component : draft.input.spec().components()) {
-            for (CopyDraft copy : draft.copiesOf(component.name())) {
+        for (Slot slot : draft.slots.all()) {
+            for (CopyDraft copy : draft.copiesOf(slot)) {
                 boolean works = copy.is(CopyState.Preparing) || copy.is(CopyState.Serving);
-                if (works && !draft.isDone(copy.component)) {
-                    rule.bind(component, copy);
+                if (works && !draft.isDone(slot) && !rule.isRestingSite(copy)) {
+                    rule.bind(draft.slots.spec(slot), copy);
                 }
             }
         }
     }
 
+    /** Whether a site keeps its addresses, because it is offline or its Jobs have completed. */
+    private boolean isRestingSite(CopyDraft copy) {
+        if (!copy.slot().isSite() || copy.changed()) {
+            return false;
+        }
+        ObservedCopy last = RecentState.lastReport(draft, copy.before);
+        return !draft.hasHeartbeats(copy) || (last != null && last.completed());
+    }
+
     private void bind(ComponentSpec component, CopyDraft consumer) {
-        long newest = draft.input.wish().generation();
-        if (consumer.generation() < newest) {
-            if (!callsStoppedCopy(consumer) || !draft.isReachable(consumer)) {
+        if (draft.isOutdated(consumer)) {
+            if (!draft.slots.mayUpdate(consumer.slot())
+                    || !callsStoppedCopy(consumer)
+                    || !draft.isReachable(consumer)) {
                 return;
             }
             // capacity for the newest wish is reserved only in the chosen cluster; a copy elsewhere must
@@ -69,7 +83,7 @@ public final class ProviderBindingRule {
             if (!draft.isTarget(consumer)) {
                 draft.grow(consumer, component);
             }
-            consumer.updateTo(component, newest);
+            draft.update(consumer);
         }
         List<ProviderBinding> bindings = new ArrayList<>();
         for (Dependency dependency : component.connectivity()) {
@@ -93,7 +107,7 @@ public final class ProviderBindingRule {
             CopyDraft provider = draft.copy(binding.provider(), binding.cluster());
             boolean runs = provider != null && provider.state().runs() && !provider.is(CopyState.Stranded);
             return !runs
-                    && draft.copiesOf(binding.provider()).stream()
+                    && draft.copiesInAllSlots(binding.provider()).stream()
                             .anyMatch(c -> c.is(CopyState.Serving) || c.is(CopyState.Preparing));
         });
     }
@@ -107,23 +121,22 @@ public final class ProviderBindingRule {
         ComponentScores scores =
                 sheet == null ? null : sheet.component(consumer.component).orElse(null);
         if (scores == null
-                || ClusterSelector.exclusion(scores, consumer.cluster).isPresent()) {
+                || (!consumer.slot().isSite()
+                        && ClusterSelector.exclusion(scores, consumer.cluster).isPresent())) {
             return false;
         }
-        PendingComponent pending = draft.pending(consumer.component);
-        return pending == null
-                || pending.has(PendingComponent.REPEATEDLY_FAILED)
-                || draft.staysForNow(consumer.component);
+        PendingComponent pending = draft.pending(consumer.slot());
+        return pending == null || pending.has(PendingComponent.REPEATEDLY_FAILED) || draft.staysForNow(consumer.slot());
     }
 
     /** Adds to a Pending component's message that it still calls a copy which no longer runs. */
     private void explainBroken(CopyDraft consumer) {
         String text = "; until then it stays bound to what does not run any more";
-        PendingComponent pending = draft.pending(consumer.component);
+        PendingComponent pending = draft.pending(consumer.slot());
         if (pending != null
                 && !pending.has(PendingComponent.REPEATEDLY_FAILED)
                 && !pending.message().endsWith(text)) {
-            draft.markPending(new PendingComponent(pending.component(), pending.reasons(), pending.message() + text));
+            draft.markPending(new PendingComponent(pending.slot(), pending.reasons(), pending.message() + text));
         }
     }
 
@@ -177,13 +190,15 @@ public final class ProviderBindingRule {
     private boolean isMovingIn(@Nullable CopyDraft provider, CopyDraft consumer) {
         return provider != null
                 && provider.cluster.equals(consumer.cluster)
-                && draft.copiesOf(provider.component).stream()
+                && draft.copiesOf(provider.slot()).stream()
                         .anyMatch(c -> c != provider && (c.is(CopyState.Serving) || c.is(CopyState.Draining)));
     }
 
     private @Nullable CopyDraft provider(Dependency dependency, CopyDraft consumer) {
-        CopyDraft bound = bound(dependency, consumer);
-        CopyDraft target = draft.targetCopy(dependency.target());
+        CopyDraft called = bound(dependency, consumer);
+        Slot slot = ProviderSlots.of(draft, dependency.target(), consumer, called);
+        CopyDraft bound = called != null && called.slot().equals(slot) ? called : null;
+        CopyDraft target = draft.targetCopy(slot);
         boolean boundServes = bound != null && bound.is(CopyState.Serving);
         if (target != null && target.is(CopyState.Serving)) {
             boolean ready = draft.isConfirmed(target) || target == bound || !boundServes;
@@ -192,22 +207,22 @@ public final class ProviderBindingRule {
         if (boundServes) {
             return bound;
         }
-        CopyDraft serving = first(dependency.target(), CopyState.Serving);
+        CopyDraft serving = first(slot, CopyState.Serving);
         if (serving != null) {
             return serving;
         }
         if (target != null && target.is(CopyState.Preparing)) {
             return target;
         }
-        CopyDraft starting = first(dependency.target(), CopyState.Preparing);
+        CopyDraft starting = first(slot, CopyState.Preparing);
         if (starting != null) {
             return starting;
         }
         if (bound != null && bound.state().runs()) {
             return bound;
         }
-        CopyDraft stranded = first(dependency.target(), CopyState.Stranded);
-        return stranded == null ? first(dependency.target(), CopyState.Draining) : stranded;
+        CopyDraft stranded = first(slot, CopyState.Stranded);
+        return stranded == null ? first(slot, CopyState.Draining) : stranded;
     }
 
     private @Nullable CopyDraft bound(Dependency dependency, CopyDraft consumer) {
@@ -222,8 +237,8 @@ public final class ProviderBindingRule {
                 .orElse(null);
     }
 
-    private @Nullable CopyDraft first(String component, CopyState state) {
-        return draft.copiesOf(component).stream()
+    private @Nullable CopyDraft first(Slot slot, CopyState state) {
+        return draft.copiesOf(slot).stream()
                 .filter(c -> c.is(state) && ComponentData.hasData(draft, c))
                 .findFirst()
                 .orElse(null);

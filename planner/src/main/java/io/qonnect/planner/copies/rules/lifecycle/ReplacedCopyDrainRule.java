@@ -15,6 +15,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,22 +33,41 @@ public final class ReplacedCopyDrainRule {
     private final DecisionDraft draft;
     private final Map<String, Set<CopyDraft>> calledFrom = new HashMap<>();
 
+    /** The Serving copies that a successor can replace, which those of sites never are. */
+    private final List<CopyDraft> serving;
+
     private ReplacedCopyDrainRule(DecisionDraft draft) {
         this.draft = draft;
+        this.serving = draft.all().stream()
+                .filter(copy -> copy.is(CopyState.Serving) && !copy.slot().isSite())
+                .toList();
     }
 
     public static void apply(DecisionDraft draft) {
         ReplacedCopyDrainRule rule = new ReplacedCopyDrainRule(draft);
-        Set<CopyDraft> used = rule.used();
-        for (CopyDraft copy : draft.all()) {
-            if (rule.hasSuccessor(copy)) {
-                rule.drainOrRetire(copy, used);
-            }
+        List<CopyDraft> replaced =
+                draft.all().stream().filter(rule::hasSuccessor).toList();
+        if (replaced.isEmpty()) {
+            return;
         }
+        Set<CopyDraft> used = rule.used(copy -> !copy.slot().isSite());
+        boolean hasSites = draft.all().stream().anyMatch(copy -> copy.slot().isSite());
+        if (hasSites) {
+            rule.used(copy -> true).stream().filter(rule::awaitsSites).forEach(used::add);
+        }
+        replaced.forEach(copy -> rule.drainOrRetire(copy, used));
+    }
+
+    /** Whether an old copy still waits for the sites that call it. Among many sites, one is always broken or silent, so the wait ends at the progress deadline. */
+    private boolean awaitsSites(CopyDraft old) {
+        CopyDraft successor = draft.targetCopy(old.slot());
+        return hasSuccessor(old)
+                && successor != null
+                && !draft.hasBeenAvailableFor(successor, draft.input.limits().progressDeadline());
     }
 
     private void drainOrRetire(CopyDraft copy, Set<CopyDraft> used) {
-        String place = draft.target(copy.component);
+        String place = draft.target(copy.slot());
         if (copy.is(CopyState.Stranded)) {
             copy.transitionTo(CopyState.Retired, "its replacement serves in " + place);
             draft.addCause(DecisionCause.CopyReported, copy.component + " serves in " + place);
@@ -81,7 +101,7 @@ public final class ReplacedCopyDrainRule {
 
     /** Whether another copy of the same component is Serving and reported Available in the chosen cluster. */
     private boolean hasSuccessor(CopyDraft copy) {
-        CopyDraft target = draft.targetCopy(copy.component);
+        CopyDraft target = draft.targetCopy(copy.slot());
         return target != null
                 && target != copy
                 && target.is(CopyState.Serving)
@@ -89,12 +109,13 @@ public final class ReplacedCopyDrainRule {
                 && draft.isReachable(target);
     }
 
-    private Set<CopyDraft> used() {
+    /** Returns the copies that are in use, by the calls of those staying copies for which a test holds. */
+    private Set<CopyDraft> used(Predicate<CopyDraft> counts) {
         Set<CopyDraft> used = new LinkedHashSet<>();
         Deque<CopyDraft> next = new ArrayDeque<>();
         for (CopyDraft copy : draft.all()) {
             boolean works = copy.is(CopyState.Serving) || copy.is(CopyState.Preparing);
-            if (works && !draft.isDone(copy.component) && !hasSuccessor(copy)) {
+            if (works && !draft.isDone(copy.slot()) && !hasSuccessor(copy) && counts.test(copy)) {
                 next.add(copy);
             }
         }
@@ -127,11 +148,11 @@ public final class ReplacedCopyDrainRule {
     private Set<CopyDraft> uses(CopyDraft consumer) {
         Set<CopyDraft> uses = new LinkedHashSet<>();
         boolean mayUseAny = !draft.isConfirmed(consumer) && draft.wasAvailable(consumer);
-        for (CopyDraft copy : draft.all()) {
+        for (CopyDraft copy : serving) {
             boolean bound = consumer.isBoundTo(copy);
             boolean consumed =
                     consumer.bindings().stream().anyMatch(b -> b.provider().equals(copy.component));
-            if (copy.is(CopyState.Serving) && (bound || (mayUseAny && consumed))) {
+            if (bound || (mayUseAny && consumed)) {
                 uses.add(copy);
             }
         }
@@ -149,9 +170,9 @@ public final class ReplacedCopyDrainRule {
             if (!CallReadiness.canSwitch(draft, route)) {
                 continue;
             }
-            CopyDraft target = draft.targetCopy(route.component());
-            for (CopyDraft copy : draft.copiesOf(route.component())) {
-                if (copy.is(CopyState.Serving)
+            for (CopyDraft copy : serving) {
+                CopyDraft target = draft.targetCopy(copy.slot());
+                if (copy.component.equals(route.component())
                         && (copy.cluster.equals(route.cluster())
                                 || (target != null
                                         && hasSuccessor(copy)

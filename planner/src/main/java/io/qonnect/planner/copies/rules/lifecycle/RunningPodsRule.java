@@ -7,7 +7,9 @@ import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionDraft;
+import io.qonnect.planner.copies.facts.Sites;
 import io.qonnect.planner.copies.input.ObservedCopy;
+import java.util.Objects;
 
 /** Records the pods that a copy really runs where an autoscaler has changed their number, so that the component is charged for these. */
 public final class RunningPodsRule {
@@ -26,7 +28,11 @@ public final class RunningPodsRule {
                     && copy.is(CopyState.Serving)
                     && !copy.changed()
                     && !observed.stamp().isBelow(before.stamp())) {
-                copy.setRunning(requests, wished(draft, before));
+                Resources wished = wished(draft, before);
+                if (requests.equals(Objects.requireNonNullElse(before.scaled(), wished))
+                        || Sites.mayRecordReport(draft, copy)) {
+                    copy.setRunning(requests, wished);
+                }
             }
         }
     }
@@ -35,7 +41,8 @@ public final class RunningPodsRule {
     private static Resources wished(DecisionDraft draft, Copy copy) {
         Wish wish = draft.input.wish();
         return wish.wanted()
-                .filter(spec -> wish.generation() == copy.generation())
+                .filter(spec ->
+                        wish.generation() == copy.generation() && !copy.slot().isSite())
                 .flatMap(spec -> spec.component(copy.component()))
                 .map(ComponentSpec::totalRequest)
                 .orElse(copy.request());

@@ -5,6 +5,8 @@ import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionCause;
 import io.qonnect.planner.copies.draft.DecisionDraft;
+import io.qonnect.planner.copies.facts.Sites;
+import io.qonnect.planner.copies.facts.SlotSet;
 import io.qonnect.planner.copies.input.ObservedCopy;
 import io.qonnect.planner.copies.input.PlanningContext;
 import io.qonnect.planner.copies.input.PlanningInput;
@@ -47,12 +49,13 @@ public final class StrayCopyRule {
         if (observed == null
                 || draft.copy(component, stray.cluster()) != null
                 || !runs(stray, observed)
-                || awaitsOperator(stray)) {
+                || awaitsOperator(stray)
+                || mayBeSite(stray)) {
             return;
         }
         boolean desired =
                 !input.wish().deleted() && input.spec().component(component).isPresent();
-        boolean spare = !desired || draft.serves(component);
+        boolean spare = !desired || SlotSet.isServed(draft, component);
         if ((desired && isDuplicateExclusiveCopy(component, observed)) || (spare && isPastDeadline(observed))) {
             String why = stray.cluster() + " still runs it, although no decision places it there";
             draft.put(new CopyDraft(stray, input.wish().generation(), why, !desired));
@@ -81,8 +84,20 @@ public final class StrayCopyRule {
      */
     private boolean isDuplicateExclusiveCopy(String component, ObservedCopy observed) {
         return input.spec().isExclusive()
-                && draft.copiesOf(component).stream()
+                && draft.copiesInAllSlots(component).stream()
                         .noneMatch(c -> c.before != null && c.before.stamp().equals(observed.stamp()));
+    }
+
+    /** Whether a component with {@code clusters: All} may belong in the cluster, as when a restore has yet to register the cluster. */
+    private boolean mayBeSite(StrayCopy stray) {
+        return input.wish()
+                        .wanted()
+                        .flatMap(spec -> spec.component(stray.component()))
+                        .filter(component ->
+                                component.runsAtAllSites() && !Sites.isRuledOut(draft, component, stray.cluster()))
+                        .isPresent()
+                && (input.facts().attributes(stray.cluster()).isEmpty()
+                        || input.facts().leaving(stray.cluster()).isEmpty());
     }
 
     private boolean isPastDeadline(ObservedCopy observed) {

@@ -5,6 +5,7 @@ import io.qonnect.kb.application.ServiceLevel;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.Slot;
 import io.qonnect.kb.decision.TrialMove;
 import io.qonnect.kb.decision.TrialMove.Phase;
 import io.qonnect.planner.copies.draft.CopyDraft;
@@ -80,7 +81,7 @@ public final class ServiceLevelRule {
             draft.trials.carryOver(name, trial);
         }
         Copy settled = ServiceReadings.settled(current, name, input.wish().generation());
-        CopyDraft copy = draft.targetCopy(name);
+        CopyDraft copy = draft.targetCopy(Slot.first(name));
         if (settled == null || copy == null || !copy.is(CopyState.Serving) || !draft.isConfirmed(copy)) {
             return;
         }
@@ -111,7 +112,7 @@ public final class ServiceLevelRule {
                     DecisionCause.ServiceLevel, "an operator asked to retry it where it missed its service level");
             return null;
         }
-        boolean moveFailed = recorded.phase() == Phase.Trying && recorded.from().equals(draft.target(name));
+        boolean moveFailed = recorded.phase() == Phase.Trying && recorded.from().equals(draft.target(Slot.first(name)));
         if (moveFailed) {
             draft.addCause(
                     DecisionCause.ServiceLevel,
@@ -186,7 +187,7 @@ public final class ServiceLevelRule {
     private void requestMove(CopyDraft copy, ServiceLevelMoveRequest departure) {
         if (obstacle(copy).isPresent()) {
             draft.trials.record(name, departure.outcome().apply(null));
-        } else if (input.facts().leaving(copy.cluster).isEmpty() && !draft.failures.isBroken(name)) {
+        } else if (input.facts().leaving(copy.cluster).isEmpty() && !draft.failures.isBroken(Slot.first(name))) {
             draft.trials.requestMove(name, departure);
         }
     }

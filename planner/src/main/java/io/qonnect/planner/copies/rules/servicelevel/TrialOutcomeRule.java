@@ -1,5 +1,6 @@
 package io.qonnect.planner.copies.rules.servicelevel;
 
+import io.qonnect.kb.decision.Slot;
 import io.qonnect.planner.copies.draft.DecisionDraft;
 
 /**
@@ -11,7 +12,7 @@ public final class TrialOutcomeRule {
 
     public static void apply(DecisionDraft draft) {
         draft.trials.requests().forEach((component, request) -> {
-            String target = draft.target(component);
+            String target = draft.target(Slot.first(component));
             draft.trials.record(
                     component, request.outcome().apply(request.cluster().equals(target) ? null : target));
         });

@@ -1,0 +1,60 @@
+package io.qonnect.planner.copies.facts;
+
+import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.cluster.Tier;
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.planner.copies.draft.CopyDraft;
+import io.qonnect.planner.copies.draft.DecisionDraft;
+import io.qonnect.planner.copies.input.PlanningContext;
+import io.qonnect.qos.filter.ClusterAttributes;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Says which clusters are the sites of a component with {@code clusters: All}. Only tiers and affinity count, so that no
+ * reading, score or silence can empty a site.
+ */
+public final class Sites {
+    /** For how long the reports of sites are gathered, for each copy that a decision lists: a second for 100 copies. */
+    private static final long GATHER_NANOS_PER_COPY = 10_000_000L;
+
+    private Sites() {}
+
+    /** Whether a cluster is registered, and the component's declaration allows it. */
+    public static boolean matches(DecisionDraft draft, ComponentSpec component, String cluster) {
+        PlanningContext facts = draft.input.facts();
+        return !facts.forgotten(cluster)
+                && facts.attributes(cluster)
+                        .filter(attributes -> attributes.isAllowedFor(component))
+                        .isPresent();
+    }
+
+    /** Whether a registered cluster is certain to be no site. A label that it only lacks counts once its labels have settled. */
+    public static boolean isRuledOut(DecisionDraft draft, ComponentSpec component, String cluster) {
+        ClusterAttributes attributes = draft.input.facts().attributes(cluster).orElse(null);
+        if (attributes == null || attributes.isAllowedFor(component)) {
+            return false;
+        }
+        if (attributes.tier() == Tier.UNKNOWN) {
+            // the registration cannot be read, so only the name is known
+            return !component.affinity().allows(cluster);
+        }
+        Map<String, String> assumed = new TreeMap<>(component.affinity().matchLabels());
+        assumed.putAll(attributes.labels());
+        return !new ClusterAttributes(cluster, attributes.tier(), assumed, List.of()).isAllowedFor(component)
+                || ClusterLabels.areSettled(draft, cluster);
+    }
+
+    /**
+     * Whether what a copy has reported may be recorded now. Each decision lists all sites, so their reports are gathered
+     * for longer the more sites there are. The reports of other copies are recorded at once.
+     */
+    public static boolean mayRecordReport(DecisionDraft draft, CopyDraft copy) {
+        Decision current = draft.input.current();
+        return !copy.slot().isSite()
+                || current == null
+                || draft.triggers.hasPassed(
+                        draft.input.clocks().decidedAt() + current.copies().size() * GATHER_NANOS_PER_COPY);
+    }
+}

@@ -1,0 +1,107 @@
+package io.qonnect.planner.copies.rules.spread;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.ClaimUsage;
+import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.ObjectIds;
+import io.qonnect.kb.application.Spread;
+import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.decision.Rollout;
+import io.qonnect.planner.copies.draft.DecisionDraft;
+import io.qonnect.planner.copies.draft.SlotVersion;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Compares the newest wish with the baseline: the last wish that was rolled out completely. */
+final class Baselines {
+    private Baselines() {}
+
+    /**
+     * Returns the generation of the baseline; null = there is none. After a restore, no decision names the stored baseline
+     * yet. It then counts if its copies run.
+     */
+    static @Nullable Long generation(DecisionDraft draft) {
+        Rollout last = draft.rollout();
+        Wish stored = draft.input.baseline();
+        if (last != null) {
+            return last.baseline();
+        }
+        boolean restored = draft.input.current() == null
+                && !draft.input.strays().isEmpty()
+                && stored != null
+                && stored.generation() < draft.input.wish().generation();
+        return restored && stored != null ? stored.generation() : null;
+    }
+
+    /** Returns the wish of a generation, if that is the stored baseline. */
+    static Optional<ApplicationSpec> read(DecisionDraft draft, long generation) {
+        return Optional.ofNullable(draft.input.baseline())
+                .filter(stored -> stored.generation() == generation)
+                .flatMap(Wish::wanted);
+    }
+
+    /** Whether the baseline has a component, and gives it other objects, replicas or calls than the newest wish does. */
+    static boolean changes(ApplicationSpec baseline, ApplicationSpec newest, ComponentSpec component) {
+        return baseline.component(component.name())
+                .filter(old -> !contentOf(baseline, old).equals(contentOf(newest, component)))
+                .isPresent();
+    }
+
+    private static List<Object> contentOf(ApplicationSpec application, ComponentSpec component) {
+        List<JsonNode> shared = application.components().stream()
+                .flatMap(other -> other.manifests().stream())
+                .filter(manifest -> component.shared().contains(ObjectIds.of(manifest)))
+                .toList();
+        return List.of(
+                component.manifests(),
+                shared,
+                component.replicas(),
+                overridesOf(component),
+                component.connectivity().stream()
+                        .map(call -> List.of(call.target(), call.service(), call.port()))
+                        .toList(),
+                component.ignoreDifferences());
+    }
+
+    private static List<Spread.ReplicaOverride> overridesOf(ComponentSpec component) {
+        Spread spread = component.spread();
+        return spread == null ? List.of() : spread.overrides();
+    }
+
+    /** Returns what a component runs in the baseline. Where it runs is always as the newest wish says. */
+    static Optional<SlotVersion> version(ApplicationSpec baseline, long generation, ComponentSpec newest) {
+        Spread spread = Objects.requireNonNull(newest.spread());
+        return baseline.component(newest.name())
+                .map(old -> old.withTiers(newest.tiers())
+                        .withAffinity(newest.affinity())
+                        .withMovedTo(newest.movedTo())
+                        .withSpread(new Spread(spread.clusters(), spread.across(), overridesOf(old))))
+                .map(component -> SlotVersion.of(generation, baseline, component));
+    }
+
+    /** Returns why the staged components cannot go back; empty = they can. */
+    static Optional<String> obstacleToRollback(DecisionDraft draft, long generation, List<String> staged) {
+        ApplicationSpec baseline = read(draft, generation).orElse(null);
+        if (baseline == null) {
+            return Optional.of("the version before it is not stored");
+        }
+        if (!namesOf(baseline).equals(namesOf(draft.input.spec()))) {
+            return Optional.of("the version before it has other components");
+        }
+        ClaimUsage claims = new ClaimUsage(baseline);
+        return staged.stream()
+                .filter(name -> !Set.copyOf(claims.listed(name))
+                        .equals(Set.copyOf(draft.input.claims().listed(name))))
+                .findFirst()
+                .map(name -> "the version before it gives " + name + " other claims, so going back could delete data");
+    }
+
+    private static Set<String> namesOf(ApplicationSpec spec) {
+        return spec.components().stream().map(ComponentSpec::name).collect(Collectors.toSet());
+    }
+}

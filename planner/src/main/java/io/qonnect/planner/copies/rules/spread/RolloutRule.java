@@ -1,0 +1,209 @@
+package io.qonnect.planner.copies.rules.spread;
+
+import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.RolloutSpec;
+import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.decision.Rollout;
+import io.qonnect.kb.decision.Slot;
+import io.qonnect.planner.copies.draft.CopyDraft;
+import io.qonnect.planner.copies.draft.DecisionCause;
+import io.qonnect.planner.copies.draft.DecisionDraft;
+import io.qonnect.planner.copies.facts.WorkingCopies;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides which slots of spread components run the newest wish, and which run the baseline. With {@code rollout}, a
+ * changed component gets the wish in waves. A failure halts the roll-out or takes it back, and never changes the wish,
+ * so that a GitOps tool finds nothing to repair.
+ *
+ * <p>Decisions record only the number of the wave. The copies that belong to it are those of the newest generation.
+ */
+public final class RolloutRule {
+    private final DecisionDraft draft;
+    private final RolloutSpec spec;
+    private final long baseline;
+    private final List<String> components;
+    private final List<Wave> waves;
+
+    private RolloutRule(DecisionDraft draft, RolloutSpec spec, long baseline, List<String> components) {
+        this.draft = draft;
+        this.spec = spec;
+        this.baseline = baseline;
+        this.components = components;
+        this.waves = components.stream()
+                .map(component -> new Wave(draft, spec, component))
+                .toList();
+    }
+
+    public static void apply(DecisionDraft draft) {
+        Rollout last = draft.rollout();
+        long newest = draft.input.wish().generation();
+        Rollout ongoing = last != null && last.generation() == newest ? last : null;
+        if (draft.input.waitsForSheet() || (ongoing != null && ongoing.state() == Rollout.State.Complete)) {
+            return;
+        }
+        RolloutSpec spec = draft.input.spec().rollout();
+        Long baseline = Baselines.generation(draft);
+        List<String> staged = spec == null || baseline == null
+                ? List.of()
+                : ongoing != null ? ongoing.components() : changedComponents(draft, baseline);
+        if (spec == null || baseline == null || staged.isEmpty()) {
+            draft.setRollout(
+                    draft.input.spec().hasSpread()
+                            ? new Rollout(Rollout.State.Complete, newest, newest, 0, 0, List.of(), null)
+                            : null);
+        } else {
+            new RolloutRule(draft, spec, baseline, staged).advance(ongoing);
+        }
+    }
+
+    /** Returns the spread components that the wish changes. One that has never worked has nothing to lose, and gets the wish at once. */
+    private static List<String> changedComponents(DecisionDraft draft, long baseline) {
+        ApplicationSpec newest = draft.input.spec();
+        Optional<ApplicationSpec> old = Baselines.read(draft, baseline);
+        return newest.components().stream()
+                .filter(component -> component.spread() != null
+                        && old.map(spec -> Baselines.changes(spec, newest, component))
+                                .orElse(true))
+                .map(ComponentSpec::name)
+                .filter(component -> draft.input.current() == null
+                        || draft.copiesInAllSlots(component).stream().anyMatch(copy -> hasWorked(draft, copy)))
+                .sorted()
+                .toList();
+    }
+
+    private static boolean hasWorked(DecisionDraft draft, CopyDraft copy) {
+        return copy.is(CopyState.Preparing)
+                ? WorkingCopies.answers(draft, copy)
+                : copy.state().runs();
+    }
+
+    private void advance(@Nullable Rollout ongoing) {
+        Rollout next;
+        if (ongoing != null && draft.input.usableSheet() == null) { // without scores, no copy gets another version
+            next = ongoing;
+        } else if (ongoing != null && ongoing.isStalled() && !draft.input.resumed()) {
+            boolean canGoBackNow = ongoing.state() == Rollout.State.Halted && rollsBack();
+            next = canGoBackNow
+                    ? status(Rollout.State.RolledBack, ongoing.wave(), "A copy failed with this version.")
+                    : ongoing;
+        } else if (ongoing == null || ongoing.state() == Rollout.State.RolledBack) {
+            next = progress(1, true);
+        } else {
+            if (ongoing.isStalled()) {
+                // a new command gives a failed copy new deadlines
+                updatedCopies()
+                        .filter(copy -> draft.hasHeartbeats(copy) && !draft.isConfirmed(copy))
+                        .forEach(CopyDraft::restamp);
+            }
+            next = progress(ongoing.wave(), draft.input.resumed());
+        }
+        record(next, ongoing);
+    }
+
+    private Stream<CopyDraft> updatedCopies() {
+        return waves.stream().flatMap(wave -> wave.updated().stream());
+    }
+
+    /**
+     * Fills a wave, and goes on to the next ones for as long as they pass.
+     *
+     * @param begins whether the wave begins in this step
+     */
+    private Rollout progress(int number, boolean begins) {
+        Optional<String> failure =
+                waves.stream().flatMap(wave -> wave.failure().stream()).findFirst();
+        if (failure.isPresent()) {
+            return stop(number, failure.get());
+        }
+        if (draft.input.pause() != null) {
+            return status(Rollout.State.Progressing, number, "The application is paused.");
+        }
+        boolean isLast = number > spec.waves().size();
+        List<Slot> admitted = waves.stream()
+                .flatMap(wave -> wave.next(number, begins).stream())
+                .map(CopyDraft::slot)
+                .toList();
+        admitted.forEach(draft.slots::admit);
+        if (admitted.isEmpty() && waves.stream().anyMatch(wave -> wave.lacksSites(number))) {
+            return status(
+                    Rollout.State.Progressing,
+                    number,
+                    "Too many sites fell silent after they got this version. The roll-out goes on when they return, or with `qonnect resume`.");
+        }
+        // the restored copies of a first decision do not exist yet
+        if (!admitted.isEmpty()
+                || draft.input.current() == null
+                || !waves.stream().allMatch(wave -> wave.isEmpty() || wave.hasSoaked())
+                || waves.stream().allMatch(Wave::isEmpty)) {
+            return status(Rollout.State.Progressing, number, null);
+        }
+        return isLast ? status(Rollout.State.Complete, number, null) : progress(number + 1, true);
+    }
+
+    private Rollout stop(int wave, String failure) {
+        if (rollsBack()) {
+            return status(Rollout.State.RolledBack, wave, failure);
+        }
+        Optional<String> obstacle = Baselines.obstacleToRollback(draft, baseline, components)
+                .filter(why -> spec.onFailure() == RolloutSpec.OnFailure.Rollback);
+        return status(
+                Rollout.State.Halted,
+                wave,
+                failure
+                        + obstacle.map(why -> "; it is not rolled back, because " + why)
+                                .orElse(""));
+    }
+
+    private boolean rollsBack() {
+        return spec.onFailure() == RolloutSpec.OnFailure.Rollback
+                && Baselines.obstacleToRollback(draft, baseline, components).isEmpty();
+    }
+
+    private Rollout status(Rollout.State state, int wave, @Nullable String message) {
+        long newest = draft.input.wish().generation();
+        return new Rollout(
+                state,
+                state == Rollout.State.Complete ? newest : baseline,
+                newest,
+                wave,
+                spec.waves().size() + 1,
+                components,
+                message);
+    }
+
+    /** Records the state of the roll-out, and gives each slot its version. */
+    private void record(Rollout next, @Nullable Rollout before) {
+        draft.setRollout(next);
+        if (!next.equals(before)) {
+            draft.addCause(DecisionCause.Rollout, describe(next));
+        }
+        if (next.state() == Rollout.State.Complete) {
+            return;
+        }
+        Optional<ApplicationSpec> old = Baselines.read(draft, baseline);
+        for (String name : components) {
+            ComponentSpec newest = draft.input.spec().component(name).orElseThrow();
+            draft.slots.stage(name, old.flatMap(application -> Baselines.version(application, baseline, newest)));
+        }
+        if (next.state() == Rollout.State.RolledBack) {
+            draft.slots.rollBack();
+        } else {
+            updatedCopies().map(CopyDraft::slot).forEach(draft.slots::admit);
+        }
+    }
+
+    private static String describe(Rollout rollout) {
+        return "the roll-out of generation " + rollout.generation()
+                + switch (rollout.state()) {
+                    case Progressing, UNKNOWN -> " is in wave " + rollout.wave() + " of " + rollout.waves();
+                    case Complete -> " is complete";
+                    case Halted -> " is halted";
+                    case RolledBack -> " is rolled back";
+                };
+    }
+}
