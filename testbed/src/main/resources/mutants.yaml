@@ -115,8 +115,8 @@
   breaks: 'a retired copy is forgotten before its cluster says that it is gone'
   patches:
     - source: io/qonnect/planner/copies/rules/lifecycle/CopyStateUpdateRule.java
-      find: '} else if (copy.before != null && draft.input.gone(copy.before)) {'
-      put: '} else if (copy.before != null && copy.before.state() == CopyState.Retired) {'
+      find: 'copy.before != null && draft.input.gone(copy.before) &&'
+      put: 'copy.before != null && copy.before.state() == CopyState.Retired &&'
 
 # Output: from decisions to commands
 
