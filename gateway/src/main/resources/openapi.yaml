@@ -1302,11 +1302,12 @@ components:
       required: [component, candidates, feasible, reasons, rejections]
       properties:
         component: {type: string, description: name of the component}
-        candidates: {type: array, items: {$ref: "#/components/schemas/Candidate"}, description: "feasible clusters, best first in the total order (tierRank and broken ascending, total descending, then the better values, then the name); at most 32"}
+        candidates: {type: array, items: {$ref: "#/components/schemas/Candidate"}, description: "feasible clusters, best first in the total order (tierRank and broken ascending, total descending, then the better values, then the name); at most 32, and more for a spread component"}
         feasible: {type: integer, description: "how many clusters are feasible, listed or not"}
         reasons: {type: object, additionalProperties: {type: integer}, description: "number of rejected clusters by `Rejection#code()`"}
         rejections: {type: array, items: {$ref: "#/components/schemas/Rejection"}, description: "the rejected ones worth naming: each cluster it is on now, then the nearest; at most 8"}
         offers: {$ref: "#/components/schemas/Offers", description: "the only moves for a better score that may be made; absent = the lead judges them by the terms"}
+        slotOffers: {type: array, items: {$ref: "#/components/schemas/Offers"}, description: "for a spread component, the offers from the cluster of each numbered slot that is not moving"}
     ComponentStatus:
       description: The status of a component.
       type: object
@@ -2340,6 +2341,7 @@ components:
         fixedEstimated: {type: array, items: {type: string}, description: quantities whose best fixed cluster was chosen among estimated values}
         fixedIncomplete: {type: array, items: {type: string}, description: quantities of which a part was not compared with a fixed cluster}
         passedOver: {type: array, items: {type: string}, description: clusters that were candidates for the best fixed cluster for only a part of the time}
+        spread: {type: boolean, description: "whether spread components are among the amounts; they are not compared with fixed clusters"}
     ValueChange:
       description: Another value of a cluster. Exactly one of factor and value is given.
       type: object

@@ -89,6 +89,7 @@ interface UsageNotes {
   fixedEstimated?: string[];
   fixedIncomplete?: string[];
   passedOver?: string[];
+  spread?: boolean;
 }
 interface Savings {
   baseline: string;

@@ -141,6 +141,8 @@ export function Caveats({ total: { traffic, baselineTraffic, bestFixed }, unknow
       `Passed over as the best fixed cluster, since closed or without a value for a time: ${list(notes.passedOver)}.`,
     notes.fixedIncomplete &&
       `Not compared with a fixed cluster, at least in part: ${list(notes.fixedIncomplete)}. No cluster had a value all the time, or an earlier release wrote the totals.`,
+    notes.spread &&
+      "Spread components are not compared with a fixed cluster, and count there as they ran. Sites never move, so they save nothing.",
     notes.fixedEstimated &&
       `The best fixed cluster was chosen among estimated values of ${list(notes.fixedEstimated)}.`,
   ].filter(Boolean);

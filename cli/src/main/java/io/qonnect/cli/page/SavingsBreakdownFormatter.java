@@ -160,6 +160,10 @@ final class SavingsBreakdownFormatter {
             lines.add("Not compared with a fixed cluster, at least in part: " + names(notes.fixedIncomplete())
                     + ". No cluster had a value all the time, or an earlier release wrote the totals.");
         }
+        if (notes.spread()) {
+            lines.add(
+                    "Spread components are not compared with a fixed cluster, and count there as they ran. Sites never move, so they save nothing.");
+        }
         if (!notes.fixedEstimated().isEmpty()) {
             lines.add("The best fixed cluster was chosen among estimated values of " + names(notes.fixedEstimated())
                     + ".");

@@ -57,7 +57,7 @@ final class UsageSum {
         unknown = UsageNotes.union(unknown, total.unknown());
         notes = notes.plus(Objects.requireNonNullElse(total.notes(), UsageNotes.NONE));
 
-        if (total.fixed().isEmpty()) {
+        if (total.fixed().isEmpty() && (total.notes() == null || !total.notes().spread())) {
             Set<String> quantities = total.used().byUnit().keySet().stream()
                     .map(EstimatedConsumption::quantityOf)
                     .collect(Collectors.toSet());

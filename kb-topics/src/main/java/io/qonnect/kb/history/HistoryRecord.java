@@ -33,6 +33,7 @@ public record HistoryRecord(
      * @param seconds for how long the component existed in both clusters
      * @param reason the lead's reason for the move; empty = not known
      * @param cause null = not known
+     * @param slot the number of the slot that moved, from 2; null = the first or only one
      */
     public record Move(
             ComponentKey component,
@@ -40,7 +41,19 @@ public record HistoryRecord(
             String to,
             double seconds,
             String reason,
-            @Nullable MoveCause cause) {
+            @Nullable MoveCause cause,
+            @Nullable String slot) {
+        /** Creates a move of a component's first slot. */
+        public Move(
+                ComponentKey component,
+                String from,
+                String to,
+                double seconds,
+                String reason,
+                @Nullable MoveCause cause) {
+            this(component, from, to, seconds, reason, cause, null);
+        }
+
         /** Creates a move whose cause is not known. */
         public Move(ComponentKey component, String from, String to, double seconds, String reason) {
             this(component, from, to, seconds, reason, null);

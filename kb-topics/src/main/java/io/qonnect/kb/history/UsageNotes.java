@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param fixedEstimated the quantities for which a candidate for the best fixed cluster had an estimated value
  * @param fixedIncomplete the quantities of which a part was not compared with fixed clusters
  * @param passedOver clusters that cannot be the best fixed cluster, because they were candidates for only a part of the time
+ * @param spread whether spread components are among the amounts. They are not compared with fixed clusters
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record UsageNotes(
@@ -29,7 +30,8 @@ public record UsageNotes(
         Set<String> leftInelastic,
         Set<String> fixedEstimated,
         Set<String> fixedIncomplete,
-        Set<String> passedOver) {
+        Set<String> passedOver,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean spread) {
     public static final UsageNotes NONE =
             new UsageNotes(Map.of(), Map.of(), Set.of(), Set.of(), Set.of(), Set.of(), Set.of());
 
@@ -41,6 +43,18 @@ public record UsageNotes(
         fixedEstimated = sorted(fixedEstimated);
         fixedIncomplete = sorted(fixedIncomplete);
         passedOver = sorted(passedOver);
+    }
+
+    /** Creates the notes of applications without spread components. */
+    public UsageNotes(
+            Map<String, Set<String>> estimated,
+            Map<String, Set<String>> stale,
+            Set<String> leftElastic,
+            Set<String> leftInelastic,
+            Set<String> fixedEstimated,
+            Set<String> fixedIncomplete,
+            Set<String> passedOver) {
+        this(estimated, stale, leftElastic, leftInelastic, fixedEstimated, fixedIncomplete, passedOver, false);
     }
 
     /** Returns notes that only tell what the comparison with fixed clusters leaves out. */
@@ -59,7 +73,8 @@ public record UsageNotes(
                 union(leftInelastic, other.leftInelastic),
                 union(fixedEstimated, other.fixedEstimated),
                 union(fixedIncomplete, other.fixedIncomplete),
-                union(passedOver, other.passedOver));
+                union(passedOver, other.passedOver),
+                spread || other.spread);
     }
 
     /** Returns, for each quantity, the clusters that either map names. */

@@ -66,6 +66,7 @@ public record Placement(
      * @param replicas replicas in this cluster
      * @param reason why it is in this state, one sentence
      * @param slot see {@link Slot#id()}; two running copies with the same value are a move
+     * @param scaled what its pods request together, if the component fills several slots and an autoscaler has changed their number
      */
     public record PlacedCopy(
             String cluster,
@@ -74,10 +75,23 @@ public record Placement(
             long generation,
             int replicas,
             String reason,
-            @Nullable String slot) {
+            @Nullable String slot,
+            @Nullable Resources scaled) {
         /** Creates a copy in the first slot. */
         public PlacedCopy(String cluster, CopyState state, Stamp stamp, long generation, int replicas, String reason) {
             this(cluster, state, stamp, generation, replicas, reason, null);
+        }
+
+        /** Creates a copy that runs the pods of its manifests. */
+        public PlacedCopy(
+                String cluster,
+                CopyState state,
+                Stamp stamp,
+                long generation,
+                int replicas,
+                String reason,
+                @Nullable String slot) {
+            this(cluster, state, stamp, generation, replicas, reason, slot, null);
         }
     }
 }

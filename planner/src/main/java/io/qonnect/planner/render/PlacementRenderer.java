@@ -24,12 +24,13 @@ public final class PlacementRenderer {
         if (!wanted && copies.isEmpty()) {
             return null;
         }
+        boolean spread = copies.stream().anyMatch(copy -> !copy.slot().isFirst());
         return new Placement(
                 key,
                 decision.stamp(),
                 decision.generation(),
                 decision.deleted() || !wanted,
-                copies.stream().map(PlacementRenderer::placed).toList(),
+                copies.stream().map(copy -> placed(copy, spread)).toList(),
                 pending == null ? null : pending.message(),
                 decision.at(),
                 decision.newestMove(component).seconds(),
@@ -40,7 +41,7 @@ public final class PlacementRenderer {
                 decision.scaled(component));
     }
 
-    private static Placement.PlacedCopy placed(Copy copy) {
+    private static Placement.PlacedCopy placed(Copy copy, boolean spread) {
         return new Placement.PlacedCopy(
                 copy.cluster(),
                 copy.state(),
@@ -48,6 +49,7 @@ public final class PlacementRenderer {
                 copy.generation(),
                 copy.replicas(),
                 copy.reason(),
-                copy.slotId());
+                copy.slotId(),
+                spread ? copy.scaled() : null);
     }
 }

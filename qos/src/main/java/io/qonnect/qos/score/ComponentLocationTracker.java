@@ -64,7 +64,8 @@ final class ComponentLocationTracker {
                 ? copies
                 : of(component.application()).getOrDefault(component.component(), Set.of()).stream()
                         .sorted()
-                        .map(cluster -> new SlotCopy(Slot.first(component.component()), cluster, 0))
+                        .map(cluster -> new SlotCopy(
+                                Slot.first(component.component()), cluster, 0, false, scaled.get(component)))
                         .toList();
     }
 

@@ -154,6 +154,11 @@ public final class ScoreCore {
                 Objects.requireNonNull(known(component.application()).demands().get(component.component())));
     }
 
+    /** Returns what the pods of one copy ask of nodes. The component must be among {@link #components}. */
+    public Demand demand(AppKey application, SlotCopy copy) {
+        return known(application).demandOf(copy);
+    }
+
     private Map<String, Demand> demands(AppKey application) {
         Map<String, Demand> running = new TreeMap<>(known(application).demands());
         running.replaceAll((component, asked) -> copyLocations.running(application.component(component), asked));
@@ -234,7 +239,7 @@ public final class ScoreCore {
         decision.copies().stream()
                 .filter(copy -> copy.state() != CopyState.Retired)
                 .forEach(copy -> hosts.computeIfAbsent(copy.component(), none -> new ArrayList<>())
-                        .add(SlotCopy.of(copy.slot(), copy.cluster(), copy.replicas())));
+                        .add(SlotCopy.of(copy)));
         hosts.forEach((component, copies) -> {
             if (copyLocations.scale(application.component(component), decision.scaled(component))) {
                 mark(application);
@@ -253,7 +258,7 @@ public final class ScoreCore {
         Slot only = Slot.first(component.component());
         placeCopies(
                 component,
-                clusters.stream().map(cluster -> new SlotCopy(only, cluster, 0)).toList(),
+                clusters.stream().map(cluster -> SlotCopy.in(only, cluster)).toList(),
                 moveTime);
     }
 

@@ -49,6 +49,19 @@ final class ScoredApplication {
         return demands;
     }
 
+    /** Returns what the pods of a copy ask of nodes. An autoscaler or a site's override may have changed their number. */
+    Demand demandOf(SlotCopy copy) {
+        String name = copy.slot().component();
+        Demand asked = Objects.requireNonNull(demands.get(name));
+        if (copy.scaled() != null) {
+            return asked.running(copy.scaled());
+        }
+        ComponentSpec component = wish.wanted().orElseThrow().component(name).orElseThrow();
+        return copy.slot().isSite() && copy.replicas() != component.replicas()
+                ? asked.running(component.withReplicas(copy.replicas()).totalRequest())
+                : asked;
+    }
+
     MaxResourceRequest largestRequest() {
         return largestRequest;
     }

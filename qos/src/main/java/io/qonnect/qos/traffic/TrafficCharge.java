@@ -2,6 +2,8 @@ package io.qonnect.qos.traffic;
 
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * What the traffic of a connection costs in one hour.
@@ -28,5 +30,16 @@ public record TrafficCharge(Map<String, Double> money, double gigabytes, List<St
         return !other.unpriced.containsAll(unpriced)
                 || money.keySet().stream()
                         .anyMatch(foreign -> !foreign.equals(currency) && amountIn(foreign) > other.amountIn(foreign));
+    }
+
+    public TrafficCharge plus(TrafficCharge other) {
+        Map<String, Double> sum = new TreeMap<>(money);
+        other.money.forEach((currency, amount) -> sum.merge(currency, amount, Double::sum));
+        return new TrafficCharge(
+                sum,
+                gigabytes + other.gigabytes,
+                Stream.concat(unpriced.stream(), other.unpriced.stream())
+                        .distinct()
+                        .toList());
     }
 }

@@ -41,4 +41,14 @@ public final class TrafficPriceCalculator {
         }
         return new TrafficCharge(money, volume.gigabytesPerHour(), unpriced);
     }
+
+    /**
+     * Returns the cluster to which a caller's traffic is priced: its own if the called component runs there, else that of
+     * the first slot. Calls really go to the nearest copy, but charges know no distances.
+     *
+     * @param called the clusters of the called component, in the order of its slots; must not be empty
+     */
+    public static String providerFor(String caller, List<String> called) {
+        return called.contains(caller) ? caller : called.get(0);
+    }
 }

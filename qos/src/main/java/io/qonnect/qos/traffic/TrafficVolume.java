@@ -44,6 +44,11 @@ public record TrafficVolume(double requests, double responses) {
                 ofDirection.applyAsDouble(TrafficDirection.responses));
     }
 
+    /** Returns the share of one copy of a spread caller. Its copies are taken to call equally much. */
+    public TrafficVolume dividedAmong(int copies) {
+        return new TrafficVolume(requests / copies, responses / copies);
+    }
+
     public boolean isNone() {
         return requests == 0 && responses == 0;
     }

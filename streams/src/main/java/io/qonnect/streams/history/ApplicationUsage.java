@@ -1,5 +1,7 @@
 package io.qonnect.streams.history;
 
+import io.qonnect.kb.decision.MeasuredTraffic;
+import io.qonnect.kb.decision.Slot;
 import io.qonnect.kb.history.HistoryRecord;
 import io.qonnect.kb.name.AppKey;
 import java.time.Duration;
@@ -22,7 +24,7 @@ final class ApplicationUsage {
 
     private static final double MILLIS_PER_HOUR = Duration.ofHours(1).toMillis();
 
-    private final Map<String, ComponentLocations> locations = new TreeMap<>();
+    private final Map<Slot, ComponentLocations> locations = new TreeMap<>();
     private List<RunningComponent> running = List.of();
     private List<RunningCall> calls = List.of();
     private int groups;
@@ -35,17 +37,29 @@ final class ApplicationUsage {
         this.counted = from;
     }
 
-    /** Returns the stored location of each component, as a map that the caller may modify. */
-    Map<String, ComponentLocations> locations() {
+    /** Returns the stored location of each numbered slot, as a map that the caller may modify. */
+    Map<Slot, ComponentLocations> locations() {
         return locations;
     }
 
-    /** Sets the components that run from now on. */
-    void setRunning(List<RunningComponent> components) {
+    /** Sets the components that run from now on. A change of the number of sites is {@link #watch watched}. */
+    void setRunning(List<RunningComponent> components, Instant now) {
+        if (sites(components) != sites(running)) {
+            watch(now);
+        }
         running = components;
         calls = RunningCall.among(components);
-        groups = (int)
-                components.stream().map(RunningComponent::group).distinct().count();
+        groups = (int) components.stream()
+                .filter(component -> !component.isSpread())
+                .map(RunningComponent::group)
+                .distinct()
+                .count();
+    }
+
+    private static long sites(List<RunningComponent> components) {
+        return components.stream()
+                .filter(component -> component.kind() == RunningComponent.Kind.Site)
+                .count();
     }
 
     /** Returns the number of groups that are compared with fixed clusters. */
@@ -92,5 +106,14 @@ final class ApplicationUsage {
     void skipTo(Instant now) {
         totals = new UsageTotals(now);
         counted = now;
+    }
+
+    /** Returns the measured traffic of a running component. After a restart, sites have none until their next placement. */
+    List<MeasuredTraffic> trafficOf(String component) {
+        return running.stream()
+                .filter(one -> one.spec().name().equals(component))
+                .findFirst()
+                .map(one -> one.where().traffic())
+                .orElse(List.of());
     }
 }

@@ -11,7 +11,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The stored location of a component, and what else its placements said that the history needs after a restart.
+ * The stored location of a component, or of one of its numbered slots, and what else its placements said that the history needs after a restart.
  *
  * @param first the cluster in which the component was first placed, which is the baseline for savings
  * @param home the cluster in which the component runs; during a move, the cluster that it leaves
@@ -42,13 +42,15 @@ record ComponentLocations(
      *
      * @param clusters the clusters that host the component now; must not be empty
      * @param placement the component's placement, if that caused the change
+     * @param cause see {@link #causeOfMove}
      * @param at time of the change
      */
-    ComponentLocations with(Set<String> clusters, @Nullable Placement placement, Instant at) {
+    ComponentLocations with(
+            Set<String> clusters, @Nullable Placement placement, @Nullable MoveCause cause, Instant at) {
         boolean moving = clusters.size() > 1;
         boolean stays = clusters.contains(home);
         String next = stays ? home : Collections.min(clusters);
-        MoveCause cause = causeOfMove(placement);
+
         return new ComponentLocations(
                 first,
                 next,
@@ -58,10 +60,14 @@ record ComponentLocations(
                 placement == null ? traffic : placement.traffic());
     }
 
-    /** Returns the cause of the move that is under way or that a placement ends; null = not known. */
+    /**
+     * Returns the cause of the move that is under way or that a placement ends; null = not known.
+     *
+     * @param hasSiblings whether other slots exist. A placement names only the newest cause, which may then be theirs
+     */
     @Nullable
-    MoveCause causeOfMove(@Nullable Placement placement) {
-        return placement == null ? movingFor : placement.moveCause();
+    MoveCause causeOfMove(@Nullable Placement placement, boolean hasSiblings) {
+        return placement == null || (hasSiblings && movingFor != null) ? movingFor : placement.moveCause();
     }
 
     private @Nullable String chosenAfter(@Nullable MoveCause cause, String next) {

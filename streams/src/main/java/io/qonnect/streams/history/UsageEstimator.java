@@ -1,29 +1,21 @@
 package io.qonnect.streams.history;
 
-import io.qonnect.kb.application.ComponentSpec;
-import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.history.HistoryRecord;
 import io.qonnect.kb.name.AppKey;
-import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.placement.Placement;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.record.UnreadableRecordException;
-import io.qonnect.qos.charge.Demand;
 import io.qonnect.qos.score.ScoreCore;
 import io.qonnect.streams.core.StreamEffect;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
+import java.util.Optional;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,14 +46,12 @@ public final class UsageEstimator {
     /** How many fixed clusters a group lists even if there are many groups. */
     private static final int MIN_FIXED_CLUSTERS = 4;
 
-    private static final String COMPONENT = "history/";
-
     /** Store key of the time up to which the consumption totals of all applications are written. */
     private static final String WRITTEN = "history-written";
 
     private final ScoreCore score;
     private final Map<AppKey, ApplicationUsage> accounts = new TreeMap<>();
-    private final Map<ComponentKey, ComponentLocations> restored = new HashMap<>();
+    private final Map<StoredSlot, ComponentLocations> restored = new HashMap<>();
     private final HourlyRates rates = new HourlyRates();
     private Instant written;
     private Instant sampled;
@@ -83,9 +73,9 @@ public final class UsageEstimator {
      * ignored.
      */
     public void restore(String key, byte[] value) throws UnreadableRecordException {
-        if (key.startsWith(COMPONENT)) {
-            restored.put(
-                    ComponentKey.parse(key.substring(COMPONENT.length())), Json.read(value, ComponentLocations.class));
+        Optional<StoredSlot> slot = StoredSlot.parse(key);
+        if (slot.isPresent()) {
+            restored.put(slot.get(), Json.read(value, ComponentLocations.class));
         } else if (key.equals(WRITTEN)) {
             written = Json.read(value, Instant.class);
         }
@@ -98,12 +88,13 @@ public final class UsageEstimator {
      */
     public List<StreamEffect> start(Instant now) {
         Instant from = isLongPause(written, now) ? now : written;
-        restored.forEach((component, where) ->
-                account(component.application(), from).locations().put(component.component(), where));
+        restored.forEach((stored, where) ->
+                account(stored.application(), from).locations().put(stored.slot(), where));
         restored.clear();
         score.applications().forEach(application -> account(application, from));
         List<StreamEffect> effects = new ArrayList<>();
-        accounts.forEach((application, account) -> updateUsage(application, account, null, now, effects));
+        accounts.forEach((application, account) ->
+                effects.addAll(new LocationUpdate(score, application, account, null, now).apply()));
         accounts.keySet().retainAll(score.applications());
         sampled = now;
         return effects;
@@ -119,9 +110,10 @@ public final class UsageEstimator {
         ApplicationUsage account = account(application, now);
         rates.update(score.profiles(), now);
         account.count(now, rates);
-        boolean moved = updateUsage(application, account, placement, now, effects);
+        LocationUpdate update = new LocationUpdate(score, application, account, placement, now);
+        effects.addAll(update.apply());
         boolean deleted = !score.applications().contains(application);
-        if (moved || deleted) {
+        if (update.hasEndedMove() || deleted) {
             effects.addAll(records(
                     account.takeTotal(application, listedClusters()).stream().toList(), now));
         }
@@ -167,88 +159,6 @@ public final class UsageEstimator {
         int groups =
                 accounts.values().stream().mapToInt(ApplicationUsage::groups).sum();
         return Math.max(MIN_FIXED_CLUSTERS, FIXED_CLUSTERS_PER_PERIOD / Math.max(1, groups));
-    }
-
-    /**
-     * Updates {@code account} with the application's current components and the clusters that host them. Adds the
-     * resulting state store writes, and a history record for each finished move, to {@code effects}. Returns whether a
-     * move has finished.
-     */
-    private boolean updateUsage(
-            AppKey application,
-            ApplicationUsage account,
-            @Nullable Placement placement,
-            Instant now,
-            List<StreamEffect> effects) {
-        // use the time of the decision, so that a record that is read twice yields the same move
-        Instant at = placement == null ? now : placement.at();
-        Set<String> gone = new TreeSet<>(account.locations().keySet());
-        List<RunningComponent> running = new ArrayList<>();
-        boolean moved = false;
-        for (ComponentSpec spec : score.components(application)) {
-            gone.remove(spec.name());
-            ComponentKey component = new ComponentKey(application, spec.name());
-            Set<String> clusters = score.clusters(component);
-            if (clusters.isEmpty()) {
-                continue;
-            }
-            Placement own = placement != null && placement.component().equals(component) ? placement : null;
-            ComponentLocations before = account.locations().get(spec.name());
-            ComponentLocations where = (before == null ? ComponentLocations.placedIn(oldest(clusters, own)) : before)
-                    .with(clusters, own, at);
-            if (!where.equals(before)) {
-                account.locations().put(spec.name(), where);
-                effects.add(new StreamEffect.StoreValue(COMPONENT + component, where));
-            }
-            if (where.hasMovedSince(before)) {
-                account.watch(now);
-            }
-            if (before != null && !before.home().equals(where.home())) {
-                effects.add(move(component, before, where.home(), own, at));
-                moved = true;
-            }
-            Demand demand = score.demand(component);
-            if (!demand.isAsleep()) {
-                running.add(RunningComponent.of(
-                        spec, score.requestOf(application).spec().qos(), demand, where, clusters));
-            }
-        }
-        for (String name : gone) {
-            account.locations().remove(name);
-            effects.add(new StreamEffect.StoreValue(COMPONENT + new ComponentKey(application, name), null));
-        }
-        account.setRunning(running);
-        return moved;
-    }
-
-    /**
-     * Guesses in which of its clusters a component ran first, because it may already be moving when the estimator first
-     * sees it. Returns a cluster in which the component is serving, or else the alphabetically first cluster.
-     */
-    private static String oldest(Set<String> clusters, @Nullable Placement placement) {
-        return copies(placement)
-                .filter(copy -> copy.state() == CopyState.Serving && clusters.contains(copy.cluster()))
-                .map(Placement.PlacedCopy::cluster)
-                .findFirst()
-                .orElseGet(() -> Collections.min(clusters));
-    }
-
-    private static StreamEffect move(
-            ComponentKey component, ComponentLocations before, String to, @Nullable Placement placement, Instant at) {
-        Instant startedAt = Objects.requireNonNullElse(before.movingSince(), at);
-        double seconds = Math.max(0, Duration.between(startedAt, at).toMillis()) / 1000.0;
-        String reason = copies(placement)
-                .filter(copy -> copy.cluster().equals(to))
-                .map(Placement.PlacedCopy::reason)
-                .findFirst()
-                .orElse("");
-        HistoryRecord.Move move =
-                new HistoryRecord.Move(component, before.home(), to, seconds, reason, before.causeOfMove(placement));
-        return new StreamEffect.Publish(component.toString(), new HistoryRecord(at, move, List.of()));
-    }
-
-    private static Stream<Placement.PlacedCopy> copies(@Nullable Placement placement) {
-        return placement == null ? Stream.empty() : placement.copies().stream();
     }
 
     private static List<StreamEffect> records(List<HistoryRecord.Total> totals, Instant until) {

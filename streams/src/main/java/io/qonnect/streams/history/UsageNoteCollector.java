@@ -21,6 +21,7 @@ final class UsageNoteCollector {
     private final Set<String> leftElastic = new HashSet<>();
     private final Set<String> leftInelastic = new HashSet<>();
     private final Set<String> fixedEstimated = new HashSet<>();
+    private boolean spread;
 
     /** Notes what the charge in a cluster lacks or rests on, and returns that charge. */
     Charge noted(String cluster, Charge charge) {
@@ -40,13 +41,17 @@ final class UsageNoteCollector {
     }
 
     /** Notes the clusters that have no price for what they send, and returns the charge. */
-    TrafficCharge noted(TrafficCharge charge) {
-        charge.unpriced().forEach(cluster -> add(unknown, TRAFFIC, cluster));
+    TrafficCharge noted(TrafficCharge charge, RunningComponent caller) {
+        charge.unpriced().forEach(cluster -> add(unknown, TRAFFIC, caller.nameOf(cluster)));
         return charge;
     }
 
     void noteLeftBehind(String cluster, boolean elastic) {
         (elastic ? leftElastic : leftInelastic).add(cluster);
+    }
+
+    void noteSpread() {
+        spread = true;
     }
 
     void noteCandidates(ChargeTable table) {
@@ -62,6 +67,6 @@ final class UsageNoteCollector {
     }
 
     UsageNotes notes() {
-        return new UsageNotes(estimated, stale, leftElastic, leftInelastic, fixedEstimated, Set.of(), Set.of());
+        return new UsageNotes(estimated, stale, leftElastic, leftInelastic, fixedEstimated, Set.of(), Set.of(), spread);
     }
 }

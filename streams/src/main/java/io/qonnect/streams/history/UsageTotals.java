@@ -41,7 +41,8 @@ final class UsageTotals {
     void add(RunningComponent component, HourlyRates rates, double hours) {
         ComponentLocations where = component.where();
         ChargeTable table = rates.tableOf(component);
-        Function<String, Charge> chargeIn = cluster -> notes.noted(cluster, table.chargeIn(cluster, rates.clusters()));
+        Function<String, Charge> chargeIn =
+                cluster -> notes.noted(component.nameOf(cluster), table.chargeIn(cluster, rates.clusters()));
         boolean elastic = rates.clusters().isElastic(where.first());
         SavingPart idlePart = elastic ? SavingPart.ifNodesGo : SavingPart.attributed;
 
@@ -77,14 +78,18 @@ final class UsageTotals {
 
         used = used.plus(all.times(hours));
         baseline = baseline.plus(stayed.times(hours));
-        notes.noteCandidates(table);
-        fixed.add(component, table, home, all, hours);
+        if (component.isSpread()) {
+            notes.noteSpread();
+        } else {
+            notes.noteCandidates(table);
+            fixed.add(component, table, home, all, hours);
+        }
     }
 
     /** Adds a connection's traffic over the given number of hours. Call this after its components were added. */
     void add(RunningCall call, HourlyRates rates, double hours) {
-        TrafficCharge paid = notes.noted(call.perHour(rates.traffic(), ComponentLocations::home));
-        TrafficCharge first = notes.noted(call.perHour(rates.traffic(), ComponentLocations::first));
+        TrafficCharge paid = notes.noted(call.perHour(rates.traffic(), ComponentLocations::home), call.caller());
+        TrafficCharge first = notes.noted(call.perHour(rates.traffic(), ComponentLocations::first), call.caller());
         boolean known = paid.unpriced().isEmpty() && first.unpriced().isEmpty();
         TrafficUse actual = new TrafficUse(paid.gigabytes(), paid.money());
         TrafficUse stayed = new TrafficUse(first.gigabytes(), (known ? first : paid).money());
@@ -93,7 +98,7 @@ final class UsageTotals {
         used = used.plus(actual.price().times(hours));
         baseline = baseline.plus(stayed.price().times(hours));
 
-        if (call.caller().where().chosen() == null || call.called().where().chosen() == null) {
+        if (!call.hasKnownCauses()) {
             save(SavingPart.unclassified, stayed.price().minus(actual.price()), hours);
         } else if (known) {
             TrafficCharge chosen = call.perHour(rates.traffic(), where -> Objects.requireNonNull(where.chosen()));
@@ -101,7 +106,9 @@ final class UsageTotals {
                     chosen.unpriced().isEmpty() ? new EstimatedConsumption(chosen.money(), null, null) : stayed.price();
             divideSaving(stayed.price(), unforced, actual.price(), hours);
         }
-        if (paid.unpriced().isEmpty()) {
+        if (paid.unpriced().isEmpty()
+                && !call.caller().isSpread()
+                && !call.called().isSpread()) {
             fixed.add(call, paid, rates, hours);
         }
     }
