@@ -10,6 +10,7 @@ import io.qonnect.planner.lead.LeadInput;
 import io.qonnect.routes.camel.CamelRuntime;
 import io.qonnect.routes.config.ReplicaConfig;
 import io.qonnect.routes.etcd.EtcdLease;
+import io.qonnect.routes.kafka.BaselineSender;
 import io.qonnect.routes.kafka.DecisionLogWriter;
 import io.qonnect.routes.kafka.EventAndRescoreSender;
 import io.qonnect.routes.kafka.InputReader;
@@ -63,6 +64,7 @@ public final class LeadReplica implements AutoCloseable {
     private final ServiceLevelFeed serviceLevels;
     private final DecisionLogWriter log;
     private final EventAndRescoreSender outbox;
+    private final BaselineSender baselines;
     private final CamelRuntime camel;
     private final EtcdLease lease;
     private final LeadLoop loop;
@@ -92,6 +94,7 @@ public final class LeadReplica implements AutoCloseable {
         serviceLevels = new ServiceLevelFeed(kafka, mailbox, (failed, cause) -> fatal.accept(cause));
         log = new DecisionLogWriter(kafka, mailbox, admin);
         outbox = new EventAndRescoreSender(kafka);
+        baselines = new BaselineSender(kafka);
         lease = new EtcdLease(
                 config.etcd(),
                 config.settings().systemId(),
@@ -105,7 +108,8 @@ public final class LeadReplica implements AutoCloseable {
         loop = new LeadLoop(
                 config.settings(),
                 mailbox,
-                new LeadLoopAdapters(log, new CompositeInputs(reader, members), giveUp, outbox, camel.output()));
+                new LeadLoopAdapters(
+                        log, new CompositeInputs(reader, members), giveUp, outbox, camel.output(), baselines));
         streamsLag = new StreamsLagGauges(admin);
         thread = new Thread(() -> loop.runReportingErrors(fatal), "lead");
     }
@@ -184,7 +188,10 @@ public final class LeadReplica implements AutoCloseable {
         LogThrottle throttle = new LogThrottle();
         while (closed.getCount() > 0) {
             try {
-                topics.ensure(Topics.shared(config.partitions()));
+                topics.ensure(Topics.shared(config.partitions()))
+                        .forEach(why -> LOG.warn(
+                                "A topic that only roll-outs need is missing; create it, and apply the permissions of 'qonnect acls'. why={}",
+                                why));
                 FINDINGS.log(topics.check(Topics.shared()));
                 return;
             } catch (IllegalStateException e) {
@@ -268,6 +275,7 @@ public final class LeadReplica implements AutoCloseable {
         camel.close();
         log.close();
         outbox.close();
+        baselines.close();
         admin.close(Duration.ofSeconds(1));
     }
 

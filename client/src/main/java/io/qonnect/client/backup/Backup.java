@@ -8,9 +8,11 @@ import io.qonnect.admission.tenant.TenantDocumentCodec;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.publish.ApplicationExporter;
 import io.qonnect.client.publish.StoredDocumentUpgrader;
+import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.reading.ClusterReader;
 import io.qonnect.kb.name.AppKey;
@@ -38,7 +40,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The content of the topics {@code clusters}, {@code applications} and {@code tenants}. All other state is derived from
+ * The content of the topics {@code clusters}, {@code applications}, {@code tenants} and {@code baselines}. All other state is derived from
  * these topics and from the agents' reports.
  *
  * <p>A backup is a text with one JSON document per line. A header with the number of documents of each kind comes
@@ -51,6 +53,7 @@ import org.jspecify.annotations.Nullable;
  * @param tenants the namespaces that have limits
  * @param confinedTo for each application that a tenant has confined, the clusters
  * @param needConsent for each application that has any, its {@link ApplicationSpec#callsNeedingConsent}
+ * @param rollouts for each application whose newest version has not reached all copies, its baseline
  */
 public record Backup(
         List<ClusterRegistration> clusters,
@@ -58,7 +61,8 @@ public record Backup(
         Map<AppKey, String> owners,
         List<Tenant> tenants,
         Map<AppKey, List<String>> confinedTo,
-        Map<AppKey, List<String>> needConsent) {
+        Map<AppKey, List<String>> needConsent,
+        Map<AppKey, UnfinishedRollout> rollouts) {
     private static final String KIND = "Backup";
 
     public Backup {
@@ -68,11 +72,12 @@ public record Backup(
         tenants = List.copyOf(tenants);
         confinedTo = Map.copyOf(confinedTo);
         needConsent = Map.copyOf(needConsent);
+        rollouts = Map.copyOf(rollouts);
     }
 
     /** Creates a backup without owners and tenants. */
     public Backup(List<ClusterRegistration> clusters, Map<AppKey, JsonNode> applications) {
-        this(clusters, applications, Map.of(), List.of(), Map.of(), Map.of());
+        this(clusters, applications, Map.of(), List.of(), Map.of(), Map.of(), Map.of());
     }
 
     private record Header(
@@ -84,8 +89,10 @@ public record Backup(
             @JsonInclude(JsonInclude.Include.NON_EMPTY) List<JsonNode> tenants,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, List<String>> confinedTo,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) List<BackupTenants.Entry> extendedTenants,
-            @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, List<String>> needConsent) {
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, List<String>> needConsent,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, UnfinishedRollout> rollouts) {
         Header {
+            rollouts = rollouts == null ? Map.of() : rollouts;
             needConsent = needConsent == null ? Map.of() : needConsent;
             extendedTenants = extendedTenants == null ? List.of() : extendedTenants;
             confinedTo = confinedTo == null ? Map.of() : confinedTo;
@@ -94,7 +101,12 @@ public record Backup(
         }
     }
 
+    /** Returns the backup of a federation in which no roll-out is unfinished. */
     public static Backup of(FederationView view) {
+        return of(view, Map.of());
+    }
+
+    public static Backup of(FederationView view, Map<AppKey, UnfinishedRollout> rollouts) {
         Map<AppKey, JsonNode> applications = new TreeMap<>();
         Map<AppKey, String> owners = new HashMap<>();
         Map<AppKey, List<String>> confinedTo = new HashMap<>();
@@ -115,7 +127,8 @@ public record Backup(
                 owners,
                 TenantResolver.allDeclared(view.tenants()).toList(),
                 confinedTo,
-                needConsent);
+                needConsent,
+                rollouts);
     }
 
     /** Returns the headers with which an application of this backup is published again. */
@@ -124,6 +137,17 @@ public record Backup(
                 .ownedBy(owners.get(application))
                 .restoringTo(confinedTo.getOrDefault(application, List.of()))
                 .withNeedConsent(needConsent.getOrDefault(application, List.of()));
+    }
+
+    /**
+     * Returns the baseline with which the lead goes on with an application's roll-out; empty = the roll-out had ended. Its
+     * generation is 0, so the application itself must not be the first record of the topic {@code specs}.
+     *
+     * @param view has the agents' reports
+     */
+    public Optional<Wish> baseline(AppKey application, FederationView view) {
+        return Optional.ofNullable(rollouts.get(application))
+                .map(rollout -> rollout.toBaseline(headers(application, null), 0, view));
     }
 
     public String text() {
@@ -137,7 +161,8 @@ public record Backup(
                 BackupTenants.basic(tenants),
                 byName(confinedTo),
                 BackupTenants.extended(tenants),
-                byName(needConsent));
+                byName(needConsent),
+                byName(rollouts));
         return Stream.of(List.of(header), clusters, applications.values())
                 .flatMap(Collection::stream)
                 .map(document -> new String(Json.bytes(document), StandardCharsets.UTF_8) + "\n")
@@ -196,13 +221,23 @@ public record Backup(
                         .ownedBy(entry.owner()))
                 .toList();
         Set<AppKey> keys = applications.keySet();
+        Map<AppKey, UnfinishedRollout> rollouts = byKey(header.rollouts(), keys);
+        rollouts.forEach((key, rollout) -> {
+            if (!valid(1, ApplicationReader.read(Json.bytes(rollout.baseline())))
+                    .key()
+                    .equals(key)) {
+                throw damaged(
+                        1, List.of("The last good version of " + DisplayFormatter.app(key) + " has another name."));
+            }
+        });
         return new Backup(
                 clusters,
                 applications,
                 byKey(header.owners(), keys),
                 tenants,
                 byKey(header.confinedTo(), keys),
-                byKey(header.needConsent(), keys));
+                byKey(header.needConsent(), keys),
+                rollouts);
     }
 
     private static <T> Map<String, T> byName(Map<AppKey, T> values) {

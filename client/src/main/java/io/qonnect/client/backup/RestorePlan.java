@@ -7,6 +7,7 @@ import io.qonnect.admission.change.ChangeRequest;
 import io.qonnect.admission.change.NamespaceState;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.text.DisplayFormatter;
+import io.qonnect.client.view.FederationView;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.name.AppKey;
@@ -32,13 +33,15 @@ import java.util.stream.Collectors;
  * @param refused applications that Intake would refuse, with their problems
  * @param rebuilds whether to restore clusters and tenants too, and wait for the clusters' reports; false only if
  *     applications were requested by name and Kafka still has a record of each
+ * @param warnings what the user may not expect of the applications that are published
  */
 public record RestorePlan(
         Map<AppKey, JsonNode> published,
         List<AppKey> existing,
         List<AppKey> deleted,
         Map<AppKey, List<String>> refused,
-        boolean rebuilds) {
+        boolean rebuilds,
+        List<String> warnings) {
     /**
      * Compares a backup with the applications in Kafka to decide which of them to publish again.
      *
@@ -54,6 +57,7 @@ public record RestorePlan(
         List<AppKey> existing = new ArrayList<>();
         List<AppKey> deleted = new ArrayList<>();
         Map<AppKey, List<String>> refused = new TreeMap<>();
+        List<String> warnings = new ArrayList<>();
         backup.applications().forEach((key, document) -> {
             if (!named.isEmpty() && !named.contains(key)) {
                 return;
@@ -68,6 +72,11 @@ public record RestorePlan(
                         ApplicationReader.read(Json.bytes(document)), backup.headers(key, null), known, tenants);
                 if (problems.isEmpty()) {
                     published.put(key, document);
+                    if (wish != null && backup.rollouts().containsKey(key)) {
+                        warnings.add(
+                                DisplayFormatter.app(key)
+                                        + " was being rolled out at the time of the backup. No copy is left, so all copies start with the newest version.");
+                    }
                 } else {
                     refused.put(key, problems);
                 }
@@ -78,7 +87,39 @@ public record RestorePlan(
                 existing,
                 deleted,
                 refused,
-                named.isEmpty() || !known.keySet().containsAll(named));
+                named.isEmpty() || !known.keySet().containsAll(named),
+                warnings);
+    }
+
+    /**
+     * Returns the plan for what the agents have reported. It warns of copies that the lead will stop, and holds back an application of which it would stop more than a move leaves behind.
+     *
+     * @param named the applications that the user has named, which are not held back
+     */
+    public RestorePlan withReports(FederationView view, List<AppKey> named) {
+        Map<AppKey, JsonNode> still = new TreeMap<>(published);
+        Map<AppKey, List<String>> allRefused = new TreeMap<>(refused);
+        List<String> allWarnings = new ArrayList<>(warnings);
+        published.forEach((key, document) -> {
+            List<SurplusCopyCheck.Surplus> surplus = SurplusCopyCheck.of(
+                    ApplicationReader.read(Json.bytes(document)).orElseThrow(), view);
+            String name = DisplayFormatter.app(key);
+            String found =
+                    surplus.stream().map(SurplusCopyCheck.Surplus::sentence).collect(Collectors.joining(" "))
+                            + " The backup may be outdated, or an older `backup` may have left out the field spread.";
+            if (!named.contains(key) && surplus.stream().anyMatch(SurplusCopyCheck.Surplus::exceedsMove)) {
+                still.remove(key);
+                allRefused.put(
+                        key,
+                        List.of(
+                                found,
+                                "Publish the application from its own file, or stop the other copies with --app " + name
+                                        + "."));
+            } else if (!surplus.isEmpty()) {
+                allWarnings.add(name + ": " + found + " The other copies are stopped.");
+            }
+        });
+        return new RestorePlan(still, existing, deleted, allRefused, rebuilds, allWarnings);
     }
 
     /** Returns why Intake would refuse an application of the backup. */

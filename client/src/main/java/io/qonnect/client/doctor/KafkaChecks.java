@@ -93,6 +93,13 @@ final class KafkaChecks {
         String places = where.size() <= MAX_LISTED
                 ? String.join(", ", where)
                 : String.join(", ", where.subList(0, MAX_LISTED)) + " and " + (where.size() - MAX_LISTED) + " more";
+        if (what.setting().equals("existence") && what.severity() == TopicFinding.Severity.Warning) {
+            return finding(
+                            what,
+                            "Kafka has no place for the last good versions of applications, so a failed roll-out may be unable to go back.",
+                            "Apply the permissions of `qonnect acls` and restart a lead, or create what is missing as the chart does.")
+                    .withDetail("Missing: " + places + ".");
+        }
         if (what.setting().equals("existence")) {
             return finding(
                             what,

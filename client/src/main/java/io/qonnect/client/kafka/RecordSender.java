@@ -34,6 +34,9 @@ public final class RecordSender implements AutoCloseable {
     /** The CloudEvents type of a record of {@code clusters}. */
     public static final String CLUSTER = "io.qonnect.cluster.v1";
 
+    /** The CloudEvents type of a record of {@code baselines}. */
+    public static final String BASELINE = "io.qonnect.baseline.v1";
+
     /** The CloudEvents type of a record of {@code orders}. */
     public static final String ORDER = "io.qonnect.order.v1";
 

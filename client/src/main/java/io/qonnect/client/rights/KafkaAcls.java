@@ -90,7 +90,11 @@ public final class KafkaAcls {
                         WISHES,
                         MEMBERS,
                         ORDERS,
-                        READINGS);
+                        READINGS,
+                        topic(
+                                "`restore` brings back the last good versions of unfinished roll-outs.",
+                                Topics.BASELINES,
+                                "Write"));
             case gateway ->
                 observer(
                         WISHES,
@@ -125,6 +129,7 @@ public final class KafkaAcls {
                 topic("The log, which it alone writes and trims.", Topics.DECISIONS, "Write", "Delete"),
                 topics("What clusters must run.", COMMANDS, "Write"),
                 topic("Where everything is.", Topics.PLACEMENTS, "Write"),
+                topic("The versions to which roll-outs go back.", Topics.BASELINES, "Write"),
                 topic("That more candidates are wanted.", Topics.RESCORE, "Write"),
                 topic("What people read.", Topics.EVENTS, "Write"),
                 group("The lag of Streams, for metrics.", Topics.ASSESS_GROUP, "Describe"),

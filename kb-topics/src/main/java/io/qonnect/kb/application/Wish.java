@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param transfers the objects that pass between this application and others; null = none
  * @param withinQuota the limits, such as {@code cpu}, that the tenant had and did not exceed when this version was
  *     accepted. A rollback to this version must fit into those limits again
+ * @param interrupted only in a baseline that a restore has written: how far the next wish had come; otherwise null
  */
 @Value.Builder
 @RecordStyle
@@ -39,7 +40,8 @@ public record Wish(
         @Nullable Instant at,
         @Nullable String owner,
         @Nullable ObjectTransfers transfers,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> withinQuota)
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> withinQuota,
+        @Nullable InterruptedRollout interrupted)
         implements WithWish {
 
     /** Creates a wish without author and time. */
@@ -50,7 +52,7 @@ public record Wish(
             boolean deleted,
             @Nullable ApplicationSpec spec,
             boolean orphan) {
-        this(application, generation, hash, deleted, spec, orphan, null, null, null, null, List.of());
+        this(application, generation, hash, deleted, spec, orphan, null, null, null, null, List.of(), null);
     }
 
     /** Creates a wish, or a deletion that removes the application's Kubernetes objects. */

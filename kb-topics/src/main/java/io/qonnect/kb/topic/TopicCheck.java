@@ -38,7 +38,8 @@ public final class TopicCheck {
     public static List<TopicFinding> topic(TopicSpec spec, @Nullable ObservedTopic observed, int replicas) {
         String where = "topic " + spec.name();
         if (observed == null) {
-            return List.of(new TopicFinding(Severity.Problem, where, "existence", "false", "true"));
+            Severity severity = Topics.isOptional(spec.name()) ? Severity.Warning : Severity.Problem;
+            return List.of(new TopicFinding(severity, where, "existence", "false", "true"));
         }
         List<TopicFinding> findings = new ArrayList<>();
         if (observed.partitions() != spec.partitions()) {

@@ -81,6 +81,11 @@ public final class Topics {
         return "qonnect.commands." + DnsLabel.require("cluster", cluster) + ".v1";
     }
 
+    /** Whether processes start without this topic. Only applications with {@code rollout} need {@link #BASELINES}. */
+    public static boolean isOptional(String topic) {
+        return topic.equals(BASELINES);
+    }
+
     /** Returns the dead-letter topic of a topic. */
     public static String deadLetters(String topic) {
         return topic + DEAD_LETTERS;
@@ -186,6 +191,7 @@ public final class Topics {
                 HISTORY, "anything", "moves and totals", "Score", 1, withRetention(Duration.ofDays(35), MIB)));
         all.add(new TopicSpec(VERSIONS, "<ns>/<name>/<slot>", "Wish", "Intake", 1, compacted(4 * MIB)));
         all.add(new TopicSpec(TENANTS, "<ns>", "Tenant", "Intake", 1, compacted(MIB)));
+        all.add(new TopicSpec(BASELINES, "<ns>/<name>", "Wish", "lead", 1, compacted(4 * MIB)));
         all.add(deadLetterSpec(SPECS));
         all.add(deadLetterSpec(CLUSTERS));
         return all;

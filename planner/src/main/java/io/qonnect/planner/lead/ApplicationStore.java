@@ -34,6 +34,7 @@ final class ApplicationStore {
     private final Map<String, Set<AppKey>> byCluster = new TreeMap<>();
     private final Map<AwaitedChange, Set<AppKey>> waiting = new HashMap<>();
 
+    private final SiteCounter sites = new SiteCounter();
     private final TreeSet<AppKey> dirty = new TreeSet<>();
 
     /** The last application planned in the current pass. */
@@ -106,6 +107,11 @@ final class ApplicationStore {
 
     void touch(AppKey key) {
         dirty.add(key);
+    }
+
+    /** See {@link SiteCounter#isOnlySite}. */
+    boolean isOnlySite(String cluster) {
+        return sites.isOnlySite(cluster);
     }
 
     void markAllDirty() {
@@ -193,6 +199,7 @@ final class ApplicationStore {
             clusters(old).forEach(c -> remove(byCluster, c, state.key));
         }
         state.decision = decision;
+        sites.replace(old, decision);
         state.pauseOrders.onDecision(old, decision);
         state.strays.removeIf(state::isDecided);
         maybeDeleted.add(state.key);

@@ -53,7 +53,7 @@ public final class LeadCore {
     public LeadCore(LeadCoreSettings settings) {
         this.settings = settings;
         leadership = new LeadershipStateMachine(settings.term(), settings.systemId());
-        ClusterLivenessTracker liveness = new ClusterLivenessTracker(settings.liveness());
+        ClusterLivenessTracker liveness = new ClusterLivenessTracker(settings.liveness(), applications::isOnlySite);
         clusters = new ClusterStore(liveness, settings.movesAtOnce());
         decisionEvents = new DecisionEventFactory(settings.name());
         planningLoop = new PlanningLoop(settings, clusters, applications, decisionEvents);

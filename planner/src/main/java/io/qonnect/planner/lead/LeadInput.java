@@ -128,7 +128,7 @@ public sealed interface LeadInput {
     record TrimFailed(String why) implements LeadInput {}
 
     /**
-     * The new leader has read the topics {@code clusters} and {@code cluster-profiles} to their end, which it must do
+     * The new leader has read the topics {@code clusters}, {@code cluster-profiles} and {@code baselines} to their end, which it must do
      * before deciding. The end offsets were fetched after its first record in the decision log was acknowledged.
      */
     record SharedCaughtUp() implements LeadInput {}

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,10 +52,20 @@ public final class ClusterLivenessTracker {
      */
     private long unsureUntil = Long.MIN_VALUE;
 
+    /** Creates a tracker for clusters of which none is a site. */
     public ClusterLivenessTracker(LivenessTimeouts times) {
+        this(times, cluster -> false);
+    }
+
+    /**
+     * Creates a tracker.
+     *
+     * @param isOnlySite whether a cluster has copies, and all of them are of components with {@code clusters: All}
+     */
+    public ClusterLivenessTracker(LivenessTimeouts times, Predicate<String> isOnlySite) {
         this.times = times;
-        this.heartbeatDelays = new HeartbeatDelayTracker(times.lostAfter());
-        this.stop = new FailoverCircuitBreaker(times.massShare(), members.values());
+        this.heartbeatDelays = new HeartbeatDelayTracker(times.lostAfter(), isOnlySite);
+        this.stop = new FailoverCircuitBreaker(times.massShare(), members, isOnlySite);
     }
 
     /** Starts to monitor a cluster, if it is not monitored yet. */

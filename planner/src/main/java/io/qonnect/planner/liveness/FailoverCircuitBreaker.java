@@ -1,19 +1,24 @@
 package io.qonnect.planner.liveness;
 
 import io.qonnect.planner.liveness.LivenessChange.Kind;
-import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Prevents clusters from being declared Lost during an apparent mass failure. The breaker trips when at least two
  * clusters are silent together, and the silent clusters exceed a given share of all clusters that are not Lost. The
  * fault is then probably on the leader's side. The breaker resets when enough heartbeats arrive again or an operator
  * resumes.
+ *
+ * <p>Clusters that are only sites are not counted at all, because nothing fails over from them. So many silent sites
+ * block no failover, and many living ones hide no mass failure. While the breaker holds, no site becomes Lost either.
  */
 final class FailoverCircuitBreaker {
     private final double share;
-    private final Collection<ClusterLiveness> members;
+    private final Map<String, ClusterLiveness> members;
+    private final Predicate<String> isOnlySite;
     private boolean tripped;
 
     /**
@@ -22,7 +27,8 @@ final class FailoverCircuitBreaker {
      * @param share maximum share of silent clusters, 0 to 1
      * @param members live view of all clusters
      */
-    FailoverCircuitBreaker(double share, Collection<ClusterLiveness> members) {
+    FailoverCircuitBreaker(double share, Map<String, ClusterLiveness> members, Predicate<String> isOnlySite) {
+        this.isOnlySite = isOnlySite;
         this.share = share;
         this.members = members;
     }
@@ -42,7 +48,7 @@ final class FailoverCircuitBreaker {
 
     /** Allows failovers again if enough clusters send heartbeats. Returns whether this call unblocked them. */
     boolean endIfRecovered() {
-        return !tooMany() && ends();
+        return tripped && !tooMany() && ends();
     }
 
     /** Allows failovers again. Returns whether they were blocked. */
@@ -65,18 +71,22 @@ final class FailoverCircuitBreaker {
     }
 
     private boolean tooMany() {
-        return countSilent() >= 2 && countSilent() > share * countNotLost();
+        long silent = countSilent();
+        return silent >= 2 && silent > share * countNotLost();
     }
 
     long countSilent() {
-        return members.stream()
-                .filter(m -> m.hasSentHeartbeat && m.state == ClusterState.Suspected)
-                .count();
+        return count(state -> state == ClusterState.Suspected);
     }
 
     private long countNotLost() {
-        return members.stream()
-                .filter(m -> m.hasSentHeartbeat && m.state != ClusterState.Lost)
+        return count(state -> state != ClusterState.Lost);
+    }
+
+    private long count(Predicate<ClusterState> inState) {
+        return members.entrySet().stream()
+                .filter(member -> member.getValue().hasSentHeartbeat && inState.test(member.getValue().state))
+                .filter(member -> !isOnlySite.test(member.getKey()))
                 .count();
     }
 }

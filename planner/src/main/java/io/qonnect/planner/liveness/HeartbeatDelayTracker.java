@@ -2,6 +2,7 @@ package io.qonnect.planner.liveness;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /**
  * Tracks recent heartbeat delays of live clusters, and adapts the timeout after which a cluster is Lost. On a busy
@@ -17,6 +18,7 @@ final class HeartbeatDelayTracker {
     private static final int MEMORY_FACTOR = 60;
 
     private final long limit;
+    private final Predicate<String> isOnlySite;
     private final Map<String, Gap> longest = new HashMap<>();
 
     private record Gap(long nanos, long endedAt) {}
@@ -27,7 +29,8 @@ final class HeartbeatDelayTracker {
      * @param limit normal timeout: the silence after which a cluster is Lost when no heartbeats are late, in
      *     nanoseconds
      */
-    HeartbeatDelayTracker(long limit) {
+    HeartbeatDelayTracker(long limit, Predicate<String> isOnlySite) {
+        this.isOnlySite = isOnlySite;
         this.limit = limit;
     }
 
@@ -53,8 +56,11 @@ final class HeartbeatDelayTracker {
     long limitFor(String cluster, long unread, long now) {
         long first = 0;
         long second = 0;
+        // among hundreds of sites, two are always late, which must not delay the failovers of other clusters
+        boolean countsSites = isOnlySite.test(cluster);
         for (String other : longest.keySet()) {
-            long late = other.equals(cluster) ? 0 : recent(other, now);
+            boolean counts = !other.equals(cluster) && (countsSites || !isOnlySite.test(other));
+            long late = counts ? recent(other, now) : 0;
             second = Math.max(second, Math.min(first, late));
             first = Math.max(first, late);
         }

@@ -31,6 +31,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.errors.WakeupException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -95,6 +96,7 @@ public final class InputReader implements LeadLoopAdapters.Inputs, AutoCloseable
     // accessed only by the reading thread
     private final Map<TopicPartition, Long> positions = new HashMap<>();
     private final InputTopicTracker assigned;
+    private final OptionalTopicGuard optionalTopics;
     private final CatchUpTracker<String> start = new CatchUpTracker<>();
     private @Nullable CatchUpTracker<LeadInput> term;
     private CatchUpTracker<LeadInput> silences = new CatchUpTracker<>();
@@ -124,6 +126,7 @@ public final class InputReader implements LeadLoopAdapters.Inputs, AutoCloseable
         assigned = new InputTopicTracker(lister::partitionCount);
         thread = new Thread(this::run, "inputs-" + share.name().toLowerCase(Locale.ROOT));
         consumer = new SizeLimitedConsumer(settings.reader(share.name().toLowerCase(Locale.ROOT) + "-reader"));
+        optionalTopics = new OptionalTopicGuard(consumer);
     }
 
     public void start() {
@@ -186,6 +189,7 @@ public final class InputReader implements LeadLoopAdapters.Inputs, AutoCloseable
     }
 
     private void assign(Map<String, Uuid> ids) {
+        optionalTopics.retry();
         boolean first = assigned.partitions().isEmpty();
         Set<TopicPartition> added = assigned.update(ids);
         Map<TopicPartition, String> kept = InputPartitionSelector.nonExpiring(added, "hot");
@@ -312,6 +316,9 @@ public final class InputReader implements LeadLoopAdapters.Inputs, AutoCloseable
         } catch (WakeupException e) {
             receivedFewRecords = false;
             return;
+        } catch (TopicAuthorizationException e) {
+            optionalTopics.onRefused(e);
+            return;
         }
         receivedFewRecords = !records.isEmpty() && records.count() < KafkaSettings.RECORDS_PER_POLL;
         if (!records.isEmpty()) {
@@ -344,7 +351,7 @@ public final class InputReader implements LeadLoopAdapters.Inputs, AutoCloseable
     }
 
     private long position(TopicPartition partition) {
-        return positions.getOrDefault(partition, 0L);
+        return optionalTopics.isForbidden(partition) ? Long.MAX_VALUE : positions.getOrDefault(partition, 0L);
     }
 
     @Override

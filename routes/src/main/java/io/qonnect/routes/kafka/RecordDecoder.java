@@ -91,6 +91,9 @@ final class RecordDecoder {
         if (record.topic().equals(Topics.CLUSTERS)) {
             return new LeadInput.RegistrationRead(key(record), null);
         }
+        if (record.topic().equals(Topics.BASELINES)) {
+            return new LeadInput.BaselineRead(application(key(record)), null);
+        }
         Optional<String> cluster = Topics.clusterOfReports(record.topic());
         if (cluster.isPresent() && key(record).startsWith(Report.LINKS_KEY)) {
             return new LeadInput.LinksForgotten(
@@ -106,6 +109,7 @@ final class RecordDecoder {
             throws UnreadableRecordException {
         return switch (record.topic()) {
             case Topics.APPLICATIONS -> new LeadInput.WishRead(record.partition(), Json.read(value, Wish.class));
+            case Topics.BASELINES -> baseline(application(key(record)), Json.read(value, Wish.class));
             case Topics.CLUSTERS -> registration(key(record), value);
             case Topics.CLUSTER_PROFILES -> new LeadInput.ProfileRead(Json.read(value, ClusterProfile.class));
             case Topics.ORDERS ->
@@ -131,6 +135,13 @@ final class RecordDecoder {
                 .value()
                 .<LeadInput>map(registration -> new LeadInput.RegistrationRead(cluster, registration))
                 .orElseGet(() -> new LeadInput.RegistrationRefused(cluster));
+    }
+
+    private static LeadInput baseline(AppKey key, Wish baseline) throws UnreadableRecordException {
+        if (baseline.deleted() || !key.equals(baseline.application())) {
+            throw new UnreadableRecordException("the value is no version of " + key, null);
+        }
+        return new LeadInput.BaselineRead(key, baseline);
     }
 
     private static @Nullable LeadInput order(OperatorOrder order, @Nullable String author) {

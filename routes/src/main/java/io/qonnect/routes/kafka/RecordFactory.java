@@ -11,7 +11,13 @@ final class RecordFactory {
     private RecordFactory() {}
 
     static ProducerRecord<byte[], byte[]> of(
-            String topic, String key, byte[] value, String type, String source, String id, @Nullable String trace) {
+            String topic,
+            String key,
+            byte @Nullable [] value,
+            String type,
+            String source,
+            String id,
+            @Nullable String trace) {
         ProducerRecord<byte[], byte[]> record =
                 new ProducerRecord<>(topic, key.getBytes(StandardCharsets.UTF_8), value);
         RecordHeaders.addTo(record.headers(), RecordHeaders.of(type, source, id, Instant.now(), trace));

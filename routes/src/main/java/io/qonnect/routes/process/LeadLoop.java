@@ -208,6 +208,8 @@ public final class LeadLoop {
             adapters.log().beginTerm(epoch);
         } else if (input instanceof LeadInput.WishRead read) {
             reconciler.onWish(read.wish());
+        } else if (input instanceof LeadInput.BaselineRead read) {
+            reconciler.onBaseline(read.application(), read.baseline());
         }
         LinkInputForwarder.forward(input, links);
         metrics.before(arrival, input);
@@ -262,6 +264,8 @@ public final class LeadLoop {
             endTerm(end);
         } else if (effect instanceof LeadEffect.Trim trim) {
             adapters.log().trim(trim.before());
+        } else if (effect instanceof LeadEffect.WriteBaseline write) {
+            adapters.baselines().write(write);
         } else if (effect instanceof LeadEffect.ReadReports read) {
             adapters.inputs().readToEnd(epoch, new LeadInput.ReportsReadTo(read.cluster(), read.askedNanos()));
         } else if (effect instanceof LeadEffect.RequestRescore rescoreRequest) {

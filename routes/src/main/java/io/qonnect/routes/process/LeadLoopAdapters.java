@@ -3,6 +3,7 @@ package io.qonnect.routes.process;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.event.Event;
 import io.qonnect.kb.score.RescoreRequest;
+import io.qonnect.planner.lead.LeadEffect;
 import io.qonnect.planner.lead.LeadInput;
 import io.qonnect.planner.output.LeadOutputRecord;
 import java.time.Duration;
@@ -18,8 +19,9 @@ import org.jspecify.annotations.Nullable;
  * @param lease the leader key
  * @param outbox sends events and rescore requests
  * @param output sends commands and placements
+ * @param baselines writes to the topic {@code baselines}
  */
-public record LeadLoopAdapters(Log log, Inputs inputs, Lease lease, Outbox outbox, Output output) {
+public record LeadLoopAdapters(Log log, Inputs inputs, Lease lease, Outbox outbox, Output output, Baselines baselines) {
     /** Access of the leader to the topic {@code decisions}. */
     public interface Log {
         /** Switches to a new Kafka producer for the given leader epoch. Called when this replica becomes the leader. */
@@ -93,5 +95,10 @@ public record LeadLoopAdapters(Log log, Inputs inputs, Lease lease, Outbox outbo
          * {@link LeadLoopMessage.SendResult}.
          */
         void send(List<LeadOutputRecord> list);
+    }
+
+    /** Writes to the topic {@code baselines}. The main loop learns of a success by reading the record back. */
+    public interface Baselines {
+        void write(LeadEffect.WriteBaseline write);
     }
 }

@@ -3,9 +3,12 @@ package io.qonnect.routes.kafka;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.Tier;
+import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
+import io.qonnect.kb.record.Json;
 import io.qonnect.kb.record.UnreadableRecordException;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.planner.lead.InputArrival;
@@ -35,6 +38,17 @@ class RecordDecoderTest {
         assertThat(tombstone(Topics.commands("fog-1"), "quota:shop"))
                 .contains(new LeadLoopMessage.QuotaTail("fog-1", "shop", null));
         assertThatThrownBy(() -> tombstone(Topics.commands("fog-1"), "quota:No Name"))
+                .isInstanceOf(UnreadableRecordException.class);
+    }
+
+    @Test
+    void decodesTombstoneOfBaselineAndRefusesADeletion() throws Exception {
+        AppKey shop = AppKey.parse("shop");
+        assertThat(tombstone(Topics.BASELINES, "shop/shop"))
+                .contains(new LeadLoopMessage.CoreInput(
+                        new InputArrival(7, Instant.EPOCH, null), new LeadInput.BaselineRead(shop, null)));
+        assertThatThrownBy(() ->
+                        decode(Topics.BASELINES, "shop/shop", Json.bytes(new Wish(shop, 1, "deleted", true, null))))
                 .isInstanceOf(UnreadableRecordException.class);
     }
 

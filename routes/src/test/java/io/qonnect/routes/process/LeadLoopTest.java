@@ -32,7 +32,12 @@ class LeadLoopTest {
 
     private static LeadLoopAdapters edges(Error onAppend) {
         return new LeadLoopAdapters(
-                new FailingLog(onAppend), new NoInputs(), (epoch, stayOut) -> {}, new NoOutbox(), list -> {});
+                new FailingLog(onAppend),
+                new NoInputs(),
+                (epoch, stayOut) -> {},
+                new NoOutbox(),
+                list -> {},
+                write -> {});
     }
 
     private record FailingLog(Error onAppend) implements LeadLoopAdapters.Log {

@@ -5,8 +5,15 @@ import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.console.ExitCode;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.backup.Backup;
+import io.qonnect.client.backup.UnfinishedRollout;
+import io.qonnect.client.backup.UnfinishedRolloutCollector;
+import io.qonnect.client.kafka.TopicFollower;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.FederationView;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.topic.Topics;
+import java.util.List;
+import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -27,7 +34,8 @@ public final class BackupCommand extends BaseCommand {
                     DisplayFormatter.count(view.unreadable(), "record")
                             + " cannot be read, so that the backup would be incomplete. Use the newest version of this command.");
         }
-        Backup backup = Backup.of(view);
+        Backup backup =
+                Backup.of(view, UnfinishedRolloutCollector.isNeeded(view) ? unfinishedRollouts(view) : Map.of());
         if (backup.clusters().isEmpty() && backup.applications().isEmpty()) {
             throw RequestFailed.notAccepted("The Kafka at " + connection.kafka().bootstrapServers()
                     + " has no cluster and no application. If it lost them, keep your last backup and restore it.");
@@ -38,5 +46,21 @@ public final class BackupCommand extends BaseCommand {
                         + DisplayFormatter.count(backup.clusters().size(), "cluster") + " and "
                         + DisplayFormatter.count(backup.applications().size(), "application") + ".");
         return ExitCode.OK;
+    }
+
+    private Map<AppKey, UnfinishedRollout> unfinishedRollouts(FederationView view) {
+        // the decisions come first, because the lead writes a baseline after the decision that names it
+        FederationView decided = new FederationView();
+        connection
+                .followPresent(decided, List.of(ConnectionOptions.ViewTopic.Decisions))
+                .close();
+        UnfinishedRolloutCollector collector = new UnfinishedRolloutCollector();
+        try (TopicFollower follower =
+                new TopicFollower(connection.kafka(), Topics.BASELINES::equals, collector::accept)) {
+            connection.readToEnd(follower);
+        }
+        UnfinishedRolloutCollector.Result found = collector.find(view, decided.decisionState());
+        found.warnings().forEach(console()::message);
+        return found.rollouts();
     }
 }

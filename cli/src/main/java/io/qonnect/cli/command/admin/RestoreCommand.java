@@ -16,9 +16,11 @@ import io.qonnect.client.kafka.RequiredTopicCreator;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.OperationProgress;
+import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.record.ChangeHeaders;
+import io.qonnect.kb.record.ExpectedGeneration;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.topic.TopicSpec;
 import io.qonnect.kb.topic.Topics;
@@ -30,6 +32,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -91,9 +95,13 @@ public final class RestoreCommand extends BaseCommand {
             if (plan.rebuilds()) {
                 register(backup, known, sender);
                 if (!plan.published().isEmpty()) {
-                    await(awaited, waitTimeout);
+                    FederationView reported = await(awaited, waitTimeout);
+                    plan = plan.withReports(reported, named);
+                    storeBaselines(backup, plan, known, reported, sender);
                 }
             }
+            plan.warnings().forEach(console()::message);
+            boolean rebuilds = plan.rebuilds();
             plan.published()
                     .forEach((key, document) -> sender.send(
                             Topics.SPECS,
@@ -104,7 +112,7 @@ public final class RestoreCommand extends BaseCommand {
             // restore tenants last, because their limits might refuse an application that was accepted before the
             // limits were set
             backup.tenants().stream()
-                    .filter(tenant -> plan.rebuilds() && !known.tenants().containsKey(tenant.namespace()))
+                    .filter(tenant -> rebuilds && !known.tenants().containsKey(tenant.namespace()))
                     .forEach(tenant -> sender.send(
                             Topics.SPECS,
                             RecordSender.SPEC,
@@ -169,16 +177,41 @@ public final class RestoreCommand extends BaseCommand {
                 .toList();
     }
 
-    private void await(List<String> clusters, Duration waitTimeout) {
+    /** Stores the baselines of unfinished roll-outs, which the lead must have before it first decides on their applications. */
+    private static void storeBaselines(
+            Backup backup, RestorePlan plan, FederationView known, FederationView reported, RecordSender sender) {
+        List<Wish> baselines = plan.published().keySet().stream()
+                .filter(key -> !known.wishes().containsKey(key))
+                .flatMap(key -> backup.baseline(key, reported).stream())
+                .toList();
+        baselines.forEach(baseline -> sender.send(
+                Topics.BASELINES, RecordSender.BASELINE, baseline.application().toString(), Json.bytes(baseline)));
+        if (!baselines.isEmpty() && known.wishes().isEmpty()) {
+            // Offset 0 of specs must not become the generation of a wish, because it is that of the baselines. It goes
+            // to a deletion that applies only if there is nothing to delete.
+            sender.send(
+                    Topics.SPECS,
+                    RecordSender.SPEC,
+                    baselines.get(0).application().toString(),
+                    null,
+                    ChangeHeaders.by(ConnectionOptions.author()).expecting(ExpectedGeneration.NONE));
+        }
+    }
+
+    /** Waits for the agents, and returns a view with their reports. */
+    private FederationView await(List<String> clusters, Duration waitTimeout) {
+        AtomicReference<FederationView> last = new AtomicReference<>();
         ProgressWaiter.until(
                 connection,
                 console(),
                 waitTimeout,
                 "No application was published. Restart leads, Streams and agents on this Kafka and run the same again; name clusters that are gone with --without.",
                 view -> {
+                    last.set(view);
                     List<String> open = RestorePreconditions.unmet(view, clusters);
                     return new OperationProgress(
                             open.isEmpty() ? OperationProgress.Outcome.Done : OperationProgress.Outcome.Waiting, open);
                 });
+        return Objects.requireNonNull(last.get());
     }
 }

@@ -6,6 +6,7 @@ import io.qonnect.kb.topic.ObservedTopic;
 import io.qonnect.kb.topic.TopicCheck;
 import io.qonnect.kb.topic.TopicFinding;
 import io.qonnect.kb.topic.TopicSpec;
+import io.qonnect.kb.topic.Topics;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -29,6 +30,7 @@ import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.jspecify.annotations.Nullable;
 
@@ -65,10 +67,26 @@ public final class TopicAdmin {
      * topics, because their partitions may lack a leader for a long time. Safe to call from several processes at the
      * same time.
      *
-     * @throws IllegalStateException when Kafka refuses or does not answer in time
+     * @return why {@link Topics#isOptional optional} topics could not be created; {@link #check} finds them missing
+     * @throws IllegalStateException when Kafka refuses another topic, or does not answer in time
      */
-    public void ensure(Collection<TopicSpec> specs) {
+    public List<String> ensure(Collection<TopicSpec> specs) {
         Set<String> existing = names();
+        Map<Boolean, List<TopicSpec>> byOptional =
+                specs.stream().collect(Collectors.partitioningBy(spec -> Topics.isOptional(spec.name())));
+        ensure(byOptional.getOrDefault(false, List.of()), existing);
+        List<String> failures = new ArrayList<>();
+        for (TopicSpec optional : byOptional.getOrDefault(true, List.of())) {
+            try {
+                ensure(List.of(optional), existing);
+            } catch (IllegalStateException e) {
+                failures.add(String.valueOf(e.getMessage()));
+            }
+        }
+        return failures;
+    }
+
+    private void ensure(List<TopicSpec> specs, Set<String> existing) {
         List<TopicSpec> missing =
                 specs.stream().filter(s -> !existing.contains(s.name())).toList();
         if (!missing.isEmpty()) {
@@ -269,7 +287,8 @@ public final class TopicAdmin {
             try {
                 described.put(name, future.get(timeout.toMillis(), TimeUnit.MILLISECONDS));
             } catch (ExecutionException e) {
-                if (!(e.getCause() instanceof UnknownTopicOrPartitionException)) {
+                boolean hidden = e.getCause() instanceof TopicAuthorizationException && Topics.isOptional(name);
+                if (!hidden && !(e.getCause() instanceof UnknownTopicOrPartitionException)) {
                     throw new IllegalStateException(
                             "Kafka does not describe topic " + name + ": " + AuthFailureExplainer.explain(e), e);
                 }
