@@ -1,0 +1,137 @@
+package io.qonnect.it.real;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.qonnect.testbed.traffic.TrafficGenerator;
+import io.qonnect.testbed.traffic.TrafficSummary;
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+
+/**
+ * Calls a spread provider on real nodes while it grows, moves and shrinks, and while one of its clusters is killed. Each test
+ * publishes what it needs. The tests that kill a cluster come last, since the last one leaves Kafka stopped.
+ */
+@NeedsRealNodes
+@Tag("slow")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class SpreadCallsIT {
+    private RealFederation real;
+    private SpreadShop shop;
+    private List<String> clusters;
+
+    @BeforeAll
+    void start() throws IOException {
+        real = RealFederation.start(1);
+        real.awaitClusters();
+        shop = new SpreadShop(real);
+        clusters = real.federation().clusterNames();
+    }
+
+    @AfterEach
+    void stopUsers() {
+        shop.close();
+    }
+
+    @AfterAll
+    void stop() {
+        if (real != null) {
+            real.close();
+        }
+    }
+
+    @Test
+    @Order(1)
+    void growsMovesAndShrinksWithoutARestartOrAFailedCall() throws IOException {
+        shop.publish(1, clusters);
+        String first = shop.providers().get(0);
+        List<String> pods = shop.providerPods(first);
+        shop.startUsers(clusters);
+
+        shop.publish(2, clusters);
+        assertThat(shop.takeFailures("1 to 2")).isEmpty();
+        assertThat(shop.providerPods(first)).isEqualTo(pods);
+
+        // a drain also ends the caller of its cluster
+        String drained = except(shop.providers(), first).get(0);
+        List<String> others = except(clusters, drained);
+        shop.startUsers(others);
+        real.run("drain", drained);
+        shop.awaitSettled(2, others, others);
+        assertThat(shop.takeFailures("one slot moves")).isEmpty();
+        assertThat(shop.providerPods(first)).isEqualTo(pods);
+
+        List<String> podsOfBoth = others.stream()
+                .flatMap(cluster -> shop.providerPods(cluster).stream())
+                .toList();
+        real.run("uncordon", drained);
+        shop.publish(1, clusters);
+        assertThat(shop.takeFailures("2 to 1")).isEmpty();
+        assertThat(shop.providerPods(shop.providers().get(0))).isNotEmpty().isSubsetOf(podsOfBoth);
+    }
+
+    @Test
+    @Order(10)
+    void callersOutliveAProviderCluster() throws IOException {
+        String victim = prepareLoss();
+
+        real.federation().killCluster(victim);
+        real.await("the lead has given the cluster up", () -> !shop.providers().contains(victim));
+
+        assertCallsGoOn("a cluster is killed", victim);
+        real.federation().restartCluster(victim);
+        real.awaitClusters();
+    }
+
+    @Test
+    @Order(11)
+    void callersOutliveAProviderClusterWhileKafkaIsAway() throws IOException {
+        String victim = prepareLoss();
+
+        real.federation().broker().kill();
+        real.federation().killCluster(victim);
+
+        assertCallsGoOn("a cluster is killed without Kafka", victim);
+    }
+
+    /** Returns the cluster of the only lead, which has a caller and no provider when a cluster is killed. */
+    private String remoteCaller() {
+        return clusters.get(0);
+    }
+
+    /** Runs two providers under traffic, and returns the cluster of the one that the remote caller uses. */
+    private String prepareLoss() throws IOException {
+        shop.publish(2, except(clusters, remoteCaller()));
+        String victim = shop.calledFrom(remoteCaller());
+        shop.startUsers(except(clusters, victim));
+        assertThat(shop.calledFrom(remoteCaller())).isEqualTo(victim);
+        return victim;
+    }
+
+    private void assertCallsGoOn(String phase, String victim) {
+        TrafficGenerator remote = shop.users(remoteCaller());
+        remote.awaitNoFailures(RealFederation.PATIENCE);
+        TrafficSummary withoutCopy = remote.takeSummary();
+        TrafficSummary withCopy = shop.users(
+                        except(except(clusters, victim), remoteCaller()).get(0))
+                .takeSummary();
+        System.out.println("[" + phase + "] callers with a local copy: " + withCopy.text());
+        System.out.println("[" + phase + "] other callers: " + withoutCopy.text());
+
+        assertThat(withCopy.failed()).isEmpty();
+        remote.awaitAnswer(RealFederation.PATIENCE);
+    }
+
+    private static List<String> except(List<String> clusters, String one) {
+        return clusters.stream().filter(cluster -> !cluster.equals(one)).toList();
+    }
+}
