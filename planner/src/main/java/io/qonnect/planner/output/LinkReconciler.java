@@ -3,35 +3,25 @@ package io.qonnect.planner.output;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.cluster.ClusterRegistration;
-import io.qonnect.kb.decision.Copy;
-import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.link.Links;
 import io.qonnect.kb.link.ProbePeers;
-import io.qonnect.kb.link.ServiceEndpoints;
 import io.qonnect.kb.name.AppKey;
-import io.qonnect.kb.record.Json;
 import io.qonnect.kb.report.Heartbeat;
 import io.qonnect.kb.report.LinkReport;
 import io.qonnect.kb.report.NetworkReport;
 import io.qonnect.kb.report.Report;
 import io.qonnect.planner.connectivity.CrossAppCaller;
-import io.qonnect.planner.connectivity.ProbePeerPlanner;
 import io.qonnect.planner.connectivity.driver.ClusterNetwork;
-import io.qonnect.planner.lead.RoundTripTimeStore;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
-import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -46,19 +36,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LinkReconciler {
     private final Map<AppKey, ApplicationRoutingState> applications = new HashMap<>();
-    private final Map<String, ClusterNetwork> networks = new TreeMap<>();
-    private final Map<String, ServiceEndpoints> probes = new HashMap<>();
-
-    /** Clusters whose agents announce in their heartbeats that they can apply {@link Links} records. */
-    private final Set<String> linkCapableClusters = new HashSet<>();
-
-    /** Clusters whose reports were read to their end in this leadership term. */
-    private final Set<String> caughtUp = new HashSet<>();
 
     private final NetworkingRecordTracker records = new NetworkingRecordTracker();
-
-    /** The last known round-trip times. Its clock stands still, so that an offline site keeps its nearest provider. */
-    private final RoundTripTimeStore distances = new RoundTripTimeStore();
+    private final ClusterNetworkStore networks = new ClusterNetworkStore();
+    private final NetworkingRecordPlanner planner = new NetworkingRecordPlanner(networks, records);
 
     /** Applications whose decision was read before their spec. */
     private final Set<AppKey> unreadWishes = new HashSet<>();
@@ -114,18 +95,11 @@ public final class LinkReconciler {
 
     /** Stores the network settings from a cluster's registration; null = the cluster was removed. */
     public void onRegistration(String cluster, @Nullable ClusterRegistration registration) {
-        ClusterNetwork before = network(cluster);
-        if (registration == null) {
-            networks.remove(cluster);
-        } else {
-            networks.put(cluster, ClusterNetwork.of(registration));
-        }
-        if (!before.equals(network(cluster))) {
+        if (networks.register(cluster, registration)) {
             touch(cluster);
         }
-        distances.declare(cluster, registration);
-        if (distances.advance(0)) {
-            touchAllSpread();
+        if (networks.declareDistances(cluster, registration)) {
+            applications.keySet().stream().filter(this::isSpread).forEach(dirty::add);
         }
     }
 
@@ -135,8 +109,7 @@ public final class LinkReconciler {
      */
     public void report(String cluster, Report report) {
         Heartbeat heartbeat = report.heartbeat();
-        if (heartbeat != null
-                && (heartbeat.takesLinks() ? linkCapableClusters.add(cluster) : linkCapableClusters.remove(cluster))) {
+        if (heartbeat != null && networks.setTakesLinks(cluster, heartbeat.takesLinks())) {
             touch(cluster);
         }
         LinkReport links = report.links();
@@ -145,9 +118,8 @@ public final class LinkReconciler {
         }
         NetworkReport network = report.network();
         if (network != null) {
-            peersDirty |= !network.probe().equals(probes.put(cluster, network.probe()));
-            distances.measure(cluster, network, 0);
-            if (distances.advance(0)) {
+            peersDirty |= networks.setProbe(cluster, network.probe());
+            if (networks.measureDistances(cluster, network)) {
                 concerning(cluster).stream().filter(this::isSpread).forEach(key -> touchLinks(key, cluster));
             }
         }
@@ -171,7 +143,7 @@ public final class LinkReconciler {
 
     /** Marks a cluster's reports as read to the end, so that records which depend on its endpoints can be sent. */
     public void onCaughtUp(String cluster) {
-        caughtUp.add(cluster);
+        networks.markCaughtUp(cluster);
         touch(cluster);
     }
 
@@ -180,7 +152,7 @@ public final class LinkReconciler {
      * clusters.
      */
     public void startTerm() {
-        caughtUp.clear();
+        networks.startTerm();
     }
 
     /**
@@ -226,103 +198,34 @@ public final class LinkReconciler {
         List<NetworkingOutputRecord> out = new ArrayList<>();
         if (peersDirty) {
             peersDirty = false;
-            queuePeers(out);
+            List<ClusterNetwork> all =
+                    networks.registered().stream().map(networks::network).toList();
+            out.addAll(
+                    planner.changedPeers(new ProbeScope(applications, externalCallerIndex, all), addressIndex.all()));
         }
         while (out.size() < max && !(dirty.isEmpty() && dirtyCallers.isEmpty())) {
             AppKey key = dirty.isEmpty() ? dirtyCallers.firstKey() : dirty.first();
             Set<String> callers = dirtyCallers.remove(key);
-            queueLinks(key, dirty.remove(key) ? null : callers, out);
+            out.addAll(changedLinks(key, dirty.remove(key) ? null : callers));
         }
         return out;
     }
 
-    private void queuePeers(List<NetworkingOutputRecord> out) {
-        ProbeScope scope = new ProbeScope(
-                applications,
-                externalCallerIndex,
-                networks.keySet().stream().map(this::network).toList());
-        List<String> addresses = addressIndex.all();
-        for (String cluster : clusters(ProbePeers.KEY, networks.keySet())) {
-            if (caughtUp.contains(cluster)) {
-                Optional<ProbePeers> peers = ProbePeerPlanner.plan(
-                        network(cluster),
-                        scope.peersOf(cluster),
-                        to -> probes.getOrDefault(to, ServiceEndpoints.NONE),
-                        networks.containsKey(cluster) ? addresses : List.of());
-                records.change(cluster, ProbePeers.KEY, peers).ifPresent(out::add);
-            }
-        }
-    }
-
-    /**
-     * Adds the changed links of an application to {@code out}.
-     *
-     * @param callers the only callers' clusters whose links may have changed; null = any cluster's may
-     */
-    private void queueLinks(AppKey key, @Nullable Set<String> callers, List<NetworkingOutputRecord> out) {
+    /** Returns the changed links of an application, of all clusters if {@code callers} is null. */
+    private List<NetworkingOutputRecord> changedLinks(AppKey key, @Nullable Set<String> callers) {
         ApplicationRoutingState application = applications.getOrDefault(key, new ApplicationRoutingState());
-        List<Copy> copies = application.copies();
-        List<CrossAppCaller> externalCallers = new ArrayList<>();
-        boolean known = application.knowsDecidedWish() && copies.stream().allMatch(copy -> isKnown(application, copy));
         if (application.isCalledByOthers() && !unreadWishes.isEmpty()) {
             // wait, because an unread spec may belong to one of the calling applications
             postponed.add(key);
-            return;
+            return List.of();
         }
+        List<CrossAppCaller> externalCallers = new ArrayList<>();
         for (AppKey caller : externalCallerIndex.callersOf(key)) {
             ApplicationRoutingState callerApplication =
                     applications.getOrDefault(caller, new ApplicationRoutingState());
             externalCallers.addAll(callerApplication.callsTo(caller, key));
         }
-        if (!known) {
-            return;
-        }
-        Set<String> needing = Stream.concat(
-                        copies.stream().map(Copy::cluster),
-                        externalCallers.stream().map(CrossAppCaller::cluster))
-                .collect(Collectors.toSet());
-        String recordKey = Links.KEY + key;
-        Set<String> clusters = clusters(recordKey, needing);
-        clusters.removeAll(application.orphanedClusters());
-        if (callers != null) {
-            clusters.removeIf(cluster -> !callers.contains(cluster)
-                    && !application.numberedClusters().contains(cluster));
-        }
-        boolean spread = isSpread(key);
-        // A site whose reports are unread holds up no other cluster. It keeps its record, and providers keep its way
-        // open.
-        Predicate<String> unread = cluster -> spread
-                && !caughtUp.contains(cluster)
-                && needing.contains(cluster)
-                && !application.numberedClusters().contains(cluster);
-        clusters.removeIf(unread);
-        Function<String, Optional<Links>> planner = application.linkPlanner(
-                cluster -> unread.test(cluster) ? networks.getOrDefault(cluster, network(cluster)) : network(cluster),
-                externalCallers,
-                distances,
-                cluster -> records.summary(cluster, recordKey));
-        long fence = application.lastCommandEpoch();
-        for (String cluster : clusters) {
-            Optional<Links> links = planner.apply(cluster);
-            if (!spread
-                    || links.filter(wanted -> hasSameContent(cluster, recordKey, wanted, fence))
-                            .isEmpty()) {
-                records.change(cluster, recordKey, links).ifPresent(out::add);
-            }
-        }
-    }
-
-    /**
-     * Whether a cluster's record differs from the wanted one only in its stamp, so that it can stay. A former lead could
-     * still send routes to a copy that a later lead has stopped. So a record from before the epoch {@code fence} is sent
-     * once more, and its new stamp makes the agent drop such routes.
-     */
-    private boolean hasSameContent(String cluster, String recordKey, Links wanted, long fence) {
-        return records.summary(cluster, recordKey)
-                .map(LinksSummary::stamp)
-                .filter(stamp -> stamp.epoch() >= fence
-                        && records.holds(cluster, recordKey, Json.bytes(wanted.withStamp(stamp))))
-                .isPresent();
+        return planner.changedLinks(key, application, externalCallers, isSpread(key), callers);
     }
 
     /** Whether an application or one of its callers has spread components. */
@@ -330,44 +233,6 @@ public final class LinkReconciler {
         return Stream.concat(Stream.of(key), externalCallerIndex.callersOf(key).stream())
                 .map(applications::get)
                 .anyMatch(application -> application != null && application.isSpread());
-    }
-
-    /**
-     * Whether the routing of calls can be planned without waiting for more reports from a copy's cluster. Normally
-     * those reports must be read to the end, because they contain the copy's endpoints. There is no need to wait if the
-     * copy is being removed (Retired), or is that of a site, which exports nothing. If its cluster is lost (Stranded), the wait ends when a replacement serves or
-     * the cluster is unregistered.
-     */
-    private boolean isKnown(ApplicationRoutingState application, Copy copy) {
-        if (caughtUp.contains(copy.cluster())
-                || copy.state() == CopyState.Retired
-                || copy.slot().isSite()) {
-            return true;
-        }
-        return copy.state() == CopyState.Stranded
-                && (!networks.containsKey(copy.cluster())
-                        || application.copies().stream()
-                                .anyMatch(other -> other.component().equals(copy.component())
-                                        && other.state() == CopyState.Serving));
-    }
-
-    /**
-     * Returns the clusters to check for a key: the given clusters, which may need a record, plus the clusters that
-     * already have a record.
-     */
-    private Set<String> clusters(String key, Collection<String> needing) {
-        Set<String> clusters = new TreeSet<>(needing);
-        clusters.addAll(records.clustersWith(key));
-        return clusters;
-    }
-
-    /**
-     * Returns a cluster's network settings. Its registered settings are ignored unless its agent can apply
-     * {@link Links} records.
-     */
-    private ClusterNetwork network(String cluster) {
-        ClusterNetwork declared = linkCapableClusters.contains(cluster) ? networks.get(cluster) : null;
-        return declared == null ? ClusterNetwork.unknown(cluster) : declared;
     }
 
     private void change(AppKey key, Consumer<ApplicationRoutingState> change) {
@@ -418,10 +283,6 @@ public final class LinkReconciler {
         } else {
             dirty.add(key);
         }
-    }
-
-    private void touchAllSpread() {
-        applications.keySet().stream().filter(this::isSpread).forEach(dirty::add);
     }
 
     private void touchKey(String key) {
