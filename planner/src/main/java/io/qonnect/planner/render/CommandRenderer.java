@@ -27,9 +27,9 @@ import org.jspecify.annotations.Nullable;
  * and the wish that it names. The manifests are changed as follows:
  *
  * <ul>
- *   <li>Placeholders such as {@code ${db.host}} are replaced by the address of the called component.
- *   <li>A pod template that uses such addresses, directly or through a ConfigMap or Secret of the component, gets their
- *       hash as annotation {@value #BINDINGS_HASH}. A changed address thus rolls the pods.
+ *   <li>Placeholders such as {@code ${db.host}} are replaced by the address of the called component, and those such as {@code ${cluster.name}} by the values of the copy's cluster.
+ *   <li>A pod template that uses such values, directly or through a ConfigMap or Secret of the component, gets their
+ *       hash as annotation {@value #BINDINGS_HASH}. A changed value thus rolls the pods.
  *   <li>The hash of the ConfigMaps and Secrets that pods read as environment is added as {@value #CONFIG_HASH}.
  *   <li>Deployments and StatefulSets get the decided number of replicas, unless each workload has its own number.
  *   <li>The field {@code replicas} is removed from a workload that an autoscaler of the component scales.
@@ -68,7 +68,7 @@ public final class CommandRenderer {
      * @param exclusive whether the wish forbids a second running copy elsewhere
      */
     public static Command run(AppKey application, Copy copy, ComponentSpec component, boolean exclusive) {
-        BindingValues values = new BindingValues(copy.bindings());
+        PlaceholderValues values = new PlaceholderValues(copy);
         List<JsonNode> objects = new ArrayList<>();
         Map<String, Set<String>> reads = new TreeMap<>();
         for (JsonNode manifest : component.manifests()) {
@@ -143,7 +143,7 @@ public final class CommandRenderer {
     private static void renderWorkload(
             ObjectNode object,
             JsonNode manifest,
-            BindingValues values,
+            PlaceholderValues values,
             Map<String, Set<String>> reads,
             Set<String> autoscaled) {
         String kind = object.path("kind").asText();
