@@ -36,7 +36,7 @@ public final class IgnoredInput {
     private IgnoredInput() {}
 
     /**
-     * Returns the weights, limits and cluster names of an application that have no effect.
+     * Returns the weights, limits, cluster names and labels of an application that have no effect.
      *
      * @param view has the clusters and their profiles; without them nothing is said
      */
@@ -53,6 +53,7 @@ public final class IgnoredInput {
             named.addAll(written.exclude());
         }
         sentences.addAll(unknownClusters("clusterAffinity", named, view));
+        sentences.addAll(SpreadFitWarnings.of(spec, view));
         return sentences;
     }
 
@@ -160,7 +161,8 @@ public final class IgnoredInput {
                 .toList();
     }
 
-    private static String some(List<String> names) {
+    /** Lists the first of some names, and counts the others. */
+    static String some(List<String> names) {
         return String.join(", ", names.subList(0, Math.min(MAX_NAMED, names.size())))
                 + (names.size() > MAX_NAMED ? " and " + (names.size() - MAX_NAMED) + " more" : "");
     }

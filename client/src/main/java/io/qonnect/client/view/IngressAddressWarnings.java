@@ -2,6 +2,7 @@ package io.qonnect.client.view;
 
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.Spread;
 import io.qonnect.kb.application.manifest.EntryObjectFinder;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -28,6 +29,11 @@ public final class IngressAddressWarnings {
                 .filter(EntryObjectFinder::isEntryPoint)
                 .map(EntryObjectFinder::title)
                 .collect(Collectors.joining(", "));
+        Spread spread = component.spread();
+        if (spread != null && spread.clusters() > 1) {
+            return "Each copy of " + component.name() + " has an entry (" + objects
+                    + ") with an address of its own, which is lost when the copy moves. Put a global load balancer in front of them, or write `entry: Follows` to have one DNS name for all.";
+        }
         return "When " + component.name() + " moves, users lose the address of its entry (" + objects
                 + "). Give the component `entry: Stays` to keep the address, or `entry: Follows` to move its DNS name.";
     }

@@ -25,10 +25,11 @@ public final class PublishWarnings {
     public static List<String> ofDocument(ApplicationSpec spec) {
         ClaimWarnings claims = new ClaimWarnings(spec);
         List<ComponentSpec> unpinned = spec.components().stream()
-                .filter(component -> !claims.isPinned(component.name()))
+                .filter(component -> !claims.isPinned(component.name()) && !component.runsAtAllSites())
                 .toList();
         List<String> remarks = new ArrayList<>(IngressAddressWarnings.of(spec.withComponents(unpinned)));
         remarks.addAll(claims.ofDocument());
+        remarks.addAll(SpreadWarnings.ofDocument(spec));
         remarks.addAll(ToolMarkRemarks.of(spec));
         missingTimeZones(unpinned).ifPresent(remarks::add);
         SharedObjectFinder shared = new SharedObjectFinder(spec.components());
@@ -97,6 +98,7 @@ public final class PublishWarnings {
         currentSpec(application, wishes).ifPresent(before -> {
             ObjectDeletion.dataWarning(ObjectDeletion.of(before, spec)).ifPresent(remarks::add);
             remarks.addAll(UnroutedCallDetector.ended(before, spec));
+            remarks.addAll(SpreadWarnings.ofChange(before, spec));
             before.movesByHand().forEach((component, cluster) -> {
                 if (spec.component(component)
                         .filter(next -> next.movedTo() == null)

@@ -3,6 +3,7 @@ package io.qonnect.client.publish;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.admission.application.ApplicationReader;
+import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.ApplicationSpecHasher;
 import io.qonnect.kb.application.Objective;
@@ -12,6 +13,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ApplicationExporterTest {
@@ -99,5 +101,24 @@ class ApplicationExporterTest {
     void keepsTheTrafficOfEachDirection(String traffic) {
         Application before = read(FULL.replace("20 GB/day", traffic).getBytes(StandardCharsets.UTF_8));
         assertThat(again(before).spec().components()).isEqualTo(before.spec().components());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        {clusters: 3, across: zone} | null
+        {clusters: 1}               | {waves: [100%], soak: 0, onFailure: Pause}
+        {clusters: All, overrides: [{matchLabels: {size: '1', gpu: 'no'}, replicas: 0}]} | {waves: [2, 10%, 50%]}
+        """)
+    void keepsSpreadAndRollout(String spread, String rollout) {
+        Application before = read("""
+            {apiVersion: qonnect.io/v1alpha1, kind: Application, metadata: {name: shop}, spec: {rollout: %s, components: [
+              {name: web, spread: %s, manifests: [{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {
+                selector: {matchLabels: {app: web}}, template: {metadata: {labels: {app: web}}, spec: {containers: [{name: c, image: c}]}}}}]}]}}
+            """.formatted(rollout, spread).getBytes(StandardCharsets.UTF_8));
+        assertThat(before.spec().hasSpread()).isTrue();
+        assertThat(again(before)).isEqualTo(before);
+        assertThat(read(DisplayFormatter.yaml(ApplicationExporter.document(before.key(), before.spec()))
+                        .getBytes(StandardCharsets.UTF_8)))
+                .isEqualTo(before);
     }
 }

@@ -1,0 +1,170 @@
+package io.qonnect.client.view;
+
+import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.ClusterPlaceholders;
+import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.EntrySpec;
+import io.qonnect.kb.application.EntrySplitter;
+import io.qonnect.kb.application.ObjectIds;
+import io.qonnect.kb.application.Spread;
+import io.qonnect.kb.application.manifest.EntryObjectFinder;
+import io.qonnect.kb.demand.UncountedPodFinder;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Remarks on the spread components of a version, as far as they follow from documents alone. */
+final class SpreadWarnings {
+    private final ApplicationSpec spec;
+    private final List<String> remarks = new ArrayList<>();
+
+    private SpreadWarnings(ApplicationSpec spec) {
+        this.spec = spec;
+    }
+
+    /** Returns what will work otherwise than its author may expect; empty for an application without spread. */
+    static List<String> ofDocument(ApplicationSpec spec) {
+        SpreadWarnings warnings = new SpreadWarnings(spec);
+        if (spec.hasSpread()) {
+            spec.components().forEach(warnings::check);
+            warnings.checkConstraints();
+        }
+        return warnings.remarks;
+    }
+
+    /** Returns a remark for each component that a new version takes out of clusters, and one if it ends the waves. */
+    static List<String> ofChange(ApplicationSpec before, ApplicationSpec after) {
+        List<String> remarks = new ArrayList<>();
+        for (ComponentSpec old : before.components()) {
+            after.component(old.name())
+                    .filter(next -> copies(next) < copies(old))
+                    .ifPresent(next -> remarks.add("This takes " + old.name() + " from " + reach(old) + " to "
+                            + reach(next) + ", and stops its other copies."));
+        }
+        if (before.rollout() != null && after.rollout() == null && after.hasSpread()) {
+            remarks.add("This version has no rollout, so it reaches all copies at once.");
+        }
+        return remarks;
+    }
+
+    private void check(ComponentSpec component) {
+        checkEntry(component);
+        if (component.spread() == null) {
+            ClusterPlaceholders.in(component.manifests().toString()).stream()
+                    .findFirst()
+                    .ifPresent(
+                            name -> remarks.add(
+                                    component.name() + " has no spread, so " + ClusterPlaceholders.written(name)
+                                            + " stays in its manifests as it is. To have it filled, write `spread: {clusters: 1}`."));
+        } else if (copies(component) > 1) {
+            checkJobs(component);
+            checkSharedObjects(component);
+            if (!component.runsAtAllSites()) {
+                checkNumber(component);
+            }
+        }
+    }
+
+    /** Warns of an entry in one cluster that leads to copies in several. */
+    private void checkEntry(ComponentSpec holder) {
+        EntrySpec entry = holder.entry();
+        if (copies(holder) > 1 || (entry != null && entry.policy() == EntrySpec.Policy.Follows)) {
+            return;
+        }
+        Set<String> backends = EntryObjectFinder.backends(holder.manifests());
+        for (ComponentSpec provider : spec.components()) {
+            boolean ownEntry = entry != null && provider.name().equals(entry.of());
+            boolean leadsThere = ownEntry
+                    || backends.stream()
+                            .anyMatch(service ->
+                                    ObjectIds.listedBy(provider).contains(ObjectIds.of("v1", "Service", service)));
+            if (leadsThere && provider.runsAtAllSites()) {
+                remarks.add("The entry in " + holder.name() + " leads to " + provider.name()
+                        + ", whose Services can be called only at their own site. List the entry in " + provider.name()
+                        + ", so that each site has one.");
+            } else if (leadsThere && copies(provider) > 1) {
+                remarks.add(provider.name() + " runs in " + reach(provider)
+                        + ", but its entry is in one, which is a single point of failure: when that cluster is lost, users reach no copy until the entry has failed over. For an entry beside each copy, "
+                        + (ownEntry ? "write" : "list it in " + provider.name() + " with") + " `entry: Follows`.");
+            }
+        }
+    }
+
+    private void checkJobs(ComponentSpec component) {
+        List<String> jobs = ObjectIds.listedBy(component).stream()
+                .filter(id -> ObjectIds.kind(id).equals("Job"))
+                .map(ObjectIds::name)
+                .toList();
+        if (!jobs.isEmpty() && !component.runsAtAllSites()) {
+            remarks.add(
+                    "Job " + String.join(", ", jobs) + " runs in each copy of " + component.name()
+                            + ", possibly at the same time, and again in every new copy. Give a Job that must run once, such as a migration, a component without spread.");
+        }
+    }
+
+    /** Warns of shared objects that pass the waves, because a component without spread brings them along. */
+    private void checkSharedObjects(ComponentSpec component) {
+        if (spec.rollout() == null) {
+            return;
+        }
+        Set<String> own = configuration(component);
+        for (ComponentSpec other : spec.components()) {
+            if (other.spread() == null && other.entry() == null) {
+                configuration(other).stream()
+                        .filter(own::contains)
+                        .findFirst()
+                        .ifPresent(
+                                id -> remarks.add(
+                                        component.name() + " shares " + ObjectIds.kind(id) + " " + ObjectIds.name(id)
+                                                + " with " + other.name()
+                                                + ", which changes without waves. A copy in the cluster of "
+                                                + other.name()
+                                                + " may therefore get a new content before its wave. Give each component an object of its own."));
+            }
+        }
+    }
+
+    private static Set<String> configuration(ComponentSpec component) {
+        return Stream.concat(ObjectIds.listedBy(component).stream(), component.shared().stream())
+                .filter(id -> List.of("ConfigMap", "Secret").contains(ObjectIds.kind(id)))
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    private void checkNumber(ComponentSpec component) {
+        List<String> operated = UncountedPodFinder.objectsAmong(component.manifests().stream()
+                .filter(Predicate.not(EntrySplitter.entryPointObjects(component.manifests())::contains))
+                .toList());
+        if (!operated.isEmpty()) {
+            remarks.add(component.name() + " has " + ObjectIds.kind(operated.get(0)) + " "
+                    + ObjectIds.name(operated.get(0)) + " in each of " + reach(component)
+                    + ". If its operator keeps data, each copy has data of its own, and nothing replicates it.");
+        }
+    }
+
+    private void checkConstraints() {
+        List<String> sites = spec.components().stream()
+                .filter(ComponentSpec::runsAtAllSites)
+                .map(ComponentSpec::name)
+                .toList();
+        if (!sites.isEmpty() && !spec.qos().constraints().isEmpty()) {
+            remarks.add("qos.constraints do not apply to " + String.join(", ", sites)
+                    + ", because `clusters: All` takes every cluster that tier and clusterAffinity allow.");
+        }
+    }
+
+    /** Returns how many copies a component asks for. {@code All} counts as more than any number. */
+    private static int copies(ComponentSpec component) {
+        Spread spread = component.spread();
+        return spread == null ? 1 : spread.isAll() ? Integer.MAX_VALUE : spread.clusters();
+    }
+
+    private static String reach(ComponentSpec component) {
+        return component.runsAtAllSites()
+                ? "all matching clusters"
+                : copies(component) == 1 ? "one cluster" : copies(component) + " clusters";
+    }
+}

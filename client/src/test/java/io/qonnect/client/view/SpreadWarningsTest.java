@@ -1,0 +1,197 @@
+package io.qonnect.client.view;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.qonnect.admission.application.ApplicationReader;
+import io.qonnect.kb.application.Application;
+import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.cluster.Tier;
+import io.qonnect.kb.reader.ReadResult;
+import io.qonnect.qos.filter.ClusterAttributes;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** Checks what {@code publish} says about spread components. */
+class SpreadWarningsTest {
+    private static final String TWO = "spread: {clusters: 2}";
+    private static final String ALL = "spread: {clusters: All}";
+    private static final String SERVICE =
+            "{apiVersion: v1, kind: Service, metadata: {name: web}, spec: {selector: {app: web}, ports: [{port: 80}]}}";
+    private static final String INGRESS =
+            "{apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {name: web}, spec: {defaultBackend: {service: {name: web, port: {number: 80}}}}}";
+    private static final String JOB =
+            "{apiVersion: batch/v1, kind: Job, metadata: {name: migrate}, spec: {template: {spec: {restartPolicy: Never, containers: [{name: c, image: c}]}}}}";
+    private static final String READS = "envFrom: [{configMapRef: {name: settings}}]";
+
+    private static String settings(String value) {
+        return "{apiVersion: v1, kind: ConfigMap, metadata: {name: settings}, data: {a: '" + value + "'}}";
+    }
+
+    /** Returns a component with a Deployment of its name, which reads the ConfigMap {@code settings}. */
+    private static String component(String name, String fields, String... more) {
+        return """
+                {name: %1$s, manifests: [{apiVersion: apps/v1, kind: Deployment, metadata: {name: %1$s}, spec: {selector: {matchLabels: {app: %1$s}},
+                  template: {metadata: {labels: {app: %1$s}}, spec: {containers: [{name: c, image: c, %2$s}]}}}}, %3$s], %4$s}""".formatted(name, READS, String.join(", ", more), fields);
+    }
+
+    private static ApplicationSpec spec(String fields, String... components) {
+        ReadResult<Application> read = ApplicationReader.read(
+                "{apiVersion: qonnect.io/v1alpha1, kind: Application, metadata: {name: shop}, spec: {components: [%s], %s}}"
+                        .formatted(String.join(", ", components), fields)
+                        .getBytes(StandardCharsets.UTF_8));
+        assertThat(read.sentences()).isEmpty();
+        return read.orElseThrow().spec();
+    }
+
+    private static List<String> remarks(String... components) {
+        return PublishWarnings.ofDocument(spec("", components));
+    }
+
+    /** Returns the remarks in a federation of two edge clusters in one zone, and a cloud cluster without labels. */
+    private static List<String> fit(String... components) {
+        return SpreadFitWarnings.of(
+                spec("", components),
+                List.of(
+                        new ClusterAttributes("cloud-1", Tier.cloud, Map.of(), List.of()),
+                        new ClusterAttributes(
+                                "shop-1", Tier.edge, Map.of("example.org/zone", "a", "town", "Ulm"), List.of()),
+                        new ClusterAttributes(
+                                "shop-2", Tier.edge, Map.of("example.org/zone", "a", "town", "New York"), List.of())));
+    }
+
+    @Test
+    void entryInOneClusterIsASinglePointOfFailure() {
+        assertThat(remarks(component("web", TWO + ", entry: Stays", SERVICE, INGRESS)))
+                .singleElement()
+                .asString()
+                .contains("single point of failure", "write `entry: Follows`");
+        assertThat(remarks(component("web", TWO, SERVICE), "{name: door, entry: Stays, manifests: [" + INGRESS + "]}"))
+                .singleElement()
+                .asString()
+                .contains("single point of failure", "list it in web");
+        assertThat(remarks(component("web", TWO + ", entry: Follows", SERVICE, INGRESS)))
+                .isEmpty();
+        assertThat(remarks(component("web", "spread: {clusters: 1}, entry: Stays", SERVICE, INGRESS)))
+                .isEmpty();
+    }
+
+    @Test
+    void entryWithoutPolicyGoesWithEachCopy() {
+        assertThat(remarks(component("web", TWO, SERVICE, INGRESS)))
+                .singleElement()
+                .asString()
+                .startsWith("Each copy of web has an entry");
+        assertThat(remarks(component("web", ALL, SERVICE, INGRESS))).isEmpty();
+        assertThat(remarks(component("web", ALL, SERVICE), "{name: door, entry: Stays, manifests: [" + INGRESS + "]}"))
+                .singleElement()
+                .asString()
+                .contains("only at their own site");
+    }
+
+    @Test
+    void jobsAndOperatorsRunInEachCopy() {
+        assertThat(remarks(component("web", TWO, JOB)))
+                .singleElement()
+                .asString()
+                .startsWith("Job migrate runs in each copy of web");
+        assertThat(
+                        remarks(
+                                component(
+                                        "web",
+                                        TWO,
+                                        "{apiVersion: postgresql.cnpg.io/v1, kind: Cluster, metadata: {name: db}, spec: {instances: 1}}")))
+                .singleElement()
+                .asString()
+                .contains("nothing replicates it");
+    }
+
+    @Test
+    void placeholderWithoutSpreadIsOnlyNamedBesideSpread() {
+        String search =
+                "{name: search, manifests: [" + settings("${cluster.name}").replace("settings", "search") + "]}";
+        assertThat(remarks(search)).isEmpty();
+        assertThat(remarks(search, component("web", TWO)))
+                .singleElement()
+                .asString()
+                .startsWith("search has no spread");
+    }
+
+    @Test
+    void sharedConfigurationPassesTheWaves() {
+        String[] components = {component("web", TWO), component("api", "", settings("a"))};
+        assertThat(remarks(components)).isEmpty();
+        assertThat(PublishWarnings.ofDocument(spec("rollout: {}", components)))
+                .singleElement()
+                .asString()
+                .startsWith("web shares ConfigMap settings with api");
+    }
+
+    @Test
+    void constraintsDoNotApplyToSites() {
+        assertThat(PublishWarnings.ofDocument(
+                        spec("qos: {constraints: [{metric: power.node, op: lt, value: 3 W}]}", component("web", ALL))))
+                .singleElement()
+                .asString()
+                .startsWith("qos.constraints do not apply to web");
+    }
+
+    @Test
+    void changeNamesTheCopiesThatStop() {
+        ApplicationSpec all = spec("rollout: {}", component("web", ALL));
+        assertThat(SpreadWarnings.ofChange(all, spec("", component("web", ""))))
+                .containsExactly(
+                        "This takes web from all matching clusters to one cluster, and stops its other copies.");
+        assertThat(SpreadWarnings.ofChange(all, spec("", component("web", ALL))))
+                .singleElement()
+                .asString()
+                .contains("all copies at once");
+        assertThat(SpreadWarnings.ofChange(spec("", component("web", TWO)), all))
+                .isEmpty();
+    }
+
+    @Test
+    void numberIsComparedWithTheClusters() {
+        assertThat(fit(component("web", "spread: {clusters: 3}"))).isEmpty();
+        assertThat(fit(component("web", "tier: edge, spread: {clusters: 3}")))
+                .singleElement()
+                .asString()
+                .endsWith("allow only 2.");
+        assertThat(fit(component("web", "spread: {clusters: 2, across: example.org/zone}")))
+                .singleElement()
+                .asString()
+                .contains("only 1 value of");
+        assertThat(fit(component("web", "spread: {clusters: 2, across: zone}")))
+                .singleElement()
+                .asString()
+                .endsWith("Did you mean example.org/zone?");
+        assertThat(fit(component("web", "tier: fog, " + ALL)))
+                .singleElement()
+                .asString()
+                .startsWith("No cluster matches");
+    }
+
+    @Test
+    void labelsAreComparedWithTheSites() {
+        assertThat(fit(component(
+                        "web", "spread: {clusters: All, overrides: [{matchLabels: {town: ulm}, replicas: 2}]}")))
+                .singleElement()
+                .asString()
+                .contains("town=ulm", "has no effect");
+        assertThat(fit(component("web", ALL, settings("${cluster.name} ${cluster.label.town}"))))
+                .satisfiesExactly(
+                        lacking -> assertThat(lacking).contains("is empty in cloud-1, where"),
+                        unsafe -> assertThat(unsafe).contains("is empty in shop-2, because"));
+    }
+
+    @Test
+    void siteWithoutItsProviderIsNamed() {
+        assertThat(fit(
+                        component("till", ALL + ", connectivity: [{target: web}]"),
+                        component("web", "tier: edge, " + ALL, SERVICE)))
+                .singleElement()
+                .asString()
+                .startsWith("Calls of till to web lead nowhere in cloud-1,");
+    }
+}
