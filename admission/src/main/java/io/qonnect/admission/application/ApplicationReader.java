@@ -254,7 +254,7 @@ public final class ApplicationReader {
                 .flatMap(r -> r.field("cooldown"))
                 .map(spans::seconds)
                 .orElse(0L);
-        return Optional.of(new ApplicationSpec(
+        ApplicationSpec spec = new ApplicationSpec(
                         components,
                         qos,
                         failover.tolerationSeconds(),
@@ -264,7 +264,9 @@ public final class ApplicationReader {
                         null,
                         ClaimPolicyReader.read(at, checks),
                         true)
-                .withRollout(new RolloutReader(checks).read(at).orElse(null)));
+                .withRollout(new RolloutReader(checks).read(at).orElse(null));
+        new SpreadCheck(checks, drafts, spec).check(at);
+        return Optional.of(spec);
     }
 
     private List<UnresolvedComponent> drafts(LocatedValue spec, Optional<AppKey> key) {

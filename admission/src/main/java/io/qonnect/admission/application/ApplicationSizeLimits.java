@@ -9,6 +9,7 @@ import io.qonnect.kb.reader.Problem;
 import io.qonnect.kb.reader.ValueChecks;
 import io.qonnect.kb.record.Json;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /** Size limits that keep every record of an application below the brokers' maximum. */
 final class ApplicationSizeLimits {
@@ -42,6 +43,11 @@ final class ApplicationSizeLimits {
     /** Most bytes that the agent's labels and annotations add to an object. */
     private static final int MAX_ADDITION_BYTES = 1024;
 
+    /** Maximum length of the text that replaces <code>${cluster.label.KEY}</code>. */
+    private static final int MAX_LABEL_BYTES = 63;
+
+    private static final Pattern LABEL_PLACEHOLDER = Pattern.compile("${cluster.label.", Pattern.LITERAL);
+
     private ApplicationSizeLimits() {}
 
     static void check(Application application, ValueChecks checks) {
@@ -65,8 +71,10 @@ final class ApplicationSizeLimits {
         for (ComponentSpec component : components) {
             long command = 0;
             for (JsonNode object : component.manifests()) {
-                command +=
-                        Json.bytes(object).length + MAX_ADDITION_BYTES + (long) placeholders(object) * MAX_VALUE_BYTES;
+                command += Json.bytes(object).length
+                        + MAX_ADDITION_BYTES
+                        + (long) placeholders(object) * MAX_VALUE_BYTES
+                        + (component.spread() == null ? 0 : labelBytes(object));
             }
             if (command > MAX_COMMAND_BYTES) {
                 checks.add(tooLarge(
@@ -100,5 +108,10 @@ final class ApplicationSizeLimits {
             count += placeholders(child);
         }
         return count;
+    }
+
+    /** Returns the most bytes that the values of cluster labels can add to an object. */
+    private static long labelBytes(JsonNode object) {
+        return LABEL_PLACEHOLDER.matcher(object.toString()).results().count() * MAX_LABEL_BYTES;
     }
 }

@@ -21,7 +21,7 @@ public final class MoveAnnotations {
 
     private MoveAnnotations() {}
 
-    /** Returns the clusters by component, and records a problem for each annotation that names no component or no cluster. */
+    /** Returns the clusters by component, and records a problem for each annotation that names no component that can move, or no cluster. */
     static Map<String, String> read(LocatedValue document, ApplicationSpec spec, ValueChecks checks) {
         Map<String, String> moves = new TreeMap<>();
         List<LocatedValue> annotations = document.field("metadata")
@@ -40,6 +40,12 @@ public final class MoveAnnotations {
                         "names no component of spec.components",
                         "the key is " + PREFIX + " and the name of a component",
                         "Correct the name, or remove the annotation"));
+            } else if (component.get().runsAtAllSites()) {
+                checks.add(at.problem(
+                        ErrorCodes.CANNOT_BE_SPREAD,
+                        "moves " + component.get().name() + ", which has clusters: All",
+                        "a site never moves",
+                        "Remove the annotation, and select the sites under placement.clusterAffinity"));
             } else {
                 checks.dnsLabel(at)
                         .ifPresent(cluster -> moves.put(component.get().name(), cluster));

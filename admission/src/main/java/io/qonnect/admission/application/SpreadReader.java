@@ -7,6 +7,7 @@ import io.qonnect.kb.reader.DidYouMean;
 import io.qonnect.kb.reader.ErrorCodes;
 import io.qonnect.kb.reader.LocatedValue;
 import io.qonnect.kb.reader.ValueChecks;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -111,10 +112,20 @@ final class SpreadReader {
                     "Give sites of the same size a common label, such as size: large"));
             return List.of();
         }
-        return items.stream()
-                .filter(checks::isObject)
-                .flatMap(item -> override(item).stream())
-                .toList();
+        List<Spread.ReplicaOverride> overrides = new ArrayList<>();
+        for (LocatedValue item : items) {
+            Optional.of(item).filter(checks::isObject).flatMap(this::override).ifPresent(override -> {
+                if (Spread.all(overrides).replicasFor(override.matchLabels()).isPresent()) {
+                    checks.add(item.problem(
+                            ErrorCodes.VALUE,
+                            "matches only sites that an earlier override matches",
+                            "the first match counts, so this one would never apply",
+                            "Write it before that override, or remove it"));
+                }
+                overrides.add(override);
+            });
+        }
+        return overrides;
     }
 
     private Optional<Spread.ReplicaOverride> override(LocatedValue at) {

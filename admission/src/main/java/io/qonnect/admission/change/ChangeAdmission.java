@@ -169,6 +169,11 @@ public final class ChangeAdmission {
                         .map(written -> MaskedSecretCheck.problems(written, current))
                         .orElse(List.of());
             case ObjectOwners -> handover.problems();
+            case SpreadHandovers ->
+                spec.flatMap(after -> current.flatMap(
+                                        version -> version.wish().get().wanted())
+                                .map(before -> SpreadHandoverCheck.problems(before, after)))
+                        .orElse(List.of());
             case TenantLimits ->
                 limits.filter(any -> !hasPassedLimits())
                         .map(own -> own.problems(wish, kept))

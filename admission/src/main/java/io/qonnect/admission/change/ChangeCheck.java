@@ -10,6 +10,7 @@ import java.util.List;
 public enum ChangeCheck {
     MaskedSecrets(ErrorCodes.MASKED_SECRET),
     ObjectOwners(ErrorCodes.OBJECT_OWNED),
+    SpreadHandovers(ErrorCodes.CANNOT_BE_SPREAD),
     TenantLimits(ErrorCodes.TENANT_CLUSTER, ErrorCodes.TENANT_QUOTA, ErrorCodes.TENANT_HOST, ErrorCodes.TENANT_OBJECT),
     ApplicationOwner(ErrorCodes.APPLICATION_OWNED),
     Generation(ErrorCodes.GENERATION_CONFLICT);

@@ -15,6 +15,7 @@ import io.qonnect.kb.reader.Problem;
 import io.qonnect.kb.record.AuthorNameSanitizer;
 import io.qonnect.kb.record.ChangeHeaders;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,6 +36,9 @@ final class ObjectHandover {
     private final Set<String> listed = new TreeSet<>();
     private final Map<String, String> taken = new TreeMap<>();
     private final Map<String, Wish> givers = new TreeMap<>();
+    /** The current specifications of the applications that hold objects of the taker. Each is parsed once. */
+    private final Map<String, ApplicationSpec> giverSpecs = new HashMap<>();
+
     private final List<Problem> problems = new ArrayList<>();
 
     /** Plans the hand-over for the version that a request asks for. */
@@ -85,8 +89,14 @@ final class ObjectHandover {
 
     /** Returns what the writer must do to get an object; empty = the change may take the object. */
     private Optional<String> whyNot(String object, ComponentSpec component, CurrentVersion holder) {
-        if (isOffered(holder.key().name(), headers.offers().givers())) {
-            return Optional.empty();
+        Optional<String> spread = SpreadHandoverCheck.whyNotTaken(
+                object,
+                component,
+                giverSpecs.computeIfAbsent(
+                        holder.key().name(), any -> holder.wish().get().wanted().orElseThrow()));
+        if (spread.isPresent()
+                || isOffered(holder.key().name(), headers.offers().givers())) {
+            return spread;
         }
         if (headers.restoredTo() != null) {
             return Optional.of("A restore takes no objects: publish the application with adopt");

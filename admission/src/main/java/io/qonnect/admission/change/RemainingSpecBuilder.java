@@ -106,7 +106,9 @@ final class RemainingSpecBuilder {
                             .toList()))
                     .toList();
         }
-        return rest.isEmpty() ? Optional.empty() : Optional.of(before.withComponents(rest));
+        return Optional.of(before.withComponents(rest))
+                .filter(spec -> !spec.components().isEmpty())
+                .map(spec -> spec.hasSpread() ? spec : spec.withRollout(null));
     }
 
     private ComponentSpec reduce(ComponentSpec component) {

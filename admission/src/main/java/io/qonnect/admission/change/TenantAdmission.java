@@ -10,6 +10,7 @@ import io.qonnect.admission.tenant.TenantViolation;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.reader.Problem;
+import io.qonnect.kb.tenant.ClusterLimit;
 import io.qonnect.kb.tenant.Tenant;
 import java.util.List;
 import java.util.Objects;
@@ -45,7 +46,7 @@ final class TenantAdmission {
                         .filter(version -> !version.key().equals(request.key()))
                         .map(handover::usageAfter)
                         .toList(),
-                ApplicationUsage.of(written));
+                ApplicationUsage.of(new ClusterLimit(tenant.clusters()).applyTo(written)));
     }
 
     /** Returns the value of {@link Wish#withinQuota} for the new version. */

@@ -1,8 +1,12 @@
 package io.qonnect.admission.tenant;
 
 import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.Spread;
 import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.demand.ApplicationDemand;
+import io.qonnect.kb.demand.QuotaAmount;
 import java.util.Collection;
 
 /**
@@ -22,10 +26,17 @@ public record ApplicationUsage(ApplicationDemand demand, QuotaUsage placed) {
     public static ApplicationUsage of(ApplicationSpec spec) {
         return new ApplicationUsage(
                 ApplicationDemand.of(spec),
-                spec.components().stream()
-                        .map(component -> component.totalRequest())
-                        .map(request -> new QuotaUsage(1, request.cpuMillis(), request.memoryBytes(), 0))
-                        .reduce(QuotaUsage.NONE, QuotaUsage::plus));
+                spec.components().stream().map(ApplicationUsage::placedBy).reduce(QuotaUsage.NONE, QuotaUsage::plus));
+    }
+
+    private static QuotaUsage placedBy(ComponentSpec component) {
+        Spread spread = component.spread();
+        Resources request = component
+                .withReplicas(Math.max(component.replicas(), spread == null ? 0 : spread.largestOverride()))
+                .totalRequest();
+        QuotaAmount all = new QuotaAmount(0, request.cpuMillis(), request.memoryBytes(), 0, 0)
+                .times(ApplicationDemand.clustersOf(component).orElse(1));
+        return new QuotaUsage(1, all.cpuMillis(), all.memoryBytes(), 0);
     }
 
     /** Returns the most that the applications of one namespace can ask for together. */

@@ -1,6 +1,7 @@
 package io.qonnect.admission.tenant;
 
 import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.demand.ObjectDemand;
 import io.qonnect.kb.reader.ErrorCodes;
 import io.qonnect.kb.reader.Problem;
 import io.qonnect.kb.tenant.Tenant;
@@ -88,16 +89,23 @@ public final class QuotaCheck {
                 largestShare(resource) + "Request less, or ask an operator for more");
     }
 
-    /** Names the object that counts most, if it has several pods, because their number may be far from its replicas. */
+    /** Names the object that counts most, if it has several pods or copies, because their number may be far from its replicas. */
     private String largestShare(QuotaResource resource) {
         return changed.demand().components().values().stream()
                 .flatMap(List::stream)
                 .filter(object -> resource.amount(QuotaUsage.of(object.total())) > 0)
                 .max(Comparator.comparingLong(object -> resource.amount(QuotaUsage.of(object.total()))))
-                .filter(object -> object.pods() > 1)
-                .map(object -> TenantCheck.title(object) + " counts with " + object.pods()
-                        + " pods, the most that it can run at a time"
-                        + (object.kind().equals("CronJob") ? " unless its concurrencyPolicy forbids overlaps. " : ". "))
+                .map(QuotaCheck::explainCount)
                 .orElse("");
+    }
+
+    private static String explainCount(ObjectDemand object) {
+        String clusters = object.clusters() > 1 ? " in each of " + object.clusters() + " clusters" : "";
+        if (object.pods() <= 1) {
+            return clusters.isEmpty() ? "" : TenantCheck.title(object) + " counts" + clusters + ". ";
+        }
+        return TenantCheck.title(object) + " counts with " + object.pods() + " pods" + clusters
+                + ", the most that it can run at a time"
+                + (object.kind().equals("CronJob") ? " unless its concurrencyPolicy forbids overlaps. " : ". ");
     }
 }

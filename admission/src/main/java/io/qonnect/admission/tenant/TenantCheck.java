@@ -2,6 +2,7 @@ package io.qonnect.admission.tenant;
 
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.Spread;
 import io.qonnect.kb.demand.ApplicationDemand;
 import io.qonnect.kb.demand.ObjectDemand;
 import io.qonnect.kb.reader.ErrorCodes;
@@ -20,6 +21,9 @@ public final class TenantCheck {
 
     /** The rule of a {@link TenantViolation.Use} for a workload whose number of pods has no maximum. */
     private static final String WITHOUT_MAXIMUM = "podsWithoutMaximum";
+
+    /** The rule of a {@link TenantViolation.Use} for a component that runs at any number of sites. */
+    private static final String WITHOUT_SITE_LIST = "sitesWithoutList";
 
     private TenantCheck() {}
 
@@ -45,8 +49,13 @@ public final class TenantCheck {
     /** Returns everything that a version uses and the tenant does not allow, apart from clusters and totals. */
     public static List<TenantViolation> violations(Tenant tenant, ApplicationSpec spec) {
         List<TenantViolation> violations = new ArrayList<>();
-        ApplicationDemand demand = ApplicationDemand.of(spec);
-        for (ComponentSpec component : spec.components()) {
+        ApplicationSpec confined = new ClusterLimit(tenant.clusters()).applyTo(spec);
+        ApplicationDemand demand = ApplicationDemand.of(confined);
+        for (ComponentSpec component : confined.components()) {
+            if (ApplicationDemand.clustersOf(component).isEmpty()
+                    && isLimited(tenant, demand.objectsOf(component.name()))) {
+                violations.add(withoutSiteList(tenant, component));
+            }
             List<ObjectDemand> workloads = demand.objectsOf(component.name()).stream()
                     .filter(object -> object.pod().pods() > 0)
                     .toList();
@@ -63,6 +72,29 @@ public final class TenantCheck {
 
     private static boolean limitsPods(Tenant tenant) {
         return tenant.quota().cpuMillis() != null || tenant.quota().memoryBytes() != null;
+    }
+
+    /** Whether a quota limits something that these objects ask for. */
+    private static boolean isLimited(Tenant tenant, List<ObjectDemand> objects) {
+        return objects.stream()
+                .anyMatch(object -> (limitsPods(tenant) && object.pod().pods() > 0)
+                        || (tenant.quota().storageBytes() != null
+                                && object.pod().plus(object.once()).claims() > 0));
+    }
+
+    private static TenantViolation withoutSiteList(Tenant tenant, ComponentSpec component) {
+        return new TenantViolation(
+                new Problem(
+                        ErrorCodes.TENANT_QUOTA,
+                        "component " + component.name(),
+                        0,
+                        0,
+                        "has clusters: All and names no clusters, so it grows with every site that joins",
+                        "the tenant " + tenant.namespace() + " has a quota",
+                        "List the sites under placement.clusterAffinity.clusterNames, or ask an operator to run `qonnect set tenant "
+                                + tenant.declaredName() + " --clusters NAMES`"),
+                new TenantViolation.Use(WITHOUT_SITE_LIST, Spread.ALL),
+                true);
     }
 
     private static List<TenantViolation> withoutRequest(
@@ -84,7 +116,7 @@ public final class TenantCheck {
                                 "Write resources.requests"),
                         new TenantViolation.Use(WITHOUT_REQUEST, resource.field()),
                         whole && component.request().pods() > 0,
-                        Math.max(1, workload.pods())))
+                        Math.max(1, workload.allPods())))
                 .toList();
     }
 

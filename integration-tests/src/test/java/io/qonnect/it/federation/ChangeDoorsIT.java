@@ -57,6 +57,9 @@ class ChangeDoorsIT {
     @TempDir
     static Path folder;
 
+    private static final String SERVICE =
+            "{apiVersion: v1, kind: Service, metadata: {name: web}, spec: {ports: [{port: 80}]}}";
+
     private static TestHub hub;
     private static ApiClient api;
 
@@ -204,6 +207,12 @@ class ChangeDoorsIT {
                         ErrorCodes.OBJECT_OWNED,
                         manifests(SETTINGS),
                         namespace -> existing(namespace, "other", ChangeHeaders.NONE)),
+                inNamespace(
+                        ErrorCodes.CANNOT_BE_SPREAD,
+                        "spread: {clusters: 2}, " + manifests(SERVICE),
+                        namespace -> send(
+                                document(namespace, "web", "components: [{name: former, " + manifests(SERVICE) + "}]"),
+                                ChangeHeaders.NONE)),
                 inNamespace(
                         ErrorCodes.TENANT_CLUSTER,
                         "placement: {clusterAffinity: {clusterNames: [fog-cost]}}, " + manifests(SETTINGS),

@@ -58,4 +58,9 @@ public record Spread(
                 .map(ReplicaOverride::replicas)
                 .findFirst();
     }
+
+    /** Returns the most replicas that an override gives to a site; 0 = there is no override. */
+    public int largestOverride() {
+        return overrides.stream().mapToInt(ReplicaOverride::replicas).max().orElse(0);
+    }
 }

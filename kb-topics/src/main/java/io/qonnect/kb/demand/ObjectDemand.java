@@ -9,8 +9,10 @@ package io.qonnect.kb.demand;
  * @param pods the largest number of pods
  * @param once what the object asks for whatever the number of pods, such as the size of a claim
  * @param scaling what decides on the number of pods
+ * @param clusters in how many clusters the object is; all other fields describe one of them
  */
-public record ObjectDemand(String kind, String name, QuotaAmount pod, long pods, QuotaAmount once, Scaling scaling) {
+public record ObjectDemand(
+        String kind, String name, QuotaAmount pod, long pods, QuotaAmount once, Scaling scaling, int clusters) {
     /** The mechanism that sets the number of an object's pods. */
     public enum Scaling {
         /** The object's own fields. */
@@ -26,7 +28,17 @@ public record ObjectDemand(String kind, String name, QuotaAmount pod, long pods,
     }
 
     public QuotaAmount total() {
-        return pod.times(pods).plus(once);
+        return pod.times(pods).plus(once).times(clusters);
+    }
+
+    /** Returns the largest number of pods in all clusters together. */
+    public long allPods() {
+        return QuotaAmount.product(pods, clusters);
+    }
+
+    /** Returns this demand for an object that is in several clusters. */
+    ObjectDemand inClusters(int count) {
+        return new ObjectDemand(kind, name, pod, pods, once, scaling, count);
     }
 
     /** Returns this demand with the pods that an autoscaler may add; unchanged if the autoscaler has another target. */
@@ -37,7 +49,7 @@ public record ObjectDemand(String kind, String name, QuotaAmount pod, long pods,
                         || (scaling == Scaling.Replicas
                                 && autoscaler.targetKind().equalsIgnoreCase(kind)));
         return targeted && autoscaler.replicas() > pods
-                ? new ObjectDemand(kind, name, pod, autoscaler.replicas(), once, scaling)
+                ? new ObjectDemand(kind, name, pod, autoscaler.replicas(), once, scaling, clusters)
                 : this;
     }
 }

@@ -180,7 +180,7 @@ final class ObjectDemandEstimator {
     }
 
     private ObjectDemand demand(QuotaAmount pod, long pods, QuotaAmount once, Scaling scaling) {
-        return new ObjectDemand(kind(), object.at("/metadata/name").asText(), pod, pods, once, scaling);
+        return new ObjectDemand(kind(), object.at("/metadata/name").asText(), pod, pods, once, scaling, 1);
     }
 
     private String kind() {

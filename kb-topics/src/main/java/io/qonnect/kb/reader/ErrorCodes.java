@@ -176,8 +176,9 @@ public final class ErrorCodes {
     public static final String NO_SERVICE = "NO_SERVICE";
 
     @Doc(
-            meaning = "A placeholder such as `${store.host}` is misspelt, or names a component that is not called.",
-            remedy = "Correct it, or add the component to `connectivity`.")
+            meaning =
+                    "A placeholder such as `${store.host}` is misspelt, names a component that is not called, or stands where it is not filled.",
+            remedy = "Correct it as the message says, or add the component to `connectivity`.")
     public static final String PLACEHOLDER = "PLACEHOLDER";
 
     @Doc(
@@ -186,7 +187,8 @@ public final class ErrorCodes {
     public static final String CANNOT_BE_FENCED = "CANNOT_BE_FENCED";
 
     @Doc(
-            meaning = "`spread` or `rollout` is combined with something that cannot work in several clusters.",
+            meaning =
+                    "`spread` or `rollout` is combined with something that cannot work in several clusters, or a version passes objects from or to a spread component.",
             remedy = "Change what the message names, or remove `spread` from the component.")
     public static final String CANNOT_BE_SPREAD = "CANNOT_BE_SPREAD";
 
