@@ -50,6 +50,8 @@ import org.jspecify.annotations.Nullable;
  *     pods of the manifests run
  * @param slotId see {@link Slot#id()}. A copy may change its slot without a new command
  * @param clusterValues the values of the {@code ${cluster.*}} placeholders in its manifests, by name
+ * @param dnsTargets for an entry in several clusters, the addresses that external-dns is to publish, separated by commas,
+ *     by object such as {@code Ingress/web}
  */
 @Value.Builder
 @RecordStyle
@@ -81,7 +83,8 @@ public record Copy(
         @Nullable String jobs,
         @Nullable Resources scaled,
         @JsonProperty("slot") @Nullable String slotId,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> clusterValues) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> clusterValues,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> dnsTargets) {
 
     public Copy {
         bindings = bindings == null ? List.of() : List.copyOf(bindings);
@@ -91,6 +94,9 @@ public record Copy(
         clusterValues = clusterValues == null || clusterValues.isEmpty()
                 ? Map.of()
                 : Collections.unmodifiableMap(new TreeMap<>(clusterValues));
+        dnsTargets = dnsTargets == null || dnsTargets.isEmpty()
+                ? Map.of()
+                : Collections.unmodifiableMap(new TreeMap<>(dnsTargets));
     }
 
     /** Returns a builder in which all other fields are empty, 0 or false. */
@@ -113,7 +119,8 @@ public record Copy(
                 .images(List.of())
                 .usedClaims(List.of())
                 .paused(false)
-                .clusterValues(Map.of());
+                .clusterValues(Map.of())
+                .dnsTargets(Map.of());
     }
 
     /** Returns the replica count and total resource request of the copy. */

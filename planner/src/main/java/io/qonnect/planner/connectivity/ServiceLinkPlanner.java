@@ -127,6 +127,9 @@ final class ServiceLinkPlanner {
             if (copies.listers().stream().anyMatch(copy -> isLocal(copy) && copy.unannounced())) {
                 ExternalDnsAnnotations.hide(standIn);
             }
+            copies.listers().stream()
+                    .filter(this::isLocal)
+                    .forEach(copy -> ExternalDnsAnnotations.setTarget(standIn, copy.dnsTargets()));
             objects.add(standIn);
         }
         return objects;

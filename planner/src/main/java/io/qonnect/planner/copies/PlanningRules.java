@@ -20,6 +20,7 @@ import io.qonnect.planner.copies.rules.data.RetainedClaimRule;
 import io.qonnect.planner.copies.rules.data.TakenObjectRule;
 import io.qonnect.planner.copies.rules.data.VolumeHandoverRule;
 import io.qonnect.planner.copies.rules.data.VolumePinningRule;
+import io.qonnect.planner.copies.rules.entry.DnsTargetRule;
 import io.qonnect.planner.copies.rules.entry.EntryOverlapRule;
 import io.qonnect.planner.copies.rules.entry.EntryPlacementRule;
 import io.qonnect.planner.copies.rules.exclusive.ExclusiveStartRule;
@@ -145,6 +146,7 @@ final class PlanningRules {
                     CronJobRule::apply,
                     DrainGracePeriodRule::apply,
                     ObjectHandoverRule::apply),
+            phase(When.SCORED, DnsTargetRule::apply),
 
             // From the final copies, record what the agents and later planning steps need.
             phase(

@@ -89,6 +89,7 @@ public final class CommandRenderer {
                 rollWithConfig(object, component.manifests());
                 setDefaultPolicyTypes(object);
                 CronJobCommandEditor.mark(object, copy);
+                ExternalDnsAnnotations.setTarget(object, copy.dnsTargets());
                 if (copy.unannounced()) {
                     ExternalDnsAnnotations.hide(object);
                 }

@@ -12,6 +12,7 @@ import com.tngtech.archunit.core.domain.JavaMethod;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import io.qonnect.planner.copies.draft.DecisionDraft;
 import io.qonnect.planner.copies.draft.ReplanTriggers;
 import java.util.Collection;
 import java.util.HashSet;
@@ -111,5 +112,29 @@ class LayerTest {
 
     private static boolean isOfDraft(JavaClass type) {
         return type.getPackageName().equals(ROOT + ".draft");
+    }
+
+    @Test
+    void onlyAFewClassesSeeTheCopiesOfAllSlots() {
+        assertThat(CLASSES.get(DecisionDraft.class)
+                        .getMethod("copiesInAllSlots", String.class)
+                        .getCallsOfSelf())
+                .extracting(call -> call.getOriginOwner().getSimpleName())
+                .as("a rule about moves sees one slot, through copiesOf")
+                .isSubsetOf(
+                        // which slots exist, which version each runs, and which one a caller uses
+                        "DecisionDraft",
+                        "SlotRule",
+                        "SiteRule",
+                        "RolloutRule",
+                        "ProviderSlots",
+                        "ProviderBindingRule",
+                        // questions about a component as a whole
+                        "ApplicationFaultDetector",
+                        "CallReadiness",
+                        "ComponentData",
+                        "CronJobCopies",
+                        "ObjectHandovers",
+                        "StrayCopyRule");
     }
 }

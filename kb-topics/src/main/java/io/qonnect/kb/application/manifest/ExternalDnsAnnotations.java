@@ -6,6 +6,7 @@ import io.qonnect.kb.quantity.DurationParser;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -41,7 +42,20 @@ public final class ExternalDnsAnnotations {
     }
 
     /**
-     * Returns how long DNS may still point to the Ingresses, routes and load balancers among the manifests after
+     * Makes external-dns publish other addresses than those of the object itself, unless its manifest names a target.
+     *
+     * @param targets addresses separated by commas, by object such as {@code Ingress/web}
+     */
+    public static void setTarget(ObjectNode object, Map<String, String> targets) {
+        String target = targets.get(
+                object.path("kind").asText() + "/" + object.at("/metadata/name").asText());
+        if (target != null && annotations(object, "target").allMatch(String::isEmpty)) {
+            PREFIXES.forEach(
+                    prefix -> object.withObject("/metadata/annotations").put(prefix + "target", target));
+        }
+    }
+
+    /** Returns how long DNS may still point to the Ingresses, routes and load balancers among the manifests after
      * {@link #hide}: their longest TTL, plus the time that external-dns needs to notice the change.
      */
     public static Duration propagationTime(List<JsonNode> manifests) {

@@ -104,6 +104,9 @@ public final class CopyDraft {
     /** See {@link Copy#clusterValues()}. */
     private Map<String, String> clusterValues = Map.of();
 
+    /** See {@link Copy#dnsTargets()}. */
+    private Map<String, String> dnsTargets = Map.of();
+
     /** See {@link CronJobHandover#byHand()}. */
     private List<String> suspendedByHand = List.of();
 
@@ -113,6 +116,7 @@ public final class CopyDraft {
         cluster = copy.cluster();
         slot = copy.slot();
         clusterValues = copy.clusterValues();
+        dnsTargets = copy.dnsTargets();
         state = copy.state();
         generation = copy.generation();
         replicas = copy.replicas();
@@ -203,6 +207,14 @@ public final class CopyDraft {
 
     public void setClusterValues(Map<String, String> values) {
         clusterValues = Map.copyOf(values);
+    }
+
+    public Map<String, String> dnsTargets() {
+        return dnsTargets;
+    }
+
+    public void setDnsTargets(Map<String, String> targets) {
+        dnsTargets = Map.copyOf(targets);
     }
 
     /** Gives the copy another number of replicas than its component has. */
@@ -410,6 +422,7 @@ public final class CopyDraft {
                 || before.replicas() != replicas
                 || before.unannounced() != unannounced
                 || before.paused() != paused
+                || (state.runs() && !before.dnsTargets().equals(dnsTargets))
                 || (state.runs() && !before.clusterValues().equals(clusterValues))
                 || !before.bindings().equals(bindings);
     }
@@ -451,6 +464,7 @@ public final class CopyDraft {
                 .jobs(jobs)
                 .scaled(scaled)
                 .slotId(slot.id())
+                .dnsTargets(state.runs() ? dnsTargets : Map.of())
                 .clusterValues(state.runs() ? clusterValues : Map.of())
                 .build();
     }
