@@ -505,6 +505,7 @@ interface Call {
   from: string;
   to: string;
   fromCluster?: string;
+  fromClusters?: string[];
   toCluster?: string;
   state: string;
   detail?: string;
@@ -522,6 +523,7 @@ interface Stay {
 }
 interface Lane {
   component: string;
+  slot?: string;
   stays: Stay[];
 }
 interface AppDetail {

@@ -1,10 +1,11 @@
 import { PublishButton } from '../changes/publish.js';
 import { weightsText } from '../changes/weights.js';
 import { useParameter } from '../lib/address.js';
+import { count } from '../lib/format.js';
 import { html } from '../lib/html.js';
 import { Empty, PageHead } from '../parts/layout.js';
 import { Age, ApplicationLink, NONE } from '../parts/links.js';
-import { ApplicationState } from '../parts/status.js';
+import { ApplicationState, SpreadCount } from '../parts/status.js';
 import { ChoiceFilter, LabelFilter, Labels, NamespaceFilter, PagedTable, TextFilter } from '../parts/table.js';
 
 const HEALTH = ['Down', 'Degraded', 'Up'];
@@ -12,10 +13,14 @@ const NAMED_CLUSTERS = 3;
 
 /** @param {AppStatus} status */
 function clustersOf(status) {
-  const names = [...new Set(Object.values(status.clusters))];
-  if (!names.length) return NONE;
+  const spread = Object.entries(status.spread ?? {});
+  const single = Object.entries(status.clusters).filter(([component]) => !spread.some(([name]) => name === component));
+  const names = [...new Set(single.map(([, cluster]) => cluster))];
+  if (!names.length && !spread.length) return NONE;
   return html`
     <span class="chips">
+      ${spread.slice(0, NAMED_CLUSTERS).map(([component, one]) => html`<span class="chip">${component}: <${SpreadCount} spread=${one} /></span>`)}
+      ${spread.length > NAMED_CLUSTERS && html`<span class="chip">+${count(spread.length - NAMED_CLUSTERS, 'component')}</span>`}
       ${names.slice(0, NAMED_CLUSTERS).map((name) => html`<span class="chip">${name}</span>`)}
       ${names.length > NAMED_CLUSTERS && html`<span class="chip">+${names.length - NAMED_CLUSTERS}</span>`}
     </span>`;

@@ -14,6 +14,9 @@ import { Age, NamespaceLink, NONE, Time } from '../parts/links.js';
 import { PathChart } from '../parts/path-chart.js';
 import { ApplicationState, toneOf } from '../parts/status.js';
 import { Labels } from '../parts/table.js';
+import { hasStopped, Rollout } from '../spread/rollout.js';
+import { runsAtSites, Sites } from '../spread/sites.js';
+import { Slots } from '../spread/slots.js';
 import { Placement } from './placement.js';
 import { Versions } from './versions.js';
 import { Why } from './why.js';
@@ -42,6 +45,7 @@ export function ApplicationPage({ application, tab = '', component }) {
     <${Loaded} resource=${resource}>
       ${(/** @type {AppDetail} */ detail) => html`
         <${Summary} detail=${detail} />
+        <${Rollout} application=${application} rollout=${detail.status.rollout} />
         <${Tabs} label="Views of the application" items=${tabs} />
         ${tab === '' && html`<${Places} detail=${detail} />`}
         ${tab === 'why' && html`<${Why} detail=${detail} component=${component} />`}
@@ -53,7 +57,7 @@ export function ApplicationPage({ application, tab = '', component }) {
 /** @param {{detail: AppDetail}} props */
 const Changes = ({ detail: { status, resumable } }) => html`
   <${DeleteButton} application=${status.application} />
-  ${resumable && html`<${OrderButton} application=${status.application} name="resume" />`}
+  ${resumable && !hasStopped(status.rollout) && html`<${OrderButton} application=${status.application} name="resume" />`}
   <${OrderButton} application=${status.application} name=${status.pause ? 'unpause' : 'pause'} />
   <${EditButton} status=${status} />
   <${WeightsButton} status=${status} />`;
@@ -101,15 +105,19 @@ const Warnings = ({ texts }) =>
 
 /**
  * Where the components run and ran. Harm comes before the path, which starts with the component that moves most.
+ * A component at every site has no path, since it never moves.
  * @param {{detail: AppDetail}} props
  */
 function Places({ detail }) {
-  const { application, health } = detail.status;
+  const { application, health, rollout } = detail.status;
   const [liveliest] = [...detail.timeline].sort((a, b) => b.stays.length - a.stays.length);
-  const names = detail.components.map(({ component }) => component);
+  const names = detail.components.filter((one) => !runsAtSites(one)).map(({ component }) => component);
   const parts = [
     html`<${PathChart} key="path" application=${application} component=${liveliest?.component} components=${names} />`,
     html`<${Placement} key="placement" detail=${detail} />`,
   ];
-  return health.status === 'Up' ? parts : parts.reverse();
+  return html`
+    <${Sites} components=${detail.components.filter(runsAtSites)} rollout=${rollout} />
+    ${detail.components.map((status) => html`<${Slots} key=${status.component} status=${status} />`)}
+    ${health.status === 'Up' ? parts : parts.reverse()}`;
 }

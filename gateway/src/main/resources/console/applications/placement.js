@@ -1,10 +1,10 @@
 // Where the components of an application run, where they ran, and how they reach each other.
 import { componentPath, whyPath, withQuery } from '../lib/address.js';
-import { words } from '../lib/format.js';
+import { count, words } from '../lib/format.js';
 import { html } from '../lib/html.js';
 import { Card } from '../parts/layout.js';
 import { ClusterLink, NONE, Route } from '../parts/links.js';
-import { ApplicationState, Status } from '../parts/status.js';
+import { ApplicationState, SpreadCount, Status } from '../parts/status.js';
 import { Table } from '../parts/table.js';
 import { Timeline } from './timeline.js';
 
@@ -18,8 +18,13 @@ function podsOf({ state, ready, idle }, { cause }) {
 }
 
 /** @param {ComponentStatus} status */
-function copiesOf({ copies, pending, health }) {
+function copiesOf({ copies, pending, health, spread }) {
   const reason = health.status === 'Up' ? undefined : health.reason;
+  if (spread) {
+    return html`
+      <p><${SpreadCount} spread=${spread} /></p>
+      ${reason && html`<p class="muted small prose">${reason}</p>`}`;
+  }
   return html`
     ${copies.map(
       (copy) => html`
@@ -55,8 +60,10 @@ const CALLS = [
   ['State', ({ state }) => html`<${Status} state=${state} />`],
   [
     'Clusters',
-    ({ fromCluster, toCluster }) =>
-      fromCluster === toCluster ? fromCluster : html`<${Route} from=${fromCluster} to=${toCluster} />`,
+    ({ fromCluster, toCluster, fromClusters = [] }) => {
+      const from = fromClusters.length > 1 ? count(fromClusters.length, 'site') : fromCluster;
+      return fromCluster === toCluster ? from : html`<${Route} from=${from} to=${toCluster} />`;
+    },
     'wide',
   ],
   ['Way', ({ detail }) => (detail ? html`<span class="muted">${detail}</span>` : NONE), 'wide'],
@@ -64,7 +71,7 @@ const CALLS = [
 
 /** @param {{detail: AppDetail}} props */
 export const Placement = ({ detail: { status, components, calls, timeline } }) => html`
-  <${Timeline} lanes=${timeline} />
+  ${(timeline.length > 0 || !status.spread) && html`<${Timeline} lanes=${timeline} />`}
   <${Card} title="Components" aside=${html`<a href=${withQuery('/', { application: status.application })}>Show on the map</a>`}>
     <${Table} columns=${COMPONENTS} rows=${components} />
   <//>

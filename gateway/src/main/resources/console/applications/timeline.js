@@ -38,11 +38,14 @@ function labelsOf(scale) {
 }
 
 /**
- * One lane for each component, with a bar for each stay in a cluster. Bars overlap while both copies exist.
+ * One lane for each component or numbered slot, with a bar for each stay in a cluster. Bars overlap while both copies exist.
  * The bar of a lost cluster ends when the cluster fell silent, and an outage follows until the component serves again.
  * @param {{lanes: Lane[]}} props
  */
-export function Timeline({ lanes }) {
+export function Timeline(props) {
+  const lanes = props.lanes.map((lane) =>
+    lane.slot ? { ...lane, component: `${lane.component} ${lane.slot}` } : lane,
+  );
   const clock = useNow(2000);
   const chosen = useParameter('stay');
   const colour = useClusterColour();
@@ -53,7 +56,9 @@ export function Timeline({ lanes }) {
   );
   if (!stays.length)
     return html`<${Card} title="Timeline"><${Empty} icon="moves" title="Nothing has been placed yet" /><//>`;
-  const outages = lanes.flatMap(({ component }) => {
+  // The other slots of a spread component serve on, so the gap of one slot is no outage.
+  const outages = lanes.flatMap(({ component, slot }) => {
+    if (slot) return [];
     const own = stays.filter((stay) => stay.component === component);
     return outagesOf(own).map((outage) => ({
       ...outage,

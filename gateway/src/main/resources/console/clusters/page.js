@@ -7,8 +7,9 @@ import { useResource } from '../lib/resource.js';
 import { Ignored } from '../parts/ignored.js';
 import { Card, Empty, Facts, Loaded, Notice, PageHead } from '../parts/layout.js';
 import { Age, ComponentLink, NONE, Time } from '../parts/links.js';
-import { ApplicationState, Meter, Status, Tier } from '../parts/status.js';
+import { ApplicationState, Meter, SpreadCount, Status, Tier } from '../parts/status.js';
 import { PagedTable, Table } from '../parts/table.js';
+import { SlotState } from '../spread/slots.js';
 import { Curves } from './curves.js';
 import { NodePools } from './pools.js';
 
@@ -28,10 +29,22 @@ const VALUES = [
   ['Observed', ([, { observedAt }]) => html`<span class="muted"><${Age} at=${observedAt} /></span>`],
 ];
 
-/** @type {import('../parts/table.js').Columns<ComponentStatus>} */
-const COMPONENTS = [
-  ['Component', (status) => html`<${ComponentLink} ...${status} />`],
-  ['State', (status) => html`<${ApplicationState} status=${status} />`],
+/**
+ * Shows the state of a component in one cluster. That of a spread component's other copies would mislead here.
+ * @type {(status: ComponentStatus, cluster: string) => Children}
+ */
+function stateIn(status, cluster) {
+  const { spread, slots = [] } = status;
+  const slot = slots.find((one) => one.cluster === cluster);
+  return html`
+    ${slot ? html`<${SlotState} slot=${slot} />` : html`<${ApplicationState} status=${status} />`}
+    ${spread && html`<p class="muted small">Serves in <${SpreadCount} spread=${spread} /></p>`}`;
+}
+
+/** @type {(cluster: string) => import('../parts/table.js').Columns<ComponentStatus>} */
+const componentsIn = (cluster) => [
+  ['Component', (status) => html`<${ComponentLink} ...${status} site=${status.spread?.sites ? cluster : null} />`],
+  ['State', (status) => stateIn(status, cluster)],
 ];
 
 /** @param {{name: string}} props */
@@ -76,7 +89,7 @@ function Content({ card: { cluster, tier, region, reason, reserved, silentSince 
     <div class="columns top-aligned">
       <div class="stack">
       <${Card} title="What runs here" aside=${questions}>
-        <${PagedTable} path="/components" query=${{ cluster }} columns=${COMPONENTS} cursor="components" size=${10}
+        <${PagedTable} path="/components" query=${{ cluster }} columns=${componentsIn(cluster)} cursor="components" size=${10}
           empty=${html`<${Empty} icon="component" title="Nothing runs here" />`} />
       <//>
       ${labels.length > 0 && html`<${Card} title="Labels"><div class="body chips">${labels}</div><//>`}

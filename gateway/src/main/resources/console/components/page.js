@@ -8,6 +8,8 @@ import { Empty, Loaded, Notice, PageHead } from '../parts/layout.js';
 import { Age } from '../parts/links.js';
 import { PathChart } from '../parts/path-chart.js';
 import { ApplicationState, toneOf } from '../parts/status.js';
+import { runsAtSites, Sites } from '../spread/sites.js';
+import { Slots } from '../spread/slots.js';
 import { Copy } from './copy.js';
 
 /** @param {{application: string, component: string}} props */
@@ -26,11 +28,16 @@ export function ComponentPage({ application, component }) {
     <${Loaded} resource=${resource}>
       ${(/** @type {ComponentDetail} */ { status, copies }) => html`
         <${HealthReason} health=${status.health} />
-        ${copies.map((copy) => html`<${Copy} key=${copy.cluster} copy=${copy} />`)}
-        ${!copies.length && html`<div class="card"><${Empty} icon="component" title="In no cluster">It has no objects and no pods.<//></div>`}
-        <${PathChart} application=${application} component=${component} />`}
+        ${runsAtSites(status) ? html`<${Sites} components=${[status]} />` : html`<${Copies} status=${status} copies=${copies} />`}`}
     <//>`;
 }
+
+/** @param {ComponentDetail} props */
+const Copies = ({ status, copies }) => html`
+  <${Slots} status=${status} />
+  ${copies.map((copy) => html`<${Copy} key=${copy.cluster} copy=${copy} />`)}
+  ${!copies.length && html`<div class="card"><${Empty} icon="component" title="In no cluster">It has no objects and no pods.<//></div>`}
+  <${PathChart} application=${status.application} component=${status.component} />`;
 
 /** @param {{health: Health}} props */
 const HealthReason = ({ health: { label, since, reason } }) =>

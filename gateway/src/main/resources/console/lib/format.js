@@ -129,7 +129,9 @@ const upperFirst = (text) => text.charAt(0).toUpperCase() + text.slice(1);
 /** English words that open sentences, and the objectives. Any other word may be a name that a user chose. */
 const OPENERS = new Set(
   `a after all an another both each every it its neither no nobody none nothing one only several some somebody that the their
-  there these they this those with without container pod carbon cost energy latency performance`.split(/\s+/),
+  there these they this those with without container pod generation wave halted carbon cost energy latency performance`.split(
+    /\s+/,
+  ),
 );
 
 /**

@@ -9,6 +9,7 @@ const BOW = 30;
 
 /**
  * Draws arrows between the tiles of the map that contains it, one for each kind and pair of clusters.
+ * The dots of a group share their arrows.
  * @param {{arrows: Arrow[]}} props
  */
 export function Arrows({ arrows }) {
@@ -35,14 +36,12 @@ function layOut(map, arrows) {
   const origin = map.getBoundingClientRect();
   const boxes = new Map();
   for (const tile of map.querySelectorAll('[data-cluster]')) {
-    const { x, y, width, height } = tile.getBoundingClientRect();
+    const { x, y, width, height } = (tile.closest('.dots') ?? tile).getBoundingClientRect();
     boxes.set(tile.getAttribute('data-cluster'), new DOMRect(x - origin.x, y - origin.y, width, height));
   }
   const drawable = arrows.filter(({ from, to }) => from !== to && boxes.has(from) && boxes.has(to));
-  const distinct = new Map(drawable.map((arrow) => [JSON.stringify(arrow), arrow]));
-  return [...distinct.values()]
-    .slice(0, MOST)
-    .map(({ kind, from, to }) => ({ kind, ...curve(boxes.get(from), boxes.get(to)) }));
+  const curves = drawable.map(({ kind, from, to }) => ({ kind, ...curve(boxes.get(from), boxes.get(to)) }));
+  return [...new Map(curves.map((one) => [one.kind + one.line, one])).values()].slice(0, MOST);
 }
 
 /**

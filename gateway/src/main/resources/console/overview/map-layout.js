@@ -5,6 +5,8 @@ export const TIERS = ['cloud', 'fog', 'edge'];
 export const FEW_CLUSTERS = 16;
 /** The most full tiles on a larger map. */
 const MOST_TILES = 9;
+/** With more clusters that run something, a tier is a fleet of sites, whose names would fill many screens. */
+const MOST_NAMED = 80;
 const NAMES = new Intl.Collator('en', { numeric: true });
 
 /** @typedef {{name: string, clusters: MappedCluster[]}} Group */
@@ -61,11 +63,18 @@ export function groupsOf(clusters, by) {
  */
 export function sizesOf(clusters, hosts, touched) {
   const few = clusters.length <= FEW_CLUSTERS;
-  const wanted = clusters.filter((one) => harmOf(one) > 1 || hosts.has(one.cluster) || (few && one.components));
+  const fleets = TIERS.filter(
+    (tier) => clusters.filter((one) => one.tier === tier && one.components).length > MOST_NAMED,
+  );
+  // Some sites of a fleet are always offline, so only harm to users or a question singles one out.
+  const plain = (/** @type {MappedCluster} */ one) => fleets.includes(one.tier) && !one.down && !one.degraded;
+  const wanted = clusters.filter(
+    (one) => !plain(one) && (harmOf(one) > 1 || hosts.has(one.cluster) || (few && one.components)),
+  );
   const tiles = wanted.sort(worstFirst).slice(0, few ? FEW_CLUSTERS : MOST_TILES);
   return new Map(
     clusters.map((one) => {
-      const named = few || one.components || harmOf(one) || touched.has(one.cluster);
+      const named = few || (!plain(one) && (one.components || harmOf(one))) || touched.has(one.cluster);
       return [one.cluster, tiles.includes(one) ? 'tile' : named ? 'cell' : 'dot'];
     }),
   );

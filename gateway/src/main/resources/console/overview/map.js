@@ -42,7 +42,7 @@ export function ClusterMap({ overview }) {
   }
   const own = detail && guestsOf(detail);
   const touched = [
-    ...arrows.flatMap(({ from = '', to = '' }) => [from, to]),
+    ...arrows.flatMap(({ kind, from = '', to = '' }) => (kind === 'call' ? [to] : [from, to])),
     ...suppositions.map(({ subject }) => subject),
   ];
   const sizes = sizesOf(clusters, new Set(own?.keys()), new Set(touched));
@@ -84,7 +84,9 @@ function arrowsOf({ moving }, answer, detail) {
     ? []
     : (detail?.calls ?? []);
   return [
-    ...calls.map((call) => ({ kind: 'call', from: call.fromCluster, to: call.toCluster })),
+    ...calls.flatMap(({ fromCluster, fromClusters = [fromCluster], toCluster }) =>
+      fromClusters.map((from) => ({ kind: 'call', from, to: toCluster })),
+    ),
     ...moving.map(({ from, to }) => ({ kind: 'moving', from, to })),
   ];
 }
@@ -134,7 +136,7 @@ function Band({ by, name, clusters, sizes, show }) {
     .filter((label) => label !== 'Ready')
     .map((label) => `, ${number(dots.filter((one) => one.label === label).length)} ${words(label).toLowerCase()}`);
   // The band asks for the room of its clusters in one row, counted in tiles, so that small groups share a row.
-  const width = tiles.length + Math.max(tiles.length ? 0 : 0.8, cells.length * 0.7);
+  const width = tiles.length + Math.max(tiles.length ? 0 : 0.8, cells.length * 0.7, dots.length / 60);
   return html`
     <section class="band ${tiles.length === 4 ? 'in-pairs' : ''}" style=${{ '--tiles': width }} aria-label=${name ? `${words(by)} ${name}` : 'No region'}>
       <header>
@@ -143,6 +145,6 @@ function Band({ by, name, clusters, sizes, show }) {
       </header>
       ${tiles.map(show)}
       ${cells.length > 0 && html`<div class="cells" style=${{ '--cells': cells.length }}>${cells.map(show)}</div>`}
-      ${dots.length > 0 && html`<div class="dots">${dots.map(show)}<span class="muted small">${number(dots.length)} empty${closed}</span></div>`}
+      ${dots.length > 0 && html`<div class="dots">${dots.map(show)}<span class="muted small">${dots.some((one) => one.components) ? `${number(dots.length)} ${dots.length < clusters.length ? 'more' : 'in all'}` : `${number(dots.length)} empty`}${closed}</span></div>`}
     </section>`;
 }

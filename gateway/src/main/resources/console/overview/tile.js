@@ -134,11 +134,11 @@ export function ClusterCell(props) {
 }
 
 /**
- * An empty cluster of a large federation.
+ * An empty cluster of a large federation, or a site of a fleet.
  * @param {Shown} props
  */
 export function ClusterDot(props) {
   const { look, style, value } = lookOf(props);
   const summary = summaryOf(props, value);
-  return html`<a class="dot ${look}" style=${style} href=${clusterPath(props.card.cluster)} title=${summary} aria-label=${summary} />`;
+  return html`<a class="dot ${look}" style=${style} data-cluster=${props.card.cluster} href=${clusterPath(props.card.cluster)} title=${summary} aria-label=${summary} />`;
 }

@@ -16,9 +16,9 @@ export const NamespaceLink = ({ name }) => html`<a href=${withQuery('/applicatio
 export const ApplicationLink = ({ application }) =>
   html`<a class="name strong" href=${applicationPath(application)}>${applicationName(application)}</a>`;
 
-/** @param {{application: string, component: string}} props */
-export const ComponentLink = ({ application, component }) => html`
-  <a class="name" href=${componentPath(application, component)}>
+/** @param {{application: string, component: string, site?: string}} props */
+export const ComponentLink = ({ application, component, site }) => html`
+  <a class="name" href=${withQuery(componentPath(application, component), { site })}>
     <span class="muted">${applicationName(application)} / </span><strong>${component}</strong>
   </a>`;
 

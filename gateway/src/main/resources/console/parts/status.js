@@ -1,4 +1,4 @@
-import { words } from '../lib/format.js';
+import { count, number, words } from '../lib/format.js';
 import { html } from '../lib/html.js';
 import { Icon } from './icon.js';
 
@@ -24,6 +24,7 @@ const TONES = {
     'Stalled',
     'FailingOver',
     'Pending',
+    'Partial',
     'Cordoned',
     'Silent',
     'Unregistered',
@@ -70,6 +71,13 @@ export const ApplicationState = ({ status: { health, activity, pause } }) => htm
     <${ActivityBadge} activity=${activity} />
     ${pause && html`<${Status} state="Paused" tone="warning" plain />`}
   </span>`;
+
+/**
+ * Says in how many clusters or sites a spread component serves.
+ * @param {{spread: SpreadStatus}} props
+ */
+export const SpreadCount = ({ spread: { serving, wanted, sites } }) =>
+  `${number(serving)} of ${count(wanted, sites ? 'site' : 'cluster')}`;
 
 /** @param {{tier: string}} props */
 export const Tier = ({ tier }) => html`<span class="tier ${tier}"><${Icon} name=${tier} />${words(tier)}</span>`;
