@@ -17,6 +17,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,7 +31,10 @@ public final class LatestDecisionFilter implements Consumer<TopicRecord> {
     private static final Set<String> HEADER =
             Set.of("kind", "epoch", "seq", "term", "systemId", "at", "lead", "application");
 
-    private static final Set<String> CHANGES = Set.of(Decision.Kind.Change.name(), Decision.Kind.Refresh.name());
+    private static final Set<String> CHANGES = Stream.of(Decision.Kind.values())
+            .filter(kind -> kind.isChange() || kind.isRefresh())
+            .map(Decision.Kind::name)
+            .collect(Collectors.toUnmodifiableSet());
 
     private final FederationView view;
     private final List<BufferedRecord> log = new ArrayList<>();
@@ -126,6 +131,7 @@ public final class LatestDecisionFilter implements Consumer<TopicRecord> {
                         field.apply("systemId"),
                         Instant.parse(field.apply("at")),
                         field.apply("lead"))
+                .kind(Decision.Kind.valueOf(field.apply("kind")))
                 .application(AppKey.parse(field.apply("application")))
                 .generation(0)
                 .build();

@@ -24,8 +24,7 @@ final class DecisionsOnFailure implements BeforeEachCallback, TestExecutionExcep
         Instant began = Objects.requireNonNull(context.getStore(STORE).get(Instant.class, Instant.class));
         Fleet.shared().read(Topics.DECISIONS, 0).stream()
                 .flatMap(value -> Json.tryRead(value, Decision.class).stream())
-                .filter(decision ->
-                        decision.kind() == Decision.Kind.Change && decision.at().isAfter(began))
+                .filter(decision -> decision.kind().isChange() && decision.at().isAfter(began))
                 .forEach(decision -> System.out.println("[decision] " + line(decision)));
         throw failure;
     }

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A former lead may still write records. Use {@link DecisionLogReducer} to determine which records count.
  *
- * @param kind kind of the record
+ * @param kind kind of the record. A change or refresh whose content needs {@code spread} gets the kind that says so
  * @param epoch number of the lead's term, which grows with every change of lead
  * @param seq position in the term, without gaps; 0 is the term's first barrier
  * @param term random id of the term
@@ -103,11 +103,41 @@ public record Decision(
          */
         Refresh,
         /**
+         * A {@link #Change} that has slots or a roll-out. Leads of releases without {@code spread} would stop all copies
+         * of a component but one. They do not know this kind, and therefore refuse to lead.
+         */
+        SpreadChange,
+        /** A {@link #Refresh} of a {@link #SpreadChange}. */
+        SpreadRefresh,
+        /**
          * A kind added by a newer QONNECT release. This release cannot apply such a record, so its view of the
          * placements may be incomplete; see {@link DecisionLogReducer#isBehind}.
          */
         @JsonEnumDefaultValue
-        UNKNOWN
+        UNKNOWN;
+
+        /** Whether a record of this kind changes the state of an application. */
+        public boolean isChange() {
+            return this == Change || this == SpreadChange;
+        }
+
+        /** Whether a record of this kind repeats an application's last decision. */
+        public boolean isRefresh() {
+            return this == Refresh || this == SpreadRefresh;
+        }
+
+        /** Whether a record of this kind keeps leads of releases without {@code spread} from leading. */
+        public boolean isSpread() {
+            return this == SpreadChange || this == SpreadRefresh;
+        }
+
+        private Kind forSpread() {
+            return switch (this) {
+                case Change -> SpreadChange;
+                case Refresh -> SpreadRefresh;
+                default -> this;
+            };
+        }
     }
 
     public Decision {
@@ -124,6 +154,14 @@ public record Decision(
         outages = outages == null ? List.of() : List.copyOf(outages);
         failures = failures == null ? Map.of() : sorted(failures);
         failureCauses = failureCauses == null ? Map.of() : sorted(failureCauses);
+        if (rollout != null
+                || copies.stream()
+                        .anyMatch(copy ->
+                                copy.slotId() != null || !copy.clusterValues().isEmpty())
+                || choices.stream().anyMatch(choice -> choice.slotId() != null)
+                || pending.stream().anyMatch(waiting -> waiting.slotId() != null)) {
+            kind = kind.forSpread();
+        }
         if (kind != Kind.UNKNOWN && (kind == Kind.Barrier) != (application == null)) {
             throw new IllegalArgumentException("a decision names an application exactly when it is not a barrier");
         }

@@ -43,6 +43,7 @@ public final class DecisionLogReducer {
     }
 
     private final Map<AppKey, Decision> newest = new TreeMap<>();
+    private final SpreadRecords spread = new SpreadRecords();
     private long epoch = -1;
     private long seq = -1;
     private String term = "";
@@ -68,6 +69,7 @@ public final class DecisionLogReducer {
             behind = true;
             return Verdict.Unreadable;
         }
+        spread.accept(offset, decision);
         return verdict;
     }
 
@@ -139,6 +141,11 @@ public final class DecisionLogReducer {
      */
     public boolean isBehind() {
         return behind;
+    }
+
+    /** Returns what the log holds that only releases with {@code spread} understand. */
+    public SpreadRecords spreadRecords() {
+        return spread;
     }
 
     /**

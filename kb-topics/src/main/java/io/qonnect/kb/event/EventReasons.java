@@ -73,6 +73,7 @@ public final class EventReasons {
     public static final String TERM_ENDED = "TermEnded";
     public static final String EPOCH_FLOOR = "epoch-floor";
     public static final String LOG_TRIMMED = "LogTrimmed";
+    public static final String SPREAD_RECORDS_TRIMMED = "SpreadRecordsTrimmed";
     public static final String LOG_CUT = "LogCut";
     public static final String LOG_TRIM_FAILED = "LogTrimFailed";
     public static final String INBOX_BEHIND = "InboxBehind";

@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.StringJoiner;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -40,6 +41,20 @@ public final class RecordHeaders {
     /** CloudEvents extension with the {@link ProductVersion} of the writer. */
     private static final String VERSION = "ce_qonnectversion";
 
+    /**
+     * CloudEvents extension with the revision of the record formats that the writer knows. The version cannot tell
+     * that, because all releases before 0.1.0 have the same one. They lack this header.
+     */
+    private static final String REVISION = "ce_qonnectrevision";
+
+    private static final String CURRENT_REVISION = "1";
+
+    /** The types of record whose readers must know the writer's revision. */
+    private static final Set<String> WITH_REVISION = Set.of("io.qonnect.spec.v1", "io.qonnect.decision.v1");
+
+    private static final String SOURCE = "ce_source";
+    private static final String SOURCE_PREFIX = "qonnect/";
+
     private static final Pattern TRACE = Pattern.compile("00-[0-9a-f]{32}-[0-9a-f]{16}-[0-9a-f]{2}");
     private static final SecureRandom RANDOM = new SecureRandom();
 
@@ -61,10 +76,13 @@ public final class RecordHeaders {
         Map<String, String> headers = new LinkedHashMap<>();
         headers.put("ce_specversion", "1.0");
         headers.put("ce_type", type);
-        headers.put("ce_source", "qonnect/" + source);
+        headers.put(SOURCE, SOURCE_PREFIX + source);
         headers.put("ce_id", id);
         headers.put("ce_time", time.toString());
         headers.put(VERSION, ProductVersion.CURRENT);
+        if (WITH_REVISION.contains(type)) {
+            headers.put(REVISION, CURRENT_REVISION);
+        }
         headers.put("content-type", "application/json");
         String[] context = (trace == null ? newTrace() : trace).split(" ", 2);
         headers.put(TRACEPARENT, context[0]);
@@ -111,6 +129,15 @@ public final class RecordHeaders {
         return Optional.ofNullable(headers.lastHeader(VERSION))
                 .map(Header::value)
                 .map(value -> new String(value, StandardCharsets.US_ASCII));
+    }
+
+    /**
+     * Whether a release of QONNECT without {@code spread} wrote a record of the topic {@code specs} or
+     * {@code decisions}. False for the records of other programs.
+     */
+    public static boolean isOfEarlierRelease(Headers headers) {
+        String source = truncatedValue(headers.lastHeader(SOURCE));
+        return source != null && source.startsWith(SOURCE_PREFIX) && headers.lastHeader(REVISION) == null;
     }
 
     /**

@@ -42,4 +42,19 @@ class RecordHeadersTest {
         assertThat(headers.get("traceparent")).matches("00-[0-9a-f]{32}-[0-9a-f]{16}-00");
         assertThat(headers).containsEntry("tracestate", "qonnect=unrecorded");
     }
+
+    @Test
+    void tellsEarlierReleasesFromThisOneAndFromOtherPrograms() {
+        Headers headers = new org.apache.kafka.common.header.internals.RecordHeaders();
+        assertThat(RecordHeaders.isOfEarlierRelease(headers)).isFalse();
+
+        RecordHeaders.addTo(headers, RecordHeaders.of("io.qonnect.spec.v1", "cli", "1", Instant.EPOCH, null));
+        assertThat(RecordHeaders.isOfEarlierRelease(headers)).isFalse();
+
+        headers.remove("ce_qonnectrevision");
+        assertThat(RecordHeaders.isOfEarlierRelease(headers)).isTrue();
+
+        RecordHeaders.addTo(headers, Map.of("ce_source", "pipelines/shop"));
+        assertThat(RecordHeaders.isOfEarlierRelease(headers)).isFalse();
+    }
 }

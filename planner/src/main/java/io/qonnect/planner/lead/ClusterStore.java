@@ -20,6 +20,7 @@ import io.qonnect.planner.copies.input.MoveQueueKey;
 import io.qonnect.planner.copies.input.ObservedCopy;
 import io.qonnect.planner.copies.input.PlanningContext;
 import io.qonnect.planner.joint.RoundTripTime;
+import io.qonnect.planner.leadership.SiblingGate;
 import io.qonnect.planner.liveness.ClusterLivenessTracker;
 import io.qonnect.planner.liveness.ClusterState;
 import io.qonnect.planner.selection.ExclusionReason;
@@ -45,6 +46,7 @@ final class ClusterStore implements PlanningContext {
     private final TreeSet<String> caughtUp = new TreeSet<>();
     private final TreeSet<String> unread = new TreeSet<>();
     private final ClusterLivenessTracker liveness;
+    private final SiblingGate siblings;
     private final MoveLimiter moveLimiter;
     private final ClusterSilenceTracker silences = new ClusterSilenceTracker();
     private final CapacityLedger ledger = new CapacityLedger();
@@ -64,13 +66,19 @@ final class ClusterStore implements PlanningContext {
     /** Time until which decisions wait for the reports of live clusters. */
     private long reportsAwaitedUntil = Long.MIN_VALUE;
 
-    ClusterStore(ClusterLivenessTracker liveness, int movesAtOnce) {
+    ClusterStore(ClusterLivenessTracker liveness, int movesAtOnce, SiblingGate siblings) {
         this.liveness = liveness;
+        this.siblings = siblings;
         moveLimiter = new MoveLimiter(movesAtOnce, ledger::readyNodes);
     }
 
     void advanceTo(long now) {
         nanos = now;
+    }
+
+    @Override
+    public long siblingsAllowedFrom() {
+        return siblings.opensAt(nanos);
     }
 
     ClusterLivenessTracker liveness() {

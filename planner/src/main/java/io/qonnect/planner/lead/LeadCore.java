@@ -15,10 +15,10 @@ import io.qonnect.planner.lead.events.DecisionEventFactory;
 import io.qonnect.planner.lead.events.LivenessEventFactory;
 import io.qonnect.planner.leadership.LeadershipStateMachine;
 import io.qonnect.planner.leadership.LeadershipStateMachine.Phase;
+import io.qonnect.planner.leadership.SiblingGate;
 import io.qonnect.planner.leadership.TermEnd;
 import io.qonnect.planner.liveness.ClusterLivenessTracker;
 import io.qonnect.planner.liveness.ClusterState;
-import io.qonnect.planner.trimming.DecisionLogTrimPlanner;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +36,7 @@ public final class LeadCore {
     private final LeadCoreSettings settings;
     private final DecisionLogReducer reducer = new DecisionLogReducer();
     private final LeadershipStateMachine leadership;
+    private final SiblingGate siblings;
     private final ClusterStore clusters;
     private final ApplicationStore applications = new ApplicationStore();
     private final PlanningLoop planningLoop;
@@ -54,12 +55,13 @@ public final class LeadCore {
         this.settings = settings;
         leadership = new LeadershipStateMachine(settings.term(), settings.systemId());
         ClusterLivenessTracker liveness = new ClusterLivenessTracker(settings.liveness(), applications::isOnlySite);
-        clusters = new ClusterStore(liveness, settings.movesAtOnce());
+        siblings = new SiblingGate(settings.siblingDelay());
+        clusters = new ClusterStore(liveness, settings.movesAtOnce(), siblings);
         decisionEvents = new DecisionEventFactory(settings.name());
         planningLoop = new PlanningLoop(settings, clusters, applications, decisionEvents);
         clusterInputs = new ClusterInputHandler(settings, clusters, applications, planningLoop, decisionEvents);
         baselines = new BaselineReconciler(applications, reducer, decisionEvents);
-        logTrimmer = new LogTrimmer(new DecisionLogTrimPlanner(settings.trim()), planningLoop, decisionEvents);
+        logTrimmer = new LogTrimmer(settings, reducer.spreadRecords(), planningLoop, decisionEvents);
     }
 
     /**
@@ -126,7 +128,7 @@ public final class LeadCore {
         } else if (input instanceof LeadInput.LogEnd log) {
             endIf(arrival, leadership.logEnd(log.endOffset(), log.foldedWhenAsked(), arrival.nanos()));
         } else if (input instanceof LeadInput.LogStart log) {
-            logTrimmer.onLogStart(arrival.at(), log.offset()).ifPresent(effects::add);
+            effects.addAll(logTrimmer.onLogStart(arrival.at(), log.offset()));
         } else if (input instanceof LeadInput.TrimFailed failure) {
             logTrimmer.failed(arrival.at(), failure.why()).ifPresent(effects::add);
         } else if (input instanceof LeadInput.SharedCaughtUp) {
@@ -236,7 +238,9 @@ public final class LeadCore {
         AppKey key = decision.application();
         Decision before = key == null ? null : reducer.decision(key).orElse(null);
         Verdict verdict = reducer.accept(read.offset(), decision);
+        siblings.onRecord(read.offset(), read.ofEarlierRelease());
         if (verdict == Verdict.Effective) {
+            siblings.onEffective(decision, reducer.spreadRecords(), arrival.nanos());
             logTrimmer.onFolded(read);
             planningLoop.onEffective(before, decision);
             if (key != null) {

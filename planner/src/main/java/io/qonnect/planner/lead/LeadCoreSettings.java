@@ -22,6 +22,7 @@ import org.immutables.value.Value;
  * @param movesAtOnce number of applications that may move to a cluster at the same time, however few nodes it has; at
  *     least 1
  * @param trim maximum size of the decision log
+ * @param siblingDelay how long a standby of an earlier release may need to read a record; see {@code SiblingGate}
  */
 @Value.Builder
 @RecordStyle
@@ -33,7 +34,8 @@ public record LeadCoreSettings(
         LivenessTimeouts liveness,
         CopyLimits copies,
         int movesAtOnce,
-        TrimLimits trim)
+        TrimLimits trim,
+        Duration siblingDelay)
         implements WithLeadCoreSettings {
     private static final double MASS_FAILURE_SHARE = 0.5;
     private static final int ATTEMPTS = 3;
@@ -58,7 +60,8 @@ public record LeadCoreSettings(
                         /* drainGrace= */ ofSeconds(10),
                         ATTEMPTS),
                 MOVES_AT_ONCE,
-                TrimLimits.DEFAULT);
+                TrimLimits.DEFAULT,
+                /* siblingDelay= */ ofSeconds(30));
     }
 
     /**
@@ -82,7 +85,8 @@ public record LeadCoreSettings(
                         /* drainGrace= */ ofSeconds(1),
                         ATTEMPTS),
                 MOVES_AT_ONCE,
-                TrimLimits.DEFAULT);
+                TrimLimits.DEFAULT,
+                /* siblingDelay= */ ofSeconds(5));
     }
 
     /** Returns these settings with another default for the time that a component may take to start in a cluster. */

@@ -83,8 +83,13 @@ public sealed interface LeadInput {
      * A record of {@code decisions}, including those of this replica.
      *
      * @param bytes uncompressed size; 0 = unknown
+     * @param ofEarlierRelease whether a lead of a release without {@code spread} wrote the record
      */
-    record DecisionRead(long offset, Decision decision, int bytes) implements LeadInput {
+    record DecisionRead(long offset, Decision decision, int bytes, boolean ofEarlierRelease) implements LeadInput {
+        public DecisionRead(long offset, Decision decision, int bytes) {
+            this(offset, decision, bytes, false);
+        }
+
         public DecisionRead(long offset, Decision decision) {
             this(offset, decision, 0);
         }

@@ -1,5 +1,6 @@
 package io.qonnect.planner.lead;
 
+import io.qonnect.kb.decision.SpreadRecords;
 import io.qonnect.kb.event.Event.Severity;
 import io.qonnect.kb.event.EventReasons;
 import io.qonnect.kb.name.AppKey;
@@ -15,15 +16,30 @@ import java.util.Optional;
 /**
  * Trims the decision log. Decisions that are still current and that the trim would delete are first appended again. A
  * failed trim is reported as an event and has no other effect.
+ *
+ * <p>Once no application uses {@code spread}, the log is trimmed whatever its size, so that an earlier release can lead
+ * again.
  */
 final class LogTrimmer {
     private final DecisionLogTrimPlanner trimming;
     private final PlanningLoop planningLoop;
     private final DecisionEventFactory decisionEvents;
+    private final SpreadRecords spread;
+
+    /** How long standbys get to read the newest records before a trim deletes them. A standby that misses one exits. */
+    private final long standbyGrace;
+
+    private long trimNotBefore;
     private boolean reportedCut;
 
-    LogTrimmer(DecisionLogTrimPlanner trimming, PlanningLoop planningLoop, DecisionEventFactory decisionEvents) {
-        this.trimming = trimming;
+    LogTrimmer(
+            LeadCoreSettings settings,
+            SpreadRecords spread,
+            PlanningLoop planningLoop,
+            DecisionEventFactory decisionEvents) {
+        this.trimming = new DecisionLogTrimPlanner(settings.trim());
+        this.spread = spread;
+        this.standbyGrace = settings.leaseTtl().toNanos();
         this.planningLoop = planningLoop;
         this.decisionEvents = decisionEvents;
     }
@@ -35,6 +51,7 @@ final class LogTrimmer {
 
     void onFolded(LeadInput.DecisionRead effective) {
         trimming.onDecisionRead(effective.offset(), effective.decision(), effective.bytes());
+        trimming.dropThrough(spread.applications().isEmpty() ? spread.lastOffset() : -1);
     }
 
     boolean barrierDue() {
@@ -46,14 +63,34 @@ final class LogTrimmer {
      */
     List<LeadEffect> next(InputArrival arrival, LeadershipStateMachine leadership, Map<Long, AppKey> unconfirmed) {
         List<LeadEffect> effects = new ArrayList<>();
+        if (!trimming.isDroppingUnwanted()) {
+            trimNotBefore = arrival.nanos() + standbyGrace;
+        }
         for (AppKey key : trimming.toRefresh()) {
             planningLoop.refresh(key, arrival, leadership, unconfirmed).ifPresent(effects::add);
         }
-        trimming.takeTrimOffset().ifPresent(before -> effects.add(new LeadEffect.Trim(before)));
+        if (!trimming.isDroppingUnwanted() || arrival.nanos() >= trimNotBefore) {
+            trimming.takeTrimOffset().ifPresent(before -> effects.add(new LeadEffect.Trim(before)));
+        }
         return effects;
     }
 
-    Optional<LeadEffect> onLogStart(Instant at, long offset) {
+    List<LeadEffect> onLogStart(Instant at, long offset) {
+        boolean hadSpread = trimming.hasUnwanted();
+        List<LeadEffect> events = new ArrayList<>();
+        trimOrCut(at, offset).ifPresent(events::add);
+        if (hadSpread && !trimming.hasUnwanted()) {
+            event(
+                            at,
+                            Severity.Normal,
+                            EventReasons.SPREAD_RECORDS_TRIMMED,
+                            "no application uses spread any more, and the log of decisions has no such record left: a lead of 0.0.3 or earlier that starts now can lead")
+                    .ifPresent(events::add);
+        }
+        return events;
+    }
+
+    private Optional<LeadEffect> trimOrCut(Instant at, long offset) {
         if (trimming.onStartOffset(offset)) {
             return event(
                     at,

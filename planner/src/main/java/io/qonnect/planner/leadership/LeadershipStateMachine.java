@@ -65,10 +65,7 @@ public final class LeadershipStateMachine {
                     + ", the highest of the log: etcd was replaced or restored; run: qonnect adopt-etcd");
         }
         if (reducer.isBehind()) {
-            return Optional.of(new TermEnd(
-                    TermEnd.Reason.NewerLog,
-                    "the log of decisions has records that only a newer version understands; bring this"
-                            + " replica to that version"));
+            return newerLog();
         }
         phase = Phase.Starting;
         epoch = granted;
@@ -81,6 +78,13 @@ public final class LeadershipStateMachine {
         advancedAt = nanos;
         barrierAt = nanos;
         return Optional.empty();
+    }
+
+    private static Optional<TermEnd> newerLog() {
+        return Optional.of(new TermEnd(
+                TermEnd.Reason.NewerLog,
+                "the log of decisions has records that only a newer version understands; bring this"
+                        + " replica to that version"));
     }
 
     private static Optional<TermEnd> floor(String detail) {
@@ -107,12 +111,16 @@ public final class LeadershipStateMachine {
 
     /**
      * Checks whether a record read from the decision log ends this replica's leadership, and if so returns why. It ends
-     * if another leader has taken over, or if readers ignore a record of this leader other than a duplicate. Reading
-     * back this leader's first record completes the phase Starting.
+     * if another leader has taken over, if a record that only a newer version understands has taken effect, or if readers
+     * ignore a record of this leader other than a duplicate. Reading back this leader's first record completes the phase
+     * Starting, so a replica that was elected while it lagged has checked every earlier record before it acts.
      */
     public Optional<TermEnd> onDecisionRead(Decision decision, Verdict verdict) {
         if (phase == Phase.Follower) {
             return Optional.empty();
+        }
+        if (verdict == Verdict.Unreadable) {
+            return newerLog();
         }
         boolean own = decision.epoch() == epoch && decision.term().equals(term);
         if (!own) {

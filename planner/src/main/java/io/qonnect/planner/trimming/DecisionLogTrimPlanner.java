@@ -57,9 +57,11 @@ public final class DecisionLogTrimPlanner {
     private long start = NONE;
     private long target = NONE;
     private long failed = NONE;
+    private long unwanted = NONE;
     private boolean trimRequested;
     private boolean barrierRequested;
     private boolean cut;
+    private boolean forUnwanted;
 
     private record NewestRecord(long offset, int bytes) {}
 
@@ -97,6 +99,26 @@ public final class DecisionLogTrimPlanner {
             byOffset.put(offset, application);
             newestBytes += size;
         }
+    }
+
+    /**
+     * Asks that the records up to an offset are deleted although the log is within its limits. Replaces the previous
+     * request.
+     *
+     * @param offset -1 = no record must go
+     */
+    public void dropThrough(long offset) {
+        unwanted = offset;
+    }
+
+    /** Whether the log is known to hold a record that {@link #dropThrough} named. */
+    public boolean hasUnwanted() {
+        return start != NONE && unwanted >= start;
+    }
+
+    /** Whether a trim is under way that was begun for {@link #dropThrough}, and so cuts close to the end of the log. */
+    public boolean isDroppingUnwanted() {
+        return target != NONE && forUnwanted;
     }
 
     /**
@@ -146,12 +168,13 @@ public final class DecisionLogTrimPlanner {
 
     /**
      * Whether a barrier (a marker record at which the log can be trimmed) should be appended because the log has grown
-     * considerably since the last barrier. After returning true, this method returns false until a barrier becomes
+     * considerably since the last barrier, or because unwanted records follow that barrier. After returning true, this method returns false until a barrier becomes
      * effective.
      */
     public boolean barrierDue() {
         Map.Entry<Long, Long> last = barriers.lastEntry();
-        boolean due = last == null ? cut : isFarFrom(last.getKey(), last.getValue());
+        boolean due = (last == null ? cut : isFarFrom(last.getKey(), last.getValue()))
+                || (hasUnwanted() && last() < unwanted);
         if (barrierRequested || !due) {
             return false;
         }
@@ -191,12 +214,14 @@ public final class DecisionLogTrimPlanner {
 
     private void pickTarget() {
         boolean small = end - start <= maxRecords() && bytes - bytesBefore(start) <= maxBytes();
-        if (target != NONE || start == NONE || (small && !cut)) {
+        Long afterUnwanted = hasUnwanted() ? barriers.higherKey(Math.max(unwanted, failed)) : null;
+        if (target != NONE || start == NONE || (small && !cut && afterUnwanted == null)) {
             return;
         }
-        long barrier = cut ? last() : halfwayBarrier();
+        long barrier = cut ? last() : afterUnwanted != null ? afterUnwanted : halfwayBarrier();
         if (barrier > Math.max(start, failed)) {
             target = barrier;
+            forUnwanted = !cut && afterUnwanted != null;
             trimRequested = false;
         }
     }

@@ -10,16 +10,18 @@ import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.kb.report.CopyDetails;
 import io.qonnect.kb.report.Heartbeat;
 import io.qonnect.kb.report.Report;
+import io.qonnect.planner.leadership.SiblingGate;
 import io.qonnect.planner.liveness.ClusterLivenessTracker;
 import io.qonnect.planner.liveness.LivenessTimeouts;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ClusterStoreTest {
     private static final ComponentKey WEB = ComponentKey.parse("shop/shop/web");
 
-    private final ClusterStore book =
-            new ClusterStore(new ClusterLivenessTracker(new LivenessTimeouts(1, 2, 3, 0.5)), 5);
+    private final ClusterStore book = new ClusterStore(
+            new ClusterLivenessTracker(new LivenessTimeouts(1, 2, 3, 0.5)), 5, new SiblingGate(Duration.ZERO));
 
     @Test
     void dropsOnlyReportsOfGoneCopies() {

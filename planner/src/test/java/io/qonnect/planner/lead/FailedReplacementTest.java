@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.report.CopyCondition;
+import io.qonnect.planner.leadership.SiblingGate;
 import io.qonnect.planner.liveness.ClusterLivenessTracker;
 import java.time.Duration;
 import java.util.Map;
@@ -86,7 +87,8 @@ class FailedReplacementTest {
         backMovesToB(lead);
         lead.settle();
 
-        ClusterStore clusters = new ClusterStore(new ClusterLivenessTracker(lead.settings.liveness()), 1);
+        ClusterStore clusters = new ClusterStore(
+                new ClusterLivenessTracker(lead.settings.liveness()), 1, new SiblingGate(Duration.ZERO));
 
         assertThat(IncomingCopyCounter.of(lead.decision(), Map.of(), clusters)).isEmpty();
     }

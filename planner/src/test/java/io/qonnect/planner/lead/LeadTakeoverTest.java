@@ -16,6 +16,7 @@ import io.qonnect.kb.report.NodeReport;
 import io.qonnect.kb.report.Report;
 import io.qonnect.planner.lead.events.DecisionEventFactory;
 import io.qonnect.planner.leadership.LeadershipStateMachine.Phase;
+import io.qonnect.planner.leadership.SiblingGate;
 import io.qonnect.planner.leadership.TermEnd;
 import io.qonnect.planner.liveness.ClusterLivenessTracker;
 import io.qonnect.planner.liveness.LivenessTimeouts;
@@ -414,7 +415,8 @@ class LeadTakeoverTest {
     void plansNothingJustBecauseOfPause() {
         ApplicationStore applications = new ApplicationStore();
         applications.state(LeadFixture.APP, 0);
-        ClusterStore clusters = new ClusterStore(new ClusterLivenessTracker(new LivenessTimeouts(1, 2, 3, 0.5)), 5);
+        ClusterStore clusters = new ClusterStore(
+                new ClusterLivenessTracker(new LivenessTimeouts(1, 2, 3, 0.5)), 5, new SiblingGate(Duration.ZERO));
         PlanningLoop decider =
                 new PlanningLoop(lead.settings, clusters, applications, new DecisionEventFactory("lead-1"));
 

@@ -18,8 +18,10 @@ import io.qonnect.kb.report.NodeReport;
 import io.qonnect.kb.report.Report;
 import io.qonnect.planner.copies.input.MoveQueueKey;
 import io.qonnect.planner.copies.input.MoveReason;
+import io.qonnect.planner.leadership.SiblingGate;
 import io.qonnect.planner.liveness.ClusterLivenessTracker;
 import io.qonnect.planner.liveness.LivenessTimeouts;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -36,8 +38,8 @@ class MoveLimiterTest {
     private static final MoveQueueKey DRAIN = new MoveQueueKey(MoveReason.Drain, "b");
     private static final MoveQueueKey OFFER = new MoveQueueKey(MoveReason.Offer, "b");
 
-    private final ClusterStore clusters =
-            new ClusterStore(new ClusterLivenessTracker(new LivenessTimeouts(1, 2, 3, 0.5)), 2);
+    private final ClusterStore clusters = new ClusterStore(
+            new ClusterLivenessTracker(new LivenessTimeouts(1, 2, 3, 0.5)), 2, new SiblingGate(Duration.ZERO));
     private final MoveLimiter limiter = clusters.moveLimiter();
     private long sequence;
 

@@ -239,4 +239,34 @@ class LeadershipStateMachineTest {
         assertThat(guard.nextRenewal(11 * SECOND)).isEqualTo(12 * SECOND);
         assertThat(guard.nextAttempt(11 * SECOND)).isEqualTo(11 * SECOND + SECOND / 4);
     }
+
+    private Decision ofNewerVersion(long epoch, long seq, String term) throws Exception {
+        ObjectNode newer = Json.mapper()
+                .valueToTree(Decision.barrier(new Stamp(epoch, seq), term, "qonnect", Instant.EPOCH, "lead-" + term));
+        return Json.read(Json.bytes(newer.put("kind", "Merge")), Decision.class);
+    }
+
+    @Test
+    void endsTermOfLaggingStandbyThatThenReadsNewerRecord() throws Exception {
+        read(7, 0, "b");
+        assertThat(leadership.granted(8, "a", fold, 0)).isEmpty();
+
+        assertThat(read(ofNewerVersion(7, 1, "b"))).map(TermEnd::reason).contains(Reason.NewerLog);
+    }
+
+    @Test
+    void endsTermWhenNewerRecordTakesEffectWhileLeading() throws Exception {
+        lead(8, "a");
+
+        assertThat(read(ofNewerVersion(8, 1, "a"))).map(TermEnd::reason).contains(Reason.NewerLog);
+    }
+
+    @Test
+    void ignoresNewerRecordOfFormerLead() throws Exception {
+        read(7, 0, "b");
+        lead(8, "a");
+
+        assertThat(read(ofNewerVersion(7, 1, "b"))).isEmpty();
+        assertThat(leadership.mayDecide(0)).isTrue();
+    }
 }

@@ -37,6 +37,9 @@ final class DecisionLogReader implements Processor {
     /** A poll with at least this many records indicates a backlog. A backlog is read without delay. */
     private static final int BACKLOG_RECORDS = 50;
 
+    /** The number of fields that every kind of record begins with, from {@code kind} to {@code lead}. */
+    private static final int LEADING_FIELDS = 7;
+
     private final Mailbox mailbox;
     private final EtcdClusterService leadership;
     private final Consumer<Throwable> fatal;
@@ -105,12 +108,26 @@ final class DecisionLogReader implements Processor {
 
     private static LeadLoopMessage item(Message message, long offset) {
         byte[] value = message.getBody(byte[].class);
-        Optional<Decision> decision = value == null ? Optional.empty() : Json.tryRead(value, Decision.class);
+        Optional<Decision> decision = value == null ? Optional.empty() : decode(value);
         Headers headers = message.getHeader(KafkaConstants.HEADERS, Headers.class);
         String trace = headers == null ? null : RecordHeaders.trace(headers).orElse(null);
         LeadInput input = value != null && decision.isPresent()
-                ? new LeadInput.DecisionRead(offset, decision.get(), value.length)
+                ? new LeadInput.DecisionRead(
+                        offset,
+                        decision.get(),
+                        value.length,
+                        headers != null && RecordHeaders.isOfEarlierRelease(headers))
                 : new LeadInput.DecisionUnreadable(offset);
         return new LeadLoopMessage.CoreInput(new InputArrival(System.nanoTime(), Instant.now(), trace), input);
+    }
+
+    /**
+     * Decodes a record. Of a kind that only a newer release knows, the leading fields are enough: they tell whether
+     * the record takes effect, and so whether this replica may lead, whatever form the rest has.
+     */
+    static Optional<Decision> decode(byte[] value) {
+        return Json.tryRead(value, Decision.class)
+                .or(() -> Json.tryRead(Json.bytes(Json.leadingFields(value, LEADING_FIELDS)), Decision.class)
+                        .filter(header -> header.kind() == Decision.Kind.UNKNOWN));
     }
 }

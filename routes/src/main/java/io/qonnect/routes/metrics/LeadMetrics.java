@@ -133,7 +133,7 @@ public final class LeadMetrics {
     /** Counts a decision that took effect, and the component moves that it begins. */
     public void decided(@Nullable Decision before, Decision decision) {
         DecisionTrigger trigger = decision.trigger();
-        if (!leads() || trigger == null || decision.kind() != Decision.Kind.Change) {
+        if (!leads() || trigger == null || !decision.kind().isChange()) {
             return;
         }
         Optional.ofNullable(decisions.get(trigger.type())).ifPresent(Counter::increment);

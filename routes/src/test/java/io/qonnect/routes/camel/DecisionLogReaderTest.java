@@ -3,7 +3,10 @@ package io.qonnect.routes.camel;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.name.Stamp;
 import io.qonnect.routes.process.Mailbox;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.camel.Exchange;
@@ -44,5 +47,24 @@ class DecisionLogReaderTest {
         exchange.getMessage().setHeader(KafkaConstants.LAST_POLL_RECORD, last);
         exchange.getMessage().setBody(new byte[0]);
         return exchange;
+    }
+
+    @Test
+    void recognisesNewerKindWhoseBodyHasAnotherForm() {
+        String record = """
+                {"kind":"%s","epoch":7,"seq":3,"term":"t","systemId":"qonnect","at":"2026-01-01T00:00:00Z","lead":"lead-1",
+                 "application":"shop","copies":{"web":["a","b"]}}""";
+
+        assertThat(DecisionLogReader.decode(record.formatted("Merge").getBytes(StandardCharsets.UTF_8)))
+                .hasValueSatisfying(header -> {
+                    assertThat(header.kind()).isEqualTo(Decision.Kind.UNKNOWN);
+                    assertThat(header.stamp()).isEqualTo(new Stamp(7, 3));
+                });
+        assertThat(DecisionLogReader.decode(record.formatted("Barrier").getBytes(StandardCharsets.UTF_8)))
+                .isEmpty();
+        assertThat(DecisionLogReader.decode("{\"kind\":\"Merge\"}".getBytes(StandardCharsets.UTF_8)))
+                .isEmpty();
+        assertThat(DecisionLogReader.decode("hello".getBytes(StandardCharsets.UTF_8)))
+                .isEmpty();
     }
 }

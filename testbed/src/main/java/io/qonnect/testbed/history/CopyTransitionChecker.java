@@ -119,7 +119,7 @@ public final class CopyTransitionChecker {
             Copy old = EffectiveDecisionLog.copy(before, copy.component(), copy.cluster());
             if (old != null) {
                 checkStep(old, copy, Objects.requireNonNull(before), after);
-            } else if (before != null || after.kind() != Decision.Kind.Refresh) {
+            } else if (before != null || !after.kind().isRefresh()) {
                 // A Refresh only repeats an earlier decision so that old records can be deleted. If it is the
                 // application's first record, its copies already existed and must not be checked as new.
                 checkNew(before, copy, after);

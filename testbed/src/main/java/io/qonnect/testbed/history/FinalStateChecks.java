@@ -134,7 +134,7 @@ final class FinalStateChecks {
             }
         }
         for (EffectiveDecisionLog.Entry entry : history.log().entries()) {
-            boolean decides = entry.decision().kind() == Decision.Kind.Change;
+            boolean decides = entry.decision().kind().isChange();
             if (decides && within(entry.record().time(), end)) {
                 violations.add(
                         CheckedGuarantee.C9,

@@ -77,7 +77,8 @@ final class SimulatedClockLead {
                         DEFAULT_SETTINGS.liveness().massShare()),
                 DEFAULT_SETTINGS.copies(),
                 DEFAULT_SETTINGS.movesAtOnce(),
-                DEFAULT_SETTINGS.trim()));
+                DEFAULT_SETTINGS.trim(),
+                /* siblingDelay= */ Duration.ZERO));
         dryRunInput.clusters().forEach((name, cluster) -> read(cluster, now));
         // assume that clusters which are already silent were lost one by one, or that an operator will confirm their
         // loss

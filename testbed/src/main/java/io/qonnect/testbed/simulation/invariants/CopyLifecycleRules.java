@@ -101,7 +101,7 @@ public final class CopyLifecycleRules implements CopyTransitionChecker.Applicati
                     after.generation(),
                     before.generation());
             InvariantViolation.unless(
-                    after.kind() != Decision.Kind.Refresh || after.copies().equals(before.copies()),
+                    !after.kind().isRefresh() || after.copies().equals(before.copies()),
                     Invariant.S3,
                     "the refresh %s of %s changes a copy",
                     after.stamp(),

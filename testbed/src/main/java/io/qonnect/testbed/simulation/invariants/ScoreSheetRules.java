@@ -69,7 +69,7 @@ public final class ScoreSheetRules {
     public void checkDecision(Decision decision) {
         DecisionInputs inputs = decision.cited();
         ScoreSheet newest = read.get(decision.lead() + "/" + decision.application());
-        if (decision.kind() != Decision.Kind.Change || inputs == null || inputs.profileOffset() < 0 || newest == null) {
+        if (!decision.kind().isChange() || inputs == null || inputs.profileOffset() < 0 || newest == null) {
             return;
         }
         InvariantViolation.unless(
@@ -109,7 +109,7 @@ public final class ScoreSheetRules {
 
     void effective(@Nullable Decision before, Decision after) {
         DecisionInputs inputs = after.cited();
-        if (after.kind() != Decision.Kind.Change || inputs == null || inputs.profileOffset() < 0) {
+        if (!after.kind().isChange() || inputs == null || inputs.profileOffset() < 0) {
             return;
         }
         AppKey app = Objects.requireNonNull(after.application());

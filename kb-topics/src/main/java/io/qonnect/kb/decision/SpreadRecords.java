@@ -1,0 +1,41 @@
+package io.qonnect.kb.decision;
+
+import io.qonnect.kb.name.AppKey;
+import java.util.Collections;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Tracks the records of the decision log that keep leads of releases without {@code spread} from leading
+ * ({@link Decision.Kind#isSpread}). Not thread safe.
+ */
+public final class SpreadRecords {
+    private final Set<AppKey> applications = new TreeSet<>();
+    private long lastOffset = -1;
+
+    /** Takes note of a record that has taken effect. */
+    void accept(long offset, Decision effective) {
+        AppKey application = effective.application();
+        if (application == null) {
+            return;
+        }
+        if (effective.kind().isSpread()) {
+            lastOffset = offset;
+        }
+        if (effective.kind().isSpread() && !effective.isLast()) {
+            applications.add(application);
+        } else {
+            applications.remove(application);
+        }
+    }
+
+    /** Returns a live view of the applications whose current decision is such a record. */
+    public Set<AppKey> applications() {
+        return Collections.unmodifiableSet(applications);
+    }
+
+    /** Returns the offset of the newest such record; -1 = none was read. */
+    public long lastOffset() {
+        return lastOffset;
+    }
+}
