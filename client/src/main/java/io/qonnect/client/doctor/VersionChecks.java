@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Finds the processes whose version is below the newest one in the federation. */
+/** Finds the processes whose version is below the newest one in the federation, and what prevents going back. */
 final class VersionChecks {
     private static final int MAX_NAMED = 10;
 
@@ -31,7 +31,30 @@ final class VersionChecks {
         snapshot.etcd()
                 .forEach(member -> member.standbys()
                         .forEach((name, version) -> versions.put("the standby " + SafeText.plain(name), version)));
-        return of(versions);
+        return Stream.concat(of(versions).stream(), earlierLeads(snapshot).stream())
+                .toList();
+    }
+
+    /** Says what keeps the leads of releases without {@code spread} from leading; empty = nothing does. */
+    private static Optional<Finding> earlierLeads(DiagnosisInput snapshot) {
+        SpreadRecords spread = snapshot.view().decisionState().spreadRecords();
+        DiagnosisInput.OffsetRange log = snapshot.kafka().decisions();
+        if (spread.lastOffset() < (log == null ? 0 : log.begin())) {
+            return Optional.empty();
+        }
+        List<String> names =
+                spread.applications().stream().map(DisplayFormatter::app).toList();
+        return Optional.of(Finding.ok(
+                Finding.Area.versions,
+                "Leads of 0.0.3 and earlier cannot lead "
+                        + (names.isEmpty()
+                                ? "until the lead has deleted the old decisions about spread."
+                                : "while these applications are spread: " + listed(names) + ".")));
+    }
+
+    private static String listed(List<String> names) {
+        String more = names.size() > MAX_NAMED ? " and " + (names.size() - MAX_NAMED) + " more" : "";
+        return names.stream().limit(MAX_NAMED).collect(Collectors.joining(", ")) + more;
     }
 
     /**
@@ -55,11 +78,10 @@ final class VersionChecks {
             return List.of(Finding.ok(
                     Finding.Area.versions, "Leads, Streams and the agents have version " + newest.get() + "."));
         }
-        String more = behind.size() > MAX_NAMED ? " and " + (behind.size() - MAX_NAMED) + " more" : "";
+
         return List.of(Finding.warning(
                 Finding.Area.versions,
-                "Behind version " + newest.get() + ": "
-                        + behind.stream().limit(MAX_NAMED).collect(Collectors.joining(", ")) + more + ".",
+                "Behind version " + newest.get() + ": " + listed(behind) + ".",
                 "Finish the upgrade. Until then, these processes lack the newer features.",
                 RunbookEntry.VERSIONS_DIFFER));
     }

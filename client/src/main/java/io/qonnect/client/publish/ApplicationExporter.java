@@ -39,13 +39,12 @@ public final class ApplicationExporter {
     /**
      * Returns the spec of a version that is no deletion, prepared for export. An earlier release did not record which
      * cluster names a tenant's limit had added, and the tenant helps to tell them.
+     *
+     * @throws RequestFailed if the export would lack a field; see {@link UnknownFieldCheck}
      */
     public static ApplicationSpec written(FederationView view, Wish wish) {
-        return written(view, wish.application(), wish.wanted().orElseThrow());
-    }
-
-    /** Like {@link #written(FederationView, Wish)}, for the spec of any version. */
-    public static ApplicationSpec written(FederationView view, AppKey key, ApplicationSpec spec) {
+        AppKey key = wish.application();
+        ApplicationSpec spec = UnknownFieldCheck.completeSpec(wish);
         return ClusterLimit.markDerived(
                 spec,
                 TenantLimitPredictor.tenant(view, key.namespace())

@@ -61,6 +61,11 @@ public final class NewestSpecFinder {
             return Optional.ofNullable(wish).flatMap(Wish::wanted);
         }
 
+        /** Returns the wish; empty when there is none or it is a deletion. */
+        public Optional<Wish> existing() {
+            return Optional.ofNullable(wish).filter(newest -> !newest.deleted());
+        }
+
         /**
          * Returns the precondition for a change to this version: the application must still have this generation, or
          * must not exist if it has no version yet.

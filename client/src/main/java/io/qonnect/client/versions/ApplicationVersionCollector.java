@@ -86,10 +86,14 @@ public final class ApplicationVersionCollector {
 
     /** Returns the content of a version; empty = it is not kept, or it is a deletion. */
     public Optional<ApplicationSpec> spec(AppKey application, long generation) {
+        return wish(application, generation).flatMap(Wish::wanted);
+    }
+
+    Optional<Wish> wish(AppKey application, long generation) {
         return kept(application)
                 .filter(wish -> wish.version().generation() == generation)
                 .findFirst()
-                .flatMap(wish -> wish.unpack().wanted());
+                .map(CompressedApplicationVersion::unpack);
     }
 
     private Stream<CompressedApplicationVersion> kept(AppKey application) {

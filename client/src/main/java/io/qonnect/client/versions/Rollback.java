@@ -27,7 +27,7 @@ public record Rollback(ApplicationVersionMetadata from, ApplicationVersionMetada
             ApplicationVersionCollector collector, FederationView view, AppKey key, @Nullable Long generation) {
         VersionHistory versions = VersionHistory.of(collector, key);
         ApplicationVersionMetadata to = generation == null ? versions.previous() : versions.at(generation);
-        return new Rollback(versions.current(), to, ApplicationExporter.written(view, key, versions.content(to)));
+        return new Rollback(versions.current(), to, ApplicationExporter.written(view, versions.wish(to)));
     }
 
     /**

@@ -71,7 +71,14 @@ public final class VersionHistory {
 
     /** Returns the content of a version, and fails for a deletion. */
     public ApplicationSpec content(ApplicationVersionMetadata version) {
-        return spec(version)
+        return wish(version).wanted().orElseThrow();
+    }
+
+    /** Returns a version with its content, and fails for a deletion. */
+    public Wish wish(ApplicationVersionMetadata version) {
+        return collector
+                .wish(application, version.generation())
+                .filter(wish -> !wish.deleted())
                 .orElseThrow(
                         () -> RequestFailed.notAccepted("Generation " + version.generation() + " is the deletion of "
                                 + DisplayFormatter.app(application) + ", and has no content. Choose another one."));

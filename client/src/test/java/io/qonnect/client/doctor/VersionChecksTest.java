@@ -2,6 +2,7 @@ package io.qonnect.client.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.qonnect.kb.decision.CopyBuilder;
 import io.qonnect.kb.topic.Topics;
 import java.util.List;
 import java.util.Map;
@@ -67,5 +68,26 @@ class VersionChecksTest {
         assertThat(VersionChecks.of(Map.of("Streams", "1.0.0", "the lead", "1.0.0")))
                 .extracting(Finding::level)
                 .containsExactly(Finding.Level.ok);
+    }
+
+    @Test
+    void saysWhatKeepsEarlierLeadsFromLeading() {
+        Fixture fixture = Fixture.healthy();
+        Supplier<List<String>> found = () -> fixture.diagnosis().findings().stream()
+                .map(Finding::found)
+                .filter(text -> text.contains("0.0.3"))
+                .toList();
+        assertThat(found.get()).isEmpty();
+
+        fixture.decide(
+                List.of(new CopyBuilder()
+                        .from(Fixture.copy("details", CopyState.Serving))
+                        .slotId("@fog-cost")
+                        .build()),
+                List.of());
+        assertThat(found.get()).singleElement().asString().endsWith("are spread: bookinfo.");
+
+        fixture.decide(List.of(Fixture.copy("details", CopyState.Serving)), List.of());
+        assertThat(found.get()).singleElement().asString().contains("until the lead has deleted");
     }
 }

@@ -253,10 +253,10 @@ final class ApplicationQueryHandlers {
         return queryVersions(request, (versions, view) -> {
             ApplicationVersionMetadata version =
                     version(request, "generation", versions).orElseGet(versions::current);
-            ApplicationSpec spec = versions.spec(version)
-                    .map(stored -> ApplicationExporter.written(view, key, stored))
-                    .orElseThrow(() -> new ApiError(
-                            404, "Generation " + version.generation() + " is the deletion of " + key + "."));
+            if (version.deleted()) {
+                throw new ApiError(404, "Generation " + version.generation() + " is the deletion of " + key + ".");
+            }
+            ApplicationSpec spec = ApplicationExporter.written(view, versions.wish(version));
             return ApiReply.text("application/yaml", DisplayFormatter.yaml(SecretValueMasker.of(key, spec)))
                     .withEtag(version.generation());
         });
@@ -294,8 +294,9 @@ final class ApplicationQueryHandlers {
         AppKey key = request.application();
         try {
             return models.present().read(state -> query.apply(VersionHistory.of(state.versions(), key), state.view()));
-        } catch (RequestFailed missing) {
-            throw new ApiError(404, String.join(" ", missing.sentences()));
+        } catch (RequestFailed failed) {
+            boolean missing = failed.kind() == RequestFailed.Kind.NotAccepted;
+            throw missing ? new ApiError(404, String.join(" ", failed.sentences())) : ApiError.of(failed);
         }
     }
 

@@ -280,6 +280,12 @@ public final class ErrorCodes {
     public static final String GENERATION_CONFLICT = "GENERATION_CONFLICT";
 
     @Doc(
+            meaning =
+                    "An earlier release made the version from the stored one, and dropped fields that it does not know, such as `spread`.",
+            remedy = "Upgrade the command line or gateway, and repeat the change.")
+    public static final String EARLIER_EXPORT = "EARLIER_EXPORT";
+
+    @Doc(
             meaning = "A component may run in none of the tenant's clusters.",
             remedy = "Name a cluster that `qonnect get tenants` lists.")
     public static final String TENANT_CLUSTER = "TENANT_CLUSTER";

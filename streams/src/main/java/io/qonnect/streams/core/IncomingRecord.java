@@ -16,6 +16,7 @@ public final class IncomingRecord {
     private final byte @Nullable [] value;
     private final ChangeHeaders change;
     private final @Nullable Instant at;
+    private final boolean ofEarlierRelease;
 
     /** Creates a record without headers and time. */
     public IncomingRecord(String topic, int partition, long offset, byte @Nullable [] key, byte @Nullable [] value) {
@@ -30,6 +31,19 @@ public final class IncomingRecord {
             byte @Nullable [] value,
             ChangeHeaders change,
             @Nullable Instant at) {
+        this(topic, partition, offset, key, value, change, at, false);
+    }
+
+    private IncomingRecord(
+            String topic,
+            int partition,
+            long offset,
+            byte @Nullable [] key,
+            byte @Nullable [] value,
+            ChangeHeaders change,
+            @Nullable Instant at,
+            boolean ofEarlierRelease) {
+        this.ofEarlierRelease = ofEarlierRelease;
         this.change = change;
         this.at = at;
         this.topic = topic;
@@ -62,6 +76,15 @@ public final class IncomingRecord {
 
     public ChangeHeaders change() {
         return change;
+    }
+
+    /** Returns a copy that says whether a release of QONNECT without {@code spread} wrote the record. */
+    public IncomingRecord writtenByEarlierRelease(boolean earlier) {
+        return new IncomingRecord(topic, partition, offset, key, value, change, at, earlier);
+    }
+
+    public boolean isOfEarlierRelease() {
+        return ofEarlierRelease;
     }
 
     /** Returns the timestamp that the Kafka Streams timestamp extractor assigned to the record; null = not known. */

@@ -146,7 +146,12 @@ public final class IntakeCore {
             // was already checked against the limits of its time.
             return List.of();
         }
-        return admit(record, ChangeRequest.publishing(read.orElseThrow(), record.change()));
+        Application application = read.orElseThrow();
+        JsonNode document = inspected.document().orElseThrow().value();
+        return Optional.ofNullable(accepted.get(application.key()))
+                .flatMap(before -> EarlierExportCheck.problem(record, document, application.spec(), before.version()))
+                .map(problem -> RejectedRecordReporter.of(record, application.key(), List.of(problem)))
+                .orElseGet(() -> admit(record, ChangeRequest.publishing(application, record.change())));
     }
 
     /**

@@ -98,13 +98,14 @@ public final class StreamEffectExecutor {
     public IncomingRecord incoming(Record<byte[], byte[]> record) {
         Optional<RecordMetadata> metadata = context.recordMetadata();
         return new IncomingRecord(
-                metadata.map(RecordMetadata::topic).orElse(""),
-                metadata.map(RecordMetadata::partition).orElse(-1),
-                metadata.map(RecordMetadata::offset).orElse(-1L),
-                record.key(),
-                record.value(),
-                RecordHeaders.change(record.headers()),
-                Instant.ofEpochMilli(record.timestamp()));
+                        metadata.map(RecordMetadata::topic).orElse(""),
+                        metadata.map(RecordMetadata::partition).orElse(-1),
+                        metadata.map(RecordMetadata::offset).orElse(-1L),
+                        record.key(),
+                        record.value(),
+                        RecordHeaders.change(record.headers()),
+                        Instant.ofEpochMilli(record.timestamp()))
+                .writtenByEarlierRelease(RecordHeaders.isOfEarlierRelease(record.headers()));
     }
 
     /**

@@ -63,7 +63,8 @@ public class HistoryCommand extends BaseCommand {
         AppKey key = named.key();
         VersionHistory versions = named.history();
         if (generation != null) {
-            Object document = SecretValueMasker.of(key, versions.content(versions.at(generation)));
+            Object document =
+                    SecretValueMasker.of(key, UnknownFieldCheck.completeSpec(versions.wish(versions.at(generation))));
             console().raw(output == Output.json ? DisplayFormatter.json(document) : DisplayFormatter.yaml(document));
             return ExitCode.OK;
         }

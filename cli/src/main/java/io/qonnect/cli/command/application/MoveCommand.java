@@ -104,7 +104,7 @@ public final class MoveCommand extends BaseCommand {
         AppKey key = target.application();
         NewestSpecFinder.NewestSpec base = connection.newest(view, key);
         ApplicationSpec before = ApplicationExporter.written(
-                view, key, base.spec().orElseThrow(() -> ApplicationName.notFound(view, key)));
+                view, base.existing().orElseThrow(() -> ApplicationName.notFound(view, key)));
         MoveByHand move = new MoveByHand(
                 key, target.component() == null ? onlyComponent(key, before) : target.component(), cluster);
         ApplicationSpec after = move.applyTo(before);

@@ -12,7 +12,6 @@ import io.qonnect.client.publish.ApplicationExporter;
 import io.qonnect.client.publish.NewestSpecFinder;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.whatif.PlacementChange;
-import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.name.AppKey;
 import java.util.ArrayList;
 import java.util.List;
@@ -94,11 +93,10 @@ public final class SetPlacementCommand extends BaseCommand {
         PlacementChange placement = new PlacementChange(key.toString(), components, tiers, noAffinity, noConstraint);
         FederationView view = connection.view(ConnectionOptions.ViewTopic.Applications);
         NewestSpecFinder.NewestSpec base = connection.newest(view, key);
-        ApplicationSpec newest =
-                base.spec().orElseThrow(() -> RequestFailed.notAccepted(ArgumentParser.noApplication(name)));
+        Wish newest = base.existing().orElseThrow(() -> RequestFailed.notAccepted(ArgumentParser.noApplication(name)));
         ApplicationChange change = CommandLineChanges.require(ApplicationChange.republishing(
                 key,
-                placement.applyTo(ApplicationExporter.written(view, key, newest)),
+                placement.applyTo(ApplicationExporter.written(view, newest)),
                 takeOver.headers().expecting(base.expected())));
         if (dryRun != null) {
             ChangePreviewPrinter.show(connection, console(), output, change);

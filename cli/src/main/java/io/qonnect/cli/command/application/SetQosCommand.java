@@ -11,7 +11,6 @@ import io.qonnect.client.change.ApplicationChange;
 import io.qonnect.client.publish.ApplicationExporter;
 import io.qonnect.client.publish.NewestSpecFinder;
 import io.qonnect.client.view.FederationView;
-import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.name.AppKey;
 import java.util.Iterator;
@@ -98,10 +97,10 @@ public final class SetQosCommand extends BaseCommand {
                 .orElseGet(() -> connection.view(ConnectionOptions.ViewTopic.Applications));
         AppKey key = typed.toChange(view).application();
         NewestSpecFinder.NewestSpec base = connection.newest(view, key);
-        ApplicationSpec newest = base.spec().orElseThrow(() -> ApplicationName.notFound(view, key));
+        Wish newest = base.existing().orElseThrow(() -> ApplicationName.notFound(view, key));
         ApplicationChange change = CommandLineChanges.require(ApplicationChange.republishing(
                 key,
-                ApplicationExporter.written(view, key, newest),
+                ApplicationExporter.written(view, newest),
                 wanted,
                 takeOver.headers().expecting(base.expected())));
         if (dryRun != null) {

@@ -22,7 +22,6 @@ import io.qonnect.client.view.ClaimStatus;
 import io.qonnect.client.view.ComponentStatus;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.RefusedVersion;
-import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.record.Json;
 import java.time.Clock;
@@ -267,8 +266,8 @@ public final class GetCommand extends ListingCommand {
         }
         AppKey key = app.application();
         ObjectNode document = Optional.ofNullable(view.wishes().get(key))
-                .flatMap(Wish::wanted)
-                .map(spec -> ApplicationExporter.document(key, ApplicationExporter.written(view, key, spec)))
+                .filter(wish -> !wish.deleted())
+                .map(wish -> ApplicationExporter.document(key, ApplicationExporter.written(view, wish)))
                 .orElseGet(() -> ApplicationExporter.head(key));
         return document.set("status", Json.mapper().valueToTree(app));
     }
