@@ -1,6 +1,8 @@
 package io.qonnect.client.doctor;
 
+import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.FederationView;
+import io.qonnect.kb.decision.SpreadRecords;
 import io.qonnect.kb.reader.SafeText;
 import io.qonnect.kb.record.ProductVersion;
 import io.qonnect.kb.topic.StreamsInstanceId;
@@ -9,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Finds the processes whose version is below the newest one in the federation, and what prevents going back. */
 final class VersionChecks {

@@ -1,5 +1,11 @@
 package io.qonnect.client.publish;
 
+import io.qonnect.client.RequestFailed;
+import io.qonnect.client.text.DisplayFormatter;
+import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.ApplicationSpecHasher;
+import io.qonnect.kb.application.Wish;
+
 /**
  * Keeps an export from dropping fields that only another release knows. Decoding a wish skips such fields, but the
  * hash in the wish was computed with them.

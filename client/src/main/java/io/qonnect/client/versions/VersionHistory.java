@@ -3,6 +3,7 @@ package io.qonnect.client.versions;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.name.AppKey;
 import java.util.List;
 import java.util.Optional;

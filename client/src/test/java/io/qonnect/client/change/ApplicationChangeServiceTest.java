@@ -18,6 +18,7 @@ import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.TopicRecord;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.ApplicationSpecHasher;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.application.manifest.ToolMarks;
 import io.qonnect.kb.event.Event;
@@ -181,8 +182,10 @@ class ApplicationChangeServiceTest {
         String stored = Json.text(asReleased(
                         read("shop", "", component(CLAIM) + ", " + job).wish(7)))
                 .replace("\"labels\":{\"mark\":\"here\"}", "\"annotations\":{\"" + key + "\":\"" + value + "\"}");
+        Wish marked = parse(stored);
+        Wish accepted = marked.withHash(ApplicationSpecHasher.of(marked.wanted().orElseThrow()));
         ApplicationSpec again =
-                Objects.requireNonNull(republish(parse(stored)).request().spec());
+                Objects.requireNonNull(republish(accepted).request().spec());
 
         assertThat(CurrentVersion.objectsOf(again)).containsExactly("PersistentVolumeClaim/data");
         assertThat(ToolMarks.keeps(again.components().get(0).manifests().get(0)))

@@ -3,10 +3,12 @@ package io.qonnect.client.doctor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.kb.decision.CopyBuilder;
+import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.topic.Topics;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 class VersionChecksTest {

@@ -3,6 +3,30 @@ package io.qonnect.client.publish;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.admission.application.ApplicationReader;
+import io.qonnect.client.RequestFailed;
+import io.qonnect.client.backup.Backup;
+import io.qonnect.client.versions.ApplicationVersionCollector;
+import io.qonnect.client.versions.HistoryEntry;
+import io.qonnect.client.versions.Rollback;
+import io.qonnect.client.versions.VersionHistory;
+import io.qonnect.client.view.FederationView;
+import io.qonnect.client.view.TopicRecord;
+import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.record.Json;
+import io.qonnect.kb.record.JsonHash;
+import io.qonnect.kb.topic.Topics;
+import io.qonnect.kb.topic.VersionTopicKeys;
+import java.nio.charset.StandardCharsets;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
 /** Tests that no export drops a field that a newer release has stored. */
 class UnknownFieldCheckTest {
     private static final AppKey SHOP = AppKey.parse("shop");

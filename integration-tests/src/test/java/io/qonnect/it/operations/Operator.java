@@ -10,6 +10,7 @@ import io.qonnect.kb.topic.Topics;
 import io.qonnect.testbed.federation.ClusterKind;
 import io.qonnect.testbed.federation.Federation;
 import io.qonnect.testbed.federation.FederationOptions;
+import io.qonnect.testbed.federation.TestbedClusterSpec;
 import io.qonnect.testbed.kubernetes.ApiResource;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -85,11 +86,17 @@ public record Operator(String bootstrapServers) {
 
     /** Returns the cluster and uid of each pod in a namespace. A null namespace selects all namespaces. */
     public static List<String> pods(Federation federation, @Nullable String namespace) {
-        return federation.clusters().stream()
-                .flatMap(cluster ->
-                        federation.member(cluster.name()).view().list(ApiResource.PODS, namespace, null).stream()
-                                .map(pod -> cluster.name() + " "
-                                        + pod.at("/metadata/uid").asText()))
+        return pods(
+                federation,
+                federation.clusters().stream().map(TestbedClusterSpec::name).toList(),
+                namespace);
+    }
+
+    /** Like {@link #pods(Federation, String)}, for some of the clusters. */
+    static List<String> pods(Federation federation, List<String> clusters, @Nullable String namespace) {
+        return clusters.stream()
+                .flatMap(cluster -> federation.member(cluster).view().list(ApiResource.PODS, namespace, null).stream()
+                        .map(pod -> cluster + " " + pod.at("/metadata/uid").asText()))
                 .sorted()
                 .toList();
     }

@@ -75,7 +75,7 @@ class UpgradeIT {
         names.forEach(name -> replace(federation, name, to));
     }
 
-    private static void replace(Federation federation, String name, Distribution to) {
+    static void replace(Federation federation, String name, Distribution to) {
         ProductProcess before = federation.product(name);
         federation.startSuccessor(name, to, Map.of()).awaitReady();
         before.terminate();

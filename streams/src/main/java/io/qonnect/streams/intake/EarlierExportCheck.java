@@ -1,5 +1,17 @@
 package io.qonnect.streams.intake;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.admission.change.CurrentVersion;
+import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.reader.ErrorCodes;
+import io.qonnect.kb.reader.Problem;
+import io.qonnect.streams.core.IncomingRecord;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
 /**
  * Refuses a version that an earlier release has made from the stored wish, as {@code set qos} and {@code rollback} do,
  * if the wish has fields that this earlier release drops. Anybody else may leave those fields out.

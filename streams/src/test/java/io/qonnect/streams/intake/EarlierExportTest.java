@@ -2,6 +2,18 @@ package io.qonnect.streams.intake;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.qonnect.kb.reader.ErrorCodes;
+import io.qonnect.kb.topic.Topics;
+import io.qonnect.streams.core.IncomingRecord;
+import io.qonnect.streams.core.StreamEffect;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
 /** Tests who may publish a version without the fields that earlier releases do not know. */
 class EarlierExportTest {
     private static final String DOCUMENT = """

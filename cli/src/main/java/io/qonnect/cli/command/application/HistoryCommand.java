@@ -6,6 +6,7 @@ import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.command.options.NamespaceOption;
 import io.qonnect.cli.console.ExitCode;
 import io.qonnect.cli.page.VersionHistoryFormatter;
+import io.qonnect.client.publish.UnknownFieldCheck;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.versions.HistoryEntry;
 import io.qonnect.client.versions.SecretValueMasker;

@@ -12,6 +12,7 @@ import io.qonnect.client.publish.ApplicationExporter;
 import io.qonnect.client.publish.NewestSpecFinder;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.kb.application.Objective;
+import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.name.AppKey;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
