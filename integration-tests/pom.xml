@@ -7,7 +7,7 @@
   <properties>
     <jvms>2</jvms>
     <!-- Tests that send at a fixed rate or run many clusters. A second test beside one of them overloads a small machine. -->
-    <heavy.tests>**/real/*IT.java, **/demo/*IT.java, **/GatewayLoadIT.java, **/PausedLeadIT.java, **/ServerLossIT.java, **/SoakIT.java, **/UpgradeIT.java</heavy.tests>
+    <heavy.tests>**/real/*IT.java, **/demo/*IT.java, **/BadVersionIT.java, **/GatewayLoadIT.java, **/PausedLeadIT.java, **/ServerLossIT.java, **/SoakIT.java, **/UpgradeIT.java</heavy.tests>
   </properties>
 
   <dependencies>

@@ -140,14 +140,17 @@ public record Backup(
     }
 
     /**
-     * Returns the baseline with which the lead goes on with an application's roll-out; empty = the roll-out had ended. Its
-     * generation is 0, so the application itself must not be the first record of the topic {@code specs}.
+     * Returns the baseline with which the lead goes on with an application's roll-out; empty = the roll-out had ended. It has the generation of the application's deletion, or else 0. So the application must not become the first record of the topic {@code specs}.
      *
-     * @param view has the agents' reports
+     * @param view has the wishes that Kafka knows, and the agents' reports
      */
     public Optional<Wish> baseline(AppKey application, FederationView view) {
+        long generation = Optional.ofNullable(view.wishes().get(application))
+                .filter(Wish::deleted)
+                .map(Wish::generation)
+                .orElse(0L);
         return Optional.ofNullable(rollouts.get(application))
-                .map(rollout -> rollout.toBaseline(headers(application, null), 0, view));
+                .map(rollout -> rollout.toBaseline(headers(application, null), generation, view));
     }
 
     public String text() {

@@ -57,7 +57,6 @@ public record RestorePlan(
         List<AppKey> existing = new ArrayList<>();
         List<AppKey> deleted = new ArrayList<>();
         Map<AppKey, List<String>> refused = new TreeMap<>();
-        List<String> warnings = new ArrayList<>();
         backup.applications().forEach((key, document) -> {
             if (!named.isEmpty() && !named.contains(key)) {
                 return;
@@ -72,11 +71,6 @@ public record RestorePlan(
                         ApplicationReader.read(Json.bytes(document)), backup.headers(key, null), known, tenants);
                 if (problems.isEmpty()) {
                     published.put(key, document);
-                    if (wish != null && backup.rollouts().containsKey(key)) {
-                        warnings.add(
-                                DisplayFormatter.app(key)
-                                        + " was being rolled out at the time of the backup. No copy is left, so all copies start with the newest version.");
-                    }
                 } else {
                     refused.put(key, problems);
                 }
@@ -88,7 +82,7 @@ public record RestorePlan(
                 deleted,
                 refused,
                 named.isEmpty() || !known.keySet().containsAll(named),
-                warnings);
+                List.of());
     }
 
     /**

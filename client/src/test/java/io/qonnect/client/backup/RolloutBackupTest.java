@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.qonnect.admission.application.ApplicationReader;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.TopicRecord;
+import io.qonnect.kb.application.ApplicationSpecHasher;
 import io.qonnect.kb.application.InterruptedRollout;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.cluster.ClusterRegistration;
@@ -117,6 +118,17 @@ class RolloutBackupTest {
         assertThat(baseline.interrupted())
                 .isEqualTo(new InterruptedRollout(
                         InterruptedRollout.State.Halted, 2, "It fails.", Map.of("till", List.of("b"))));
+    }
+
+    @Test
+    void givesTheBaselineOfADeletedApplicationTheGenerationOfTheDeletion() {
+        store(wish(4, ALL));
+        publish(wish(7, ALL));
+        decide(Rollout.State.RolledBack, 4, 7);
+        Backup backup = Backup.parse(text());
+        publish(new Wish(SHOP, 9, ApplicationSpecHasher.DELETED, true, null));
+
+        assertThat(backup.baseline(SHOP, view).orElseThrow().generation()).isEqualTo(9);
     }
 
     @Test

@@ -2,9 +2,13 @@ package io.qonnect.it.real;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.qonnect.it.operations.Operator;
+import io.qonnect.testbed.federation.QonnectPodProcess;
 import io.qonnect.testbed.traffic.TrafficGenerator;
 import io.qonnect.testbed.traffic.TrafficSummary;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -77,6 +81,25 @@ class SpreadCallsIT {
         shop.publish(1, clusters);
         assertThat(shop.takeFailures("2 to 1")).isEmpty();
         assertThat(shop.providerPods(shop.providers().get(0))).isNotEmpty().isSubsetOf(podsOfBoth);
+    }
+
+    @Test
+    @Order(2)
+    void restoreIntoAnEmptyKafkaRestartsNoPodAndFailsNoCall() throws IOException {
+        shop.publish(2, clusters);
+        List<String> providers = shop.providers();
+        List<String> pods = Operator.pods(real.federation(), SpreadShop.KEY.namespace());
+        shop.startUsers(clusters);
+        Path backup = Files.writeString(real.folder().resolve("backup.jsonl"), real.run("backup"));
+
+        real.federation().broker().kill();
+        real.federation().real().pods().values().parallelStream().forEach(QonnectPodProcess::replace);
+        real.federation().broker().replaceEmpty();
+        assertThat(real.run("restore", "-f", backup.toString())).contains("1 of 1 application published");
+        shop.awaitSettled(2, providers, clusters);
+
+        assertThat(shop.takeFailures("restore")).isEmpty();
+        assertThat(Operator.pods(real.federation(), SpreadShop.KEY.namespace())).isEqualTo(pods);
     }
 
     @Test

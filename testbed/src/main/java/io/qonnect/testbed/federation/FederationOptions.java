@@ -186,6 +186,24 @@ public record FederationOptions(
                 requireDeclaredLabels);
     }
 
+    /** Returns a copy that starts no agents, so that the caller can. */
+    public FederationOptions withoutAgents() {
+        return new FederationOptions(
+                folder,
+                members,
+                leads,
+                streams,
+                false,
+                profile,
+                kube,
+                clusterKind,
+                metrics,
+                links,
+                servers,
+                cloudEstimates,
+                requireDeclaredLabels);
+    }
+
     public FederationOptions withServers(int n) {
         return new FederationOptions(
                 folder,

@@ -132,6 +132,14 @@ public final class QonnectPodProcess implements ManagedProcess {
         ended = "";
     }
 
+    /** Deletes the pod, as a restart of its Deployment does, and returns when its process has ended. */
+    public void replace() {
+        JsonNode old = pod().orElseThrow(() -> new TestbedException(name + " has no pod"));
+        long pid = pid();
+        cluster.delete(ApiResource.PODS, namespace, old.at("/metadata/name").asText());
+        ProcessHandle.of(pid).ifPresent(process -> process.onExit().join());
+    }
+
     /** Waits until the pod is ready. */
     public void awaitReady() {
         await(this::isReady);

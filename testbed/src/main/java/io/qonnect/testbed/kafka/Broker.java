@@ -35,10 +35,12 @@ public final class Broker extends ManagedChildProcess {
 
     private final String address;
     private final int port;
+    private final Path data;
     private final KafkaConnectionSettings access;
 
-    private Broker(ChildProcess proc, String address, int port, KafkaConnectionSettings access) {
+    private Broker(ChildProcess proc, String address, int port, Path data, KafkaConnectionSettings access) {
         super(proc);
+        this.data = data;
         this.address = address;
         this.port = port;
         this.access = access;
@@ -141,6 +143,7 @@ public final class Broker extends ManagedChildProcess {
                 proc,
                 location.address(),
                 port,
+                data,
                 users == null ? KafkaConnectionSettings.open(servers) : users.access(servers, KafkaUsers.ADMIN));
     }
 
@@ -212,5 +215,12 @@ public final class Broker extends ManagedChildProcess {
     public synchronized void restart() {
         proc().restart();
         awaitReady();
+    }
+
+    /** Replaces the broker by one without topics, at the same address. */
+    public synchronized void replaceEmpty() {
+        proc().kill();
+        Folders.delete(data);
+        restart();
     }
 }

@@ -92,14 +92,15 @@ public final class RestoreCommand extends BaseCommand {
                 connection.view(ConnectionOptions.ViewTopic.Clusters, ConnectionOptions.ViewTopic.Applications);
         RestorePlan plan = RestorePlan.of(backup, known.wishes(), known.tenants(), named);
         try (RecordSender sender = connection.sender()) {
+            FederationView latest = known;
             if (plan.rebuilds()) {
                 register(backup, known, sender);
                 if (!plan.published().isEmpty()) {
-                    FederationView reported = await(awaited, waitTimeout);
-                    plan = plan.withReports(reported, named);
-                    storeBaselines(backup, plan, known, reported, sender);
+                    latest = await(awaited, waitTimeout);
+                    plan = plan.withReports(latest, named);
                 }
             }
+            storeBaselines(backup, plan, latest, sender);
             plan.warnings().forEach(console()::message);
             boolean rebuilds = plan.rebuilds();
             plan.published()
@@ -178,15 +179,13 @@ public final class RestoreCommand extends BaseCommand {
     }
 
     /** Stores the baselines of unfinished roll-outs, which the lead must have before it first decides on their applications. */
-    private static void storeBaselines(
-            Backup backup, RestorePlan plan, FederationView known, FederationView reported, RecordSender sender) {
+    private static void storeBaselines(Backup backup, RestorePlan plan, FederationView view, RecordSender sender) {
         List<Wish> baselines = plan.published().keySet().stream()
-                .filter(key -> !known.wishes().containsKey(key))
-                .flatMap(key -> backup.baseline(key, reported).stream())
+                .flatMap(key -> backup.baseline(key, view).stream())
                 .toList();
         baselines.forEach(baseline -> sender.send(
                 Topics.BASELINES, RecordSender.BASELINE, baseline.application().toString(), Json.bytes(baseline)));
-        if (!baselines.isEmpty() && known.wishes().isEmpty()) {
+        if (!baselines.isEmpty() && view.wishes().isEmpty()) {
             // Offset 0 of specs must not become the generation of a wish, because it is that of the baselines. It goes
             // to a deletion that applies only if there is nothing to delete.
             sender.send(

@@ -26,6 +26,10 @@ public final class SlotPlan {
     private final Map<String, Optional<SlotVersion>> staged = new HashMap<>();
 
     private final Set<Slot> admitted = new HashSet<>();
+
+    /** The clusters in which a restore has found a component with the newest wish, each as its site. */
+    private final Set<Slot> foundUpdated = new HashSet<>();
+
     private boolean rolledBack;
 
     SlotPlan(PlanningInput input, ObjectOwnershipTracker objects) {
@@ -113,6 +117,19 @@ public final class SlotPlan {
 
     public void admit(Slot slot) {
         admitted.add(slot);
+    }
+
+    /** Admits a component's sites in these clusters, and the numbered slots that {@link #onAdopted adopt} a copy there. */
+    public void admitIn(String component, List<String> clusters) {
+        clusters.forEach(cluster -> foundUpdated.add(Slot.site(component, cluster)));
+        admitted.addAll(foundUpdated);
+    }
+
+    /** Notes that a numbered slot takes the copy that runs in a cluster. */
+    public void onAdopted(Slot slot, String cluster) {
+        if (!rolledBack && foundUpdated.contains(Slot.site(slot.component(), cluster))) {
+            admitted.add(slot);
+        }
     }
 
     public boolean isAdmitted(Slot slot) {

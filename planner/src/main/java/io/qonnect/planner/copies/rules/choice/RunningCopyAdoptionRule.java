@@ -126,6 +126,7 @@ public final class RunningCopyAdoptionRule {
     private static void adopt(DecisionDraft draft, Slot slot, String cluster) {
         draft.chooseCluster(
                 slot, cluster, 0, List.of(slot.component() + " -> " + cluster + ": it runs there already."));
+        draft.slots.onAdopted(slot, cluster);
         draft.start(slot, cluster, "found running; not yet confirmed");
         // pins a copy with claims before it is confirmed, or scores that rule its cluster out would replace it by an
         // empty one

@@ -4,9 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ClaimUsage;
 import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.InterruptedRollout;
 import io.qonnect.kb.application.ObjectIds;
 import io.qonnect.kb.application.Spread;
 import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.Rollout;
 import io.qonnect.planner.copies.draft.DecisionDraft;
 import io.qonnect.planner.copies.draft.SlotVersion;
@@ -23,7 +25,7 @@ final class Baselines {
 
     /**
      * Returns the generation of the baseline; null = there is none. After a restore, no decision names the stored baseline
-     * yet. It then counts if its copies run.
+     * yet. It then counts if the restore has written it, or if its copies run.
      */
     static @Nullable Long generation(DecisionDraft draft) {
         Rollout last = draft.rollout();
@@ -31,11 +33,11 @@ final class Baselines {
         if (last != null) {
             return last.baseline();
         }
-        boolean restored = draft.input.current() == null
+        boolean runs = draft.input.current() == null
                 && !draft.input.strays().isEmpty()
                 && stored != null
                 && stored.generation() < draft.input.wish().generation();
-        return restored && stored != null ? stored.generation() : null;
+        return stored != null && (runs || interrupted(draft) != null) ? stored.generation() : null;
     }
 
     /** Returns the wish of a generation, if that is the stored baseline. */
@@ -103,5 +105,19 @@ final class Baselines {
 
     private static Set<String> namesOf(ApplicationSpec spec) {
         return spec.components().stream().map(ComponentSpec::name).collect(Collectors.toSet());
+    }
+
+    /**
+     * Returns how far the roll-out had come before a restore; null = the stored baseline is not that of a restore, or a decision has taken it up. The restore of a deleted application gives the baseline the generation of the deletion.
+     */
+    static @Nullable InterruptedRollout interrupted(DecisionDraft draft) {
+        Wish stored = draft.input.baseline();
+        Decision current = draft.input.current();
+        if (stored == null || stored.generation() >= draft.input.wish().generation()) {
+            return null;
+        }
+        return current == null || (current.deleted() && current.generation() <= stored.generation())
+                ? stored.interrupted()
+                : null;
     }
 }

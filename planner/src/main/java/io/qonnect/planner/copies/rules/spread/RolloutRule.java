@@ -2,6 +2,7 @@ package io.qonnect.planner.copies.rules.spread;
 
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.InterruptedRollout;
 import io.qonnect.kb.application.RolloutSpec;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Rollout;
@@ -71,6 +72,7 @@ public final class RolloutRule {
                                 .orElse(true))
                 .map(ComponentSpec::name)
                 .filter(component -> draft.input.current() == null
+                        || Baselines.interrupted(draft) != null
                         || draft.copiesInAllSlots(component).stream().anyMatch(copy -> hasWorked(draft, copy)))
                 .sorted()
                 .toList();
@@ -84,7 +86,11 @@ public final class RolloutRule {
 
     private void advance(@Nullable Rollout ongoing) {
         Rollout next;
-        if (ongoing != null && draft.input.usableSheet() == null) { // without scores, no copy gets another version
+        InterruptedRollout interrupted = Baselines.interrupted(draft);
+        if (interrupted != null) {
+            next = restore(interrupted);
+        } else if (ongoing != null
+                && draft.input.usableSheet() == null) { // without scores, no copy gets another version
             next = ongoing;
         } else if (ongoing != null && ongoing.isStalled() && !draft.input.resumed()) {
             boolean canGoBackNow = ongoing.state() == Rollout.State.Halted && rollsBack();
@@ -103,6 +109,22 @@ public final class RolloutRule {
             next = progress(ongoing.wave(), draft.input.resumed());
         }
         record(next, ongoing);
+    }
+
+    /** Goes on with a roll-out whose decisions were lost, so that each copy keeps the version that it runs. */
+    private Rollout restore(InterruptedRollout interrupted) {
+        boolean hasBegun = false;
+        for (String component : components) {
+            List<String> updated = interrupted.updated().getOrDefault(component, List.of());
+            draft.slots.admitIn(component, updated);
+            hasBegun |= !updated.isEmpty();
+        }
+        int wave = Math.min(interrupted.wave(), spec.waves().size() + 1);
+        return switch (interrupted.state()) {
+            case Progressing -> status(Rollout.State.Progressing, hasBegun ? wave : 1, null);
+            case Halted -> status(Rollout.State.Halted, wave, interrupted.message());
+            case RolledBack -> status(Rollout.State.RolledBack, wave, interrupted.message());
+        };
     }
 
     private Stream<CopyDraft> updatedCopies() {
