@@ -403,6 +403,7 @@ paths:
       - $ref: "#/components/parameters/name"
       - $ref: "#/components/parameters/component"
       - $ref: "#/components/parameters/measure"
+      - $ref: "#/components/parameters/slot"
       - $ref: "#/components/parameters/since"
       responses:
         "200":
@@ -758,6 +759,11 @@ components:
       description: "only these severities"
       explode: false
       schema: {type: array, items: {$ref: "#/components/schemas/Severity"}}
+    slot:
+      name: slot
+      in: query
+      description: "the numbered slot of a spread component; absent = the first"
+      schema: {type: integer, minimum: 1, maximum: 8}
     measure:
       name: measure
       in: query
@@ -1296,6 +1302,16 @@ components:
         why: {type: array, items: {type: string}, description: "the reasons, the most important first"}
         scores: {$ref: "#/components/schemas/ComponentScores", description: "all terms of the sheet; absent = the sheet has none"}
         now: {type: array, items: {type: string}, description: "present problems, from the reports of the clusters; empty = none are known"}
+        slots: {type: array, items: {$ref: "#/components/schemas/SlotExplanation"}, description: "the numbered slots of a spread component, whose `why` has only what holds for them all"}
+        sites: {type: integer, description: "the number of sites of a component with `clusters: All`. Its `scores` have no candidates, and count the clusters without a copy by reason"}
+    SlotExplanation:
+      description: Explains one numbered slot of a spread component.
+      type: object
+      required: [slot, why]
+      properties:
+        slot: {type: string, description: "its number, from 1"}
+        cluster: {type: string, description: "the cluster that was chosen for it; absent = none"}
+        why: {type: array, items: {type: string}, description: "why it has that cluster, or why it waits"}
     ComponentScores:
       description: The scores of all clusters for one component.
       type: object
@@ -1429,6 +1445,8 @@ components:
         nextMove: {$ref: "#/components/schemas/ForeseenMove", description: "absent = none is foreseen"}
         foreseenUntil: {type: string, format: date-time, description: "the end of the time that the forecast of moves covers; absent = no forecast is possible"}
         remark: {type: string, description: "why no forecast is possible, or why the component stays although a cluster ranks higher"}
+        slot: {type: string, description: "the number of the slot whose path this is; absent = the component has only one, or only sites"}
+        slots: {type: integer, description: "how many numbered slots the component has; absent as for `slot`"}
     PathLine:
       description: The values of a cluster.
       type: object
@@ -1471,6 +1489,7 @@ components:
         to: {type: string}
         cause: {type: string, description: "such as `BetterOffer`"}
         why: {type: string, description: "the lead's reason for the new cluster"}
+        slot: {type: string, description: "the number of the slot, from 1; absent = the component has only one"}
     Curves:
       description: The past and coming values of a cluster.
       type: object
@@ -1922,6 +1941,32 @@ components:
         component: {type: string, description: name of the component}
         now: {type: string, description: "the present cluster; absent = none"}
         then: {type: string, description: "the future cluster; absent = none"}
+        slot: {type: string, description: "the number of the slot, from 1. A spread component has a row for each; absent = it has only one, or the row is about its sites"}
+        sites: {$ref: "#/components/schemas/SiteChanges", description: "the sites of a component with `clusters: All`, for which `now` and `then` are absent"}
+    WavePlan:
+      description: The waves in which a new version would reach the copies of one component.
+      type: object
+      required: [component, copies, text]
+      properties:
+        component: {type: string}
+        copies: {type: array, items: {type: integer}, description: how many further copies get the version in each wave}
+        text: {type: string, description: "the same in words, with the soak time and what follows a failure"}
+    SiteChanges:
+      description: How a change affects a component that runs at all sites.
+      type: object
+      required: [before, after, exceptions]
+      properties:
+        before: {type: integer, description: the sites that have a copy without the change}
+        after: {type: integer, description: the sites that would have one and be online}
+        exceptions: {type: array, items: {$ref: "#/components/schemas/SiteGroup"}}
+    SiteGroup:
+      description: The sites that a change affects in the same way.
+      type: object
+      required: [kind, clusters, text]
+      properties:
+        kind: {enum: [Starts, Stops, Offline, Waits]}
+        clusters: {type: array, items: {type: string}}
+        text: {type: string, description: a sentence that counts them and names the first few}
     PlacementRisk:
       description: "Data or protection that a component lacks where it runs, or would lose in a failover."
       type: object
@@ -1950,6 +1995,15 @@ components:
         from: {type: string, description: "its cluster without the change; absent = it has none"}
         to: {type: string}
         why: {type: string}
+        slot: {type: string, description: "the number of the slot, from 1; absent = the component has only one"}
+    PredictedSites:
+      description: "A component that runs at all sites, and whose sites would change."
+      type: object
+      required: [application, component, sites]
+      properties:
+        application: {type: string}
+        component: {type: string}
+        sites: {$ref: "#/components/schemas/SiteChanges"}
     PlacementChange:
       description: A change of the rules by which an application restricts its clusters.
       type: object
@@ -1984,6 +2038,7 @@ components:
         warnings: {type: array, items: {type: string}}
         diff: {type: string, description: "a unified diff in which the values of Secrets are masked; empty = nothing would change"}
         perHour: {$ref: "#/components/schemas/PreviewConsumption", description: absent for a deletion}
+        waves: {type: array, items: {$ref: "#/components/schemas/WavePlan"}, description: the components that would get the version in waves}
     ProblemDetails:
       description: "A refusal or failure, as RFC 9457 describes it."
       type: object
@@ -2021,6 +2076,8 @@ components:
         candidates: {type: array, items: {$ref: "#/components/schemas/RankedCluster"}, description: "the clusters that could take it, the best first"}
         rejected: {type: array, items: {$ref: "#/components/schemas/RejectedCluster"}, description: "the other clusters, by name"}
         ruledOut: {type: array, items: {$ref: "#/components/schemas/RuledOutClusters"}, description: "the rejected clusters by reason, first what an operator can change"}
+        clusters: {type: array, items: {type: string}, description: "where the numbered slots of a spread component run, in their order; absent for other components"}
+        sites: {type: integer, description: "the number of sites of a component with `clusters: All`, which has no candidates"}
     Receipt:
       description: Says where Kafka keeps a change.
       type: object
@@ -2330,6 +2387,8 @@ components:
         component: {type: string}
         from: {type: string, description: "its cluster without the change; absent = it has none"}
         why: {type: string}
+        slot: {type: string, description: "the number of the slot, from 1; absent = the component has only one"}
+        remaining: {type: array, items: {type: string}, description: "the clusters in which its other slots would run; absent = none"}
     UsageNotes:
       description: "What the amounts rest on. A quantity is `money`, `energy` or `carbon`."
       type: object
@@ -2396,6 +2455,7 @@ components:
         change: {$ref: "#/components/schemas/Consumption", description: "the difference, over the components for which both amounts are known"}
         remarks: {type: array, items: {type: string}}
         commands: {type: array, items: {type: string}, description: the commands that make the change real}
+        sites: {type: array, items: {$ref: "#/components/schemas/PredictedSites"}, description: "the components with `clusters: All` whose sites would change"}
     WhatIfQuestion:
       description: "Changes that are imagined to happen now, all at once. A list that is left out is empty."
       type: object

@@ -14,12 +14,15 @@ import io.qonnect.kb.score.ScoreTerm;
 import io.qonnect.qos.explain.ValueOriginExplainer;
 import io.qonnect.qos.objective.AmountFormatter;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** Formats the output of {@code explain}: why each component runs where it does, and how the clusters score. */
 public final class PlacementExplanationFormatter {
@@ -44,11 +47,14 @@ public final class PlacementExplanationFormatter {
                 text.append(component.component()).append(": no decision yet.\n");
             }
             component.why().forEach(w -> text.append(DisplayFormatter.plain(w)).append('\n'));
+            text.append(slots(component));
             component.now().forEach(w -> text.append(w).append('\n'));
             ComponentScores scores = component.scores();
             if (scores != null) {
-                text.append(AppDescriptionFormatter.indented(
-                        table(scores, component.cluster()).text(width - INDENT, 2)));
+                if (component.sites() == null) {
+                    text.append(AppDescriptionFormatter.indented(
+                            table(scores, chosen(component)).text(width - INDENT, 2)));
+                }
                 RejectionGroupFormatter.lines(scores)
                         .forEach(line -> text.append("  ").append(line).append('\n'));
             }
@@ -76,7 +82,31 @@ public final class PlacementExplanationFormatter {
         return lines;
     }
 
-    private static Table table(ComponentScores scores, String chosen) {
+    /** Returns a section for each numbered slot of a spread component; empty for other components. */
+    static String slots(ComponentExplanation component) {
+        StringBuilder text = new StringBuilder();
+        for (AppExplanation.SlotExplanation slot : component.slots()) {
+            text.append("Slot ")
+                    .append(slot.slot())
+                    .append(slot.cluster() == null ? ", without a cluster" : ", in " + slot.cluster())
+                    .append(":\n");
+            slot.why()
+                    .forEach(why -> text.append("  ")
+                            .append(DisplayFormatter.plain(why))
+                            .append('\n'));
+        }
+        return text.toString();
+    }
+
+    private static Set<String> chosen(ComponentExplanation component) {
+        Set<String> clusters = new HashSet<>(Set.of(component.cluster()));
+        component.slots().stream()
+                .flatMap(slot -> Stream.ofNullable(slot.cluster()))
+                .forEach(clusters::add);
+        return clusters;
+    }
+
+    private static Table table(ComponentScores scores, Set<String> chosen) {
         TreeSet<Objective> objectives = new TreeSet<>();
         scores.candidates().forEach(c -> c.terms().forEach(t -> objectives.add(t.objective())));
         boolean limited = scores.candidates().stream().anyMatch(c -> c.broken() > 0);
@@ -88,7 +118,7 @@ public final class PlacementExplanationFormatter {
         Table table = new Table(titles);
         for (CandidateCluster candidate : scores.candidates()) {
             List<String> row = new ArrayList<>();
-            row.add((candidate.cluster().equals(chosen) ? "* " : "  ") + candidate.cluster());
+            row.add((chosen.contains(candidate.cluster()) ? "* " : "  ") + candidate.cluster());
             row.add(String.format(Locale.ROOT, "%.3f", candidate.total()));
             if (limited) {
                 row.add(Integer.toString(candidate.broken()));

@@ -114,7 +114,12 @@ public final class SavingsReportFormatter {
                 .skip(older)
                 .forEach(timed -> table.row(List.of(
                         time(timed.at()),
-                        timed.move().component().component(),
+                        timed.move().component().component()
+                                + (timed.move().slot() == null
+                                        ? ""
+                                        : " (slot "
+                                                + DisplayFormatter.plain(
+                                                        timed.move().slot()) + ")"),
                         DisplayFormatter.plain(timed.move().from()),
                         DisplayFormatter.plain(timed.move().to()),
                         DisplayFormatter.span(

@@ -3,6 +3,7 @@ package io.qonnect.cli.page;
 import io.qonnect.cli.render.Table;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.text.EstimateFormat;
+import io.qonnect.client.view.SiteChanges;
 import io.qonnect.client.whatif.ConsumptionEstimator;
 import io.qonnect.client.whatif.WhatIfAnswer;
 import io.qonnect.kb.history.EstimatedConsumption;
@@ -46,9 +47,13 @@ public final class WhatIfAnswerFormatter {
                                 max,
                                 one -> entry(
                                         one.application(),
-                                        one.component(),
+                                        name(one.component(), one.slot()),
                                         one.from() == null ? "" : ", from " + one.from(),
-                                        one.why())),
+                                        one.why()
+                                                + (one.remaining().isEmpty()
+                                                        ? ""
+                                                        : " It would go on in " + String.join(", ", one.remaining())
+                                                                + "."))),
                         list(
                                 "Holds up the drain",
                                 answer.blocked(),
@@ -61,9 +66,10 @@ public final class WhatIfAnswerFormatter {
                                 max,
                                 one -> entry(
                                         one.application(),
-                                        one.component(),
+                                        name(one.component(), one.slot()),
                                         ": " + from(one) + " -> " + one.to(),
                                         one.why())),
+                        list("Sites", answer.sites(), max, WhatIfAnswerFormatter::sites),
                         sums(new Sums(answer.before(), answer.after(), answer.change())),
                         answer.remarks().stream()
                                 .map(remark -> wrapped(remark, ""))
@@ -73,15 +79,38 @@ public final class WhatIfAnswerFormatter {
     }
 
     private static String summary(WhatIfAnswer answer) {
-        int moves = answer.moves().size();
+        int moves = answer.countMovingComponents();
+        long down = answer.unplaced().stream()
+                .filter(one -> one.remaining().isEmpty())
+                .map(one -> one.application().component(one.component()))
+                .distinct()
+                .count();
+        long reduced = answer.unplaced().stream()
+                .filter(one -> !one.remaining().isEmpty())
+                .map(one -> one.application().component(one.component()))
+                .distinct()
+                .count();
         return (moves == 0 ? "Nothing" : DisplayFormatter.count(moves, "component")) + " would move."
-                + (answer.unplaced().isEmpty()
-                        ? ""
-                        : " " + DisplayFormatter.count(answer.unplaced().size(), "component") + " would find no place.")
-                + (answer.blocked().isEmpty()
-                        ? ""
-                        : " " + DisplayFormatter.count(answer.blocked().size(), "component")
-                                + " would hold up the drain.");
+                + counted(down, "would find no place.") + counted(reduced, "would find too few clusters.")
+                + counted(answer.sites().size(), "would change sites.")
+                + counted(answer.blocked().size(), "would hold up the drain.");
+    }
+
+    private static String counted(long components, String predicate) {
+        return components == 0 ? "" : " " + DisplayFormatter.count(components, "component") + " " + predicate;
+    }
+
+    private static String name(String component, @Nullable String slot) {
+        return slot == null ? component : component + " (slot " + slot + ")";
+    }
+
+    private static String sites(WhatIfAnswer.Sites one) {
+        SiteChanges sites = one.sites();
+        return entry(
+                one.application(),
+                one.component(),
+                ": " + sites.before() + " -> " + DisplayFormatter.count(sites.after(), "site"),
+                sites.exceptions().stream().map(SiteChanges.Group::text).collect(Collectors.joining(" ")));
     }
 
     private static String from(WhatIfAnswer.Move move) {

@@ -2,9 +2,13 @@ package io.qonnect.client.advice;
 
 import io.qonnect.client.dryrun.DryRunSnapshot;
 import io.qonnect.client.dryrun.simulation.ClusterRecords;
+import io.qonnect.client.view.SlotPlace;
 import io.qonnect.client.whatif.ConsumptionEstimator;
 import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.Spread;
 import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.history.EstimatedConsumption;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.qos.objective.ObjectiveCalculators;
@@ -20,6 +24,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The questions that are worth asking of one state of a federation, the most promising first. Immutable; runs no dry run. */
 final class AdvicePlan {
@@ -30,9 +36,26 @@ final class AdvicePlan {
     private final int clustersHash;
 
     /** Where the components of an application run, and what they use per hour. */
-    private record Use(Wish wish, ApplicationSpec spec, Map<String, String> places, EstimatedConsumption perHour) {
+    private record Use(
+            Wish wish, ApplicationSpec spec, Map<String, List<String>> places, EstimatedConsumption perHour) {
+        /** Returns the clusters of the numbered slots. A lost site takes down only itself, and no precaution would help. */
+        Stream<String> chosenClusters(@Nullable Decision decision) {
+            return spec.components().stream()
+                    .filter(component -> !SlotPlace.isAtSites(component, decision))
+                    .flatMap(component -> clustersOf(component).stream());
+        }
+
+        private List<String> clustersOf(ComponentSpec component) {
+            return places.getOrDefault(component.name(), List.of());
+        }
+
+        private boolean lacksCluster(ComponentSpec component) {
+            Spread spread = component.spread();
+            return clustersOf(component).size() < (spread == null ? 1 : spread.clusters());
+        }
+
         boolean mayGain() {
-            return places.size() < spec.components().size()
+            return spec.components().stream().anyMatch(this::lacksCluster)
                     || Saving.isPossible(perHour, objective -> spec.qos().weight(objective) > 0);
         }
     }
@@ -80,7 +103,8 @@ final class AdvicePlan {
     /** Returns a question for each ready cluster that runs something, the busiest first. */
     private List<Map.Entry<AdviceQuestion, Set<AppKey>>> losses(Set<String> ready) {
         Map<String, Set<AppKey>> hosted = new TreeMap<>();
-        uses.forEach((key, use) -> use.places().values().stream()
+        uses.forEach((key, use) -> use.chosenClusters(
+                        state.situation().decisions().get(key))
                 .filter(ready::contains)
                 .forEach(cluster ->
                         hosted.computeIfAbsent(cluster, none -> new TreeSet<>()).add(key)));

@@ -32,8 +32,11 @@ final class AdviceWords {
     }
 
     /** Returns a sentence such as {@code 2 components would move to north.} */
-    static String moves(List<WhatIfAnswer.Move> moves) {
-        return DisplayFormatter.count(moves.size(), "component") + " would move to "
-                + and(moves.stream().map(WhatIfAnswer.Move::to).distinct().toList()) + ".";
+    static String moves(WhatIfAnswer answer) {
+        return DisplayFormatter.count(answer.countMovingComponents(), "component") + " would move to "
+                + and(answer.moves().stream()
+                        .map(WhatIfAnswer.Move::to)
+                        .distinct()
+                        .toList()) + ".";
     }
 }

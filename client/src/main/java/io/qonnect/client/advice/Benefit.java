@@ -28,7 +28,11 @@ record Benefit(WhatIfAnswer answer, @Nullable Saving saving) {
     }
 
     private static int placed(WhatIfAnswer answer) {
-        return (int) answer.moves().stream().filter(move -> move.from() == null).count();
+        return (int) answer.moves().stream()
+                .filter(move -> move.from() == null)
+                .map(move -> move.application().component(move.component()))
+                .distinct()
+                .count();
     }
 
     /**
@@ -58,9 +62,9 @@ record Benefit(WhatIfAnswer answer, @Nullable Saving saving) {
                                 ? "finds a place for " + DisplayFormatter.count(placed(answer), "component")
                                 : saving.phrase())
                         + whose + (saving == null ? "" : saving.price()),
-                AdviceWords.moves(answer.moves()) + (saving == null ? "" : " " + saving.sentence()),
+                AdviceWords.moves(answer) + (saving == null ? "" : " " + saving.sentence()),
                 saving == null ? scope.shareOf(placed(answer)) : saving.netShareOf(scope.perHour()),
-                answer.moves().size(),
+                answer.countMovingComponents(),
                 applications,
                 cluster,
                 saving,

@@ -61,7 +61,7 @@ record ClusterLossQuestion(String subject) implements AdviceQuestion {
 
     private List<ComponentKey> down(WhatIfAnswer answer) {
         return answer.unplaced().stream()
-                .filter(one -> subject.equals(one.from()))
+                .filter(one -> subject.equals(one.from()) && one.remaining().isEmpty())
                 .map(one -> one.application().component(one.component()))
                 .toList();
     }

@@ -60,9 +60,11 @@ record LiftedRuleQuestion(Advice.Kind kind, AppKey application, long generation,
         return questions;
     }
 
+    /** Returns the components that have a rule. The tiers and affinity of {@code clusters: All} say where it is needed, and are no obstacle. */
     private static List<String> names(ApplicationSpec spec, Predicate<ComponentSpec> hasRule) {
         return spec.components().stream()
-                .filter(component -> !EntrySplitter.isSplitOff(component) && hasRule.test(component))
+                .filter(component ->
+                        !EntrySplitter.isSplitOff(component) && !component.runsAtAllSites() && hasRule.test(component))
                 .map(ComponentSpec::name)
                 .toList();
     }

@@ -72,7 +72,7 @@ public final class ServerDryRun {
         DryRunLead.PlannedDecision after = new DryRunLead(input, Instant.now())
                 .decide(input.accepted(application, wanted).withTransfers(admitted.transfersOrNone()))
                 .orElseThrow(() -> RequestFailed.notAccepted("The lead cannot decide on this wish now."));
-        DryRunResult result = DryRunResult.of(before, after.decision(), after.sheet());
+        DryRunResult result = DryRunResult.of(before, after, Optional.of(wanted), input.clusters());
         Optional<ApplicationSpec> inForce = PublishWarnings.currentSpec(application, dryRunInput.wishes());
         BiPredicate<ComponentSpec, ComponentSpec> shareCluster = (old, next) -> before.isPresent()
                 && !Collections.disjoint(clusters(before.get(), old), clusters(after.decision(), next));
@@ -90,7 +90,12 @@ public final class ServerDryRun {
         givers.forEach(giver -> PublishWarnings.currentSpec(giver.application(), dryRunInput.wishes())
                 .ifPresent(before -> deletions.addAll(0, ObjectDeletion.ofGiver(before, giver))));
         return new DryRunResult(
-                result.application(), result.places(), result.explanation(), deletions, result.endedCalls());
+                result.application(),
+                result.places(),
+                result.explanation(),
+                deletions,
+                result.endedCalls(),
+                result.waves());
     }
 
     /**

@@ -24,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  * @param nextMove null = none is foreseen
  * @param foreseenUntil the end of the time that the forecast of moves covers; null = no forecast is possible
  * @param remark why no forecast is possible, or why the component stays although a cluster ranks higher; null = neither
+ * @param slot the number of the slot whose path this is; null = the component has only one, or only sites
+ * @param slots how many numbered slots the component has; null as for {@code slot}
  */
 public record ComponentPath(
         AppKey application,
@@ -41,7 +43,9 @@ public record ComponentPath(
         List<Leg> legs,
         MoveForecast.@Nullable ForeseenMove nextMove,
         @Nullable Instant foreseenUntil,
-        @Nullable String remark) {
+        @Nullable String remark,
+        @Nullable String slot,
+        @Nullable Integer slots) {
 
     /**
      * The values of a cluster.

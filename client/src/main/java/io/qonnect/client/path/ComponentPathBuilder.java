@@ -2,6 +2,9 @@ package io.qonnect.client.path;
 
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.dryrun.DryRunSnapshot;
+import io.qonnect.client.view.SiteExplainer;
+import io.qonnect.client.view.SlotPlace;
+import io.qonnect.client.view.SlotStatus;
 import io.qonnect.client.whatif.CurrentClusterRanking;
 import io.qonnect.client.whatif.MoveForecast;
 import io.qonnect.kb.application.ComponentSpec;
@@ -10,6 +13,8 @@ import io.qonnect.kb.application.QosSpec;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.Metric;
 import io.qonnect.kb.cluster.ValueTrend;
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.Slot;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.qos.charge.ChargeCalculator;
 import io.qonnect.qos.charge.ChargeFormula;
@@ -53,6 +58,12 @@ public final class ComponentPathBuilder {
             .collect(Collectors.toUnmodifiableSet());
 
     private final ComponentKey key;
+    private final Slot slot;
+
+    /** The present cluster of the slot; null = it has none. */
+    private final @Nullable String present;
+
+    private final int slots;
     private final PastValues past;
     private final Instant now;
     private final CurrentClusterRanking ranking;
@@ -64,12 +75,23 @@ public final class ComponentPathBuilder {
     /** Why the component runs in each candidate or not, the best-ranked cluster first. */
     private final Map<String, String> candidates = new LinkedHashMap<>();
 
-    /** Creates a builder; fails with a {@link RequestFailed} if there is no such component. */
-    public ComponentPathBuilder(DryRunSnapshot state, ComponentKey key, PastValues past, Instant now) {
+    /**
+     * Creates a builder; fails with a {@link RequestFailed} if there is no such component.
+     *
+     * @param number the slot whose path is wanted, from 1
+     */
+    public ComponentPathBuilder(DryRunSnapshot state, ComponentKey key, int number, PastValues past, Instant now) {
         this.key = key;
         this.past = past;
         this.now = now;
         ranking = CurrentClusterRanking.of(state, key, now);
+        Decision decision = state.situation().decisions().get(key.application());
+        slot = Slot.numbered(key.component(), number);
+        present = SlotPlace.running(decision, key.component()).get(slot);
+        slots = SlotPlace.numberedSlots(decision, key.component()).size();
+        if (number > Math.max(1, slots)) {
+            throw RequestFailed.refused(key + " has no slot " + number + ".");
+        }
         ScoreRequest request = state.situation().scoreRequest(key.application(), now);
         ComponentSpec component = request.spec().component(key.component()).orElseThrow();
         qos = request.spec().qos();
@@ -78,7 +100,7 @@ public final class ComponentPathBuilder {
         charges = ChargeCalculator.forCandidates(component, request.profiles());
         ranking.candidates().forEach(one -> candidates.put(one.cluster(), one.why()));
         ranking.rejected().stream()
-                .filter(one -> !NO_CANDIDATE.contains(one.code()))
+                .filter(one -> ranking.sites() == null && !NO_CANDIDATE.contains(one.code()))
                 .forEach(one -> candidates.put(one.cluster(), one.why()));
     }
 
@@ -99,13 +121,17 @@ public final class ComponentPathBuilder {
         List<MoveForecast.ForeseenMove> coming = List.of();
         Instant foreseenUntil = null;
         String remark;
-        try {
-            MoveForecast made = forecast.get();
-            coming = made.of(key.component());
-            foreseenUntil = made.until();
-            remark = coming.isEmpty() ? whyNotInTheBest() : null;
-        } catch (RequestFailed impossible) {
-            remark = String.join(" ", impossible.sentences());
+        if (ranking.sites() != null) {
+            remark = SiteExplainer.summary(key.component(), ranking.sites());
+        } else {
+            try {
+                MoveForecast made = forecast.get();
+                coming = made.of(slot);
+                foreseenUntil = made.until();
+                remark = coming.isEmpty() ? whyNotInTheBest() : null;
+            } catch (RequestFailed impossible) {
+                remark = String.join(" ", impossible.sentences());
+            }
         }
         TimeGrid grid = TimeGrid.of(since, now, MAX_STEPS);
         List<ComponentPath.Visit> path = within(grid, visits, coming);
@@ -113,7 +139,7 @@ public final class ComponentPathBuilder {
         String measure = wanted != null ? wanted : measures.stream().findFirst().orElse(Objective.cost.name());
         Set<String> clusters = new LinkedHashSet<>();
         // the present cluster and the stays nearest to now get a line first, then the clusters that rank best now
-        Optional.ofNullable(ranking.cluster()).ifPresent(clusters::add);
+        Optional.ofNullable(present).ifPresent(clusters::add);
         path.stream()
                 .sorted(Comparator.comparingLong(
                         visit -> Math.abs(seconds(visit.from(), grid.first()) - now.getEpochSecond())))
@@ -152,14 +178,18 @@ public final class ComponentPathBuilder {
                         .toList(),
                 coming.isEmpty() ? null : coming.get(0),
                 foreseenUntil,
-                remark);
+                remark,
+                slots > 1 ? SlotStatus.nameOf(slot) : null,
+                slots > 1 ? slots : null);
     }
 
-    /** Says why the component does not move to the cluster that ranks highest; null = it runs there, or nowhere. */
+    /** Says why the component does not move to the highest-ranked cluster that no sibling has; null = it runs there, or nowhere. */
     private @Nullable String whyNotInTheBest() {
         return ranking.candidates().stream()
+                .filter(one ->
+                        one.cluster().equals(present) || !ranking.clusters().contains(one.cluster()))
                 .findFirst()
-                .filter(best -> ranking.cluster() != null && !best.cluster().equals(ranking.cluster()))
+                .filter(best -> present != null && !best.cluster().equals(present))
                 .map(best -> best.cluster() + ": " + best.why())
                 .orElse(null);
     }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.record.Json;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import org.snakeyaml.engine.v2.api.Dump;
 import org.snakeyaml.engine.v2.api.DumpSettings;
@@ -11,6 +12,8 @@ import org.snakeyaml.engine.v2.common.FlowStyle;
 
 /** Formats values for people. */
 public final class DisplayFormatter {
+    private static final int MAX_NAMED = 5;
+
     private DisplayFormatter() {}
 
     /** Formats an application's name: {@code bookinfo} for {@code bookinfo/bookinfo}, else {@code ns/name}. */
@@ -76,5 +79,11 @@ public final class DisplayFormatter {
     /** Returns a message so that it names its subject once: as it is if it begins with the subject, else after a colon. */
     public static String about(String subject, String message) {
         return message.startsWith(subject + " ") ? message : subject + ": " + message;
+    }
+
+    /** Formats the first of many names, such as {@code a, b, c, d, e and 4 more}. */
+    public static String some(List<String> names) {
+        return String.join(", ", names.subList(0, Math.min(MAX_NAMED, names.size())))
+                + (names.size() > MAX_NAMED ? " and " + (names.size() - MAX_NAMED) + " more" : "");
     }
 }

@@ -1,21 +1,19 @@
 package io.qonnect.client.view;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.qonnect.client.dryrun.simulation.ClusterRecords;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.FormatConversion;
 import io.qonnect.kb.application.Wish;
-import io.qonnect.kb.decision.ClusterChoice;
 import io.qonnect.kb.decision.Decision;
-import io.qonnect.kb.decision.PendingComponent;
 import io.qonnect.kb.decision.RetainedVolumeClaims;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.kb.score.ScoreSheet;
-import io.qonnect.qos.explain.PlacementExplainer;
 import io.qonnect.qos.traffic.TrafficExplainer;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -49,22 +47,41 @@ public record AppExplanation(
      * @param why the reasons, the most important first
      * @param scores how the clusters score for the component; null = not scored
      * @param now present problems, from the reports of the clusters; empty = none are known
+     * @param slots the numbered slots of a spread component, whose {@code why} has only what holds for them all
+     * @param sites the number of sites of a component with {@code clusters: All}; null for others. Its {@code scores} have no candidates, and count the clusters without a copy
      */
     public record ComponentExplanation(
             String component,
             String cluster,
             List<String> why,
             @Nullable ComponentScores scores,
-            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> now) {
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> now,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<SlotExplanation> slots,
+            @Nullable Integer sites) {
+        public ComponentExplanation {
+            slots = slots == null ? List.of() : List.copyOf(slots);
+        }
+
         private ComponentExplanation withRemark(Optional<String> remark) {
             return new ComponentExplanation(
                     component,
                     cluster,
                     Stream.concat(why.stream(), remark.stream()).toList(),
                     scores,
-                    now);
+                    now,
+                    slots,
+                    sites);
         }
     }
+
+    /**
+     * Explains one numbered slot of a spread component.
+     *
+     * @param slot its number, from 1
+     * @param cluster the cluster that was chosen for it; null = none
+     * @param why why it has that cluster, or why it waits
+     */
+    public record SlotExplanation(String slot, @Nullable String cluster, List<String> why) {}
 
     /**
      * Explains the placement, with cluster scores recomputed from the metric values (such as prices) that hold at
@@ -93,13 +110,15 @@ public record AppExplanation(
                 .flatMap(Wish::wanted)
                 .flatMap(spec ->
                         sheet.flatMap(scores -> decision.flatMap(last -> TrafficExplainer.of(spec, scores, last))));
-        List<ComponentExplanation> all = ComponentStatus.of(view, application).stream()
-                .filter(c -> only.isEmpty() || only.get().equals(c.component()))
-                .map(c -> of(c.component(), decision, sheet, traffic, currentIssues(view, application, c, sheet))
-                        .withRemark(MoveByHandExplainer.of(view, application, c.component())))
-                .toList();
         Optional<ApplicationSpec> wanted =
                 Optional.ofNullable(view.wishes().get(application)).flatMap(Wish::wanted);
+        ComponentExplainer explainer = new ComponentExplainer(wanted, decision, sheet, traffic, view::clusterRecords);
+        List<ComponentExplanation> all = ComponentStatus.of(view, application).stream()
+                .filter(c -> only.isEmpty() || only.get().equals(c.component()))
+                .map(c -> explainer
+                        .explain(c.component(), currentIssues(view, application, c, sheet))
+                        .withRemark(MoveByHandExplainer.of(view, application, c.component())))
+                .toList();
         return new AppExplanation(
                 application,
                 sheet.map(ScoreSheet::generation).orElse(-1L),
@@ -109,10 +128,15 @@ public record AppExplanation(
     }
 
     /** Explains a decision that may be hypothetical, with the cluster scores that it is based on. */
-    static AppExplanation of(Decision decision, ScoreSheet sheet) {
+    static AppExplanation of(
+            Decision decision,
+            ScoreSheet sheet,
+            Optional<ApplicationSpec> wanted,
+            Map<String, ClusterRecords> clusters) {
+        ComponentExplainer explainer = new ComponentExplainer(
+                wanted, Optional.of(decision), Optional.of(sheet), Optional.empty(), () -> clusters);
         List<ComponentExplanation> all = sheet.components().stream()
-                .map(scores ->
-                        of(scores.component(), Optional.of(decision), Optional.of(sheet), Optional.empty(), List.of()))
+                .map(scores -> explainer.explain(scores.component(), List.of()))
                 .toList();
         return new AppExplanation(sheet.application(), sheet.generation(), all, null, List.of());
     }
@@ -146,43 +170,6 @@ public record AppExplanation(
                 .findFirst()
                 .map(run -> component.component() + " takes no better offer while its Job " + run.name() + " runs in "
                         + cluster + ".");
-    }
-
-    private static ComponentExplanation of(
-            String name,
-            Optional<Decision> decision,
-            Optional<ScoreSheet> sheet,
-            Optional<TrafficExplainer> traffic,
-            List<String> now) {
-        Optional<ComponentScores> scores = sheet.flatMap(s -> s.component(name));
-        Optional<ClusterChoice> choice = decision.stream()
-                .flatMap(d -> d.choices().stream())
-                .filter(c -> c.component().equals(name))
-                .findFirst();
-        Optional<PendingComponent> pending = decision.stream()
-                .flatMap(d -> d.pending().stream())
-                .filter(p -> p.component().equals(name))
-                .findFirst();
-        List<String> why = new ArrayList<>(choice.map(ClusterChoice::why).orElse(List.of()));
-        if (why.isEmpty() && choice.isPresent()) {
-            scores.ifPresent(
-                    s -> why.addAll(PlacementExplainer.of(s, choice.get().cluster())));
-        }
-        decision.map(d -> d.trials().get(name)).ifPresent(trial -> why.addAll(trial.steps()));
-        if (choice.isPresent() && scores.isPresent()) {
-            why.addAll(CurrentScoreCalculator.remarks(
-                    choice.get(), scores.get(), sheet.orElseThrow().algorithm()));
-            traffic.ifPresent(explainer -> why.addAll(explainer.remarks(scores.get(), choice.get())));
-        }
-        // show the leader's message instead of the score sheet's counts of rejected clusters: the leader knows more,
-        // such as which clusters are full now
-        pending.ifPresent(p -> why.add(p.message()));
-        decision.stream()
-                .flatMap(d -> d.kept().stream())
-                .filter(k -> k.component().equals(name))
-                .forEach(k -> why.add(describeDataLeft(k)));
-        return new ComponentExplanation(
-                name, choice.map(ClusterChoice::cluster).orElse(""), why, scores.orElse(null), now);
     }
 
     /**

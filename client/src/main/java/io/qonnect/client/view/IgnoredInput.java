@@ -1,6 +1,7 @@
 package io.qonnect.client.view;
 
 import io.qonnect.client.SuggestedCommandFormatter;
+import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ClusterAffinity;
 import io.qonnect.kb.application.ComponentSpec;
@@ -143,7 +144,8 @@ public final class IgnoredInput {
     /** Says that a source's readings of a metric are ignored in some clusters, and how to have them used. */
     public static String hiddenReadings(String source, String metric, List<String> clusters) {
         boolean one = clusters.size() == 1;
-        return "The " + MetricNames.of(metric) + " from source " + source + " is ignored in " + some(clusters)
+        return "The " + MetricNames.of(metric) + " from source " + source + " is ignored in "
+                + DisplayFormatter.some(clusters)
                 + ", because a declared value wins over readings. To use the readings: `"
                 + SuggestedCommandFormatter.PROGRAM + " set cluster " + (one ? clusters.get(0) : "NAME") + " " + metric
                 + "=`.";
@@ -159,11 +161,5 @@ public final class IgnoredInput {
                                 .map(near -> " Did you mean " + near + "?")
                                 .orElse(""))
                 .toList();
-    }
-
-    /** Lists the first of some names, and counts the others. */
-    static String some(List<String> names) {
-        return String.join(", ", names.subList(0, Math.min(MAX_NAMED, names.size())))
-                + (names.size() > MAX_NAMED ? " and " + (names.size() - MAX_NAMED) + " more" : "");
     }
 }

@@ -1,5 +1,6 @@
 package io.qonnect.client.view;
 
+import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ClusterPlaceholders;
 import io.qonnect.kb.application.ComponentSpec;
@@ -114,14 +115,14 @@ final class SpreadFitWarnings {
         String empty = ClusterPlaceholders.written(name) + " of " + component.name() + " is empty in ";
         List<String> lacking = named(cluster -> !cluster.labels().containsKey(label));
         if (!lacking.isEmpty()) {
-            sentences.add(empty + IgnoredInput.some(lacking) + ", where that label is not set."
+            sentences.add(empty + DisplayFormatter.some(lacking) + ", where that label is not set."
                     + (lacking.size() == allowed.size() ? guess(label) : ""));
         }
         List<String> unsafe = named(
                 cluster -> !ClusterPlaceholders.isInsertable(cluster.labels().getOrDefault(label, "")));
         if (!unsafe.isEmpty()) {
-            sentences.add(empty + IgnoredInput.some(unsafe) + ", because a value is filled in only if it has at most "
-                    + LabelSyntax.WORD_RULE + ".");
+            sentences.add(empty + DisplayFormatter.some(unsafe)
+                    + ", because a value is filled in only if it has at most " + LabelSyntax.WORD_RULE + ".");
         }
     }
 
@@ -129,7 +130,7 @@ final class SpreadFitWarnings {
         List<String> without = named(site -> !site.isAllowedFor(provider));
         if (!without.isEmpty()) {
             sentences.add("Calls of " + component.name() + " to " + provider.name() + " lead nowhere in "
-                    + IgnoredInput.some(without) + ", because " + provider.name()
+                    + DisplayFormatter.some(without) + ", because " + provider.name()
                     + " does not run there, and a site's Services can be called only at that site.");
         }
     }

@@ -1,11 +1,13 @@
 package io.qonnect.client.whatif;
 
 import io.qonnect.client.text.DisplayFormatter;
+import io.qonnect.client.view.SlotPlace;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.decision.ClusterChoice;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.decision.Slot;
 import io.qonnect.kb.decision.TrialMove;
 import io.qonnect.kb.quantity.Amount;
 import io.qonnect.kb.score.CandidateCluster;
@@ -21,10 +23,11 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Explains for each feasible cluster why a component runs there, or why not. */
+/** Explains for each feasible cluster why a component, or one of its numbered slots, runs there or why not. */
 final class ClusterRankingExplainer {
     private final ApplicationSpec spec;
     private final ComponentSpec component;
+    private final Slot slot;
     private final ComponentScores scores;
     private final @Nullable Decision decision;
     private final @Nullable String place;
@@ -34,15 +37,17 @@ final class ClusterRankingExplainer {
     ClusterRankingExplainer(
             ApplicationSpec spec,
             ComponentSpec component,
+            Slot slot,
             ComponentScores scores,
             @Nullable Decision decision,
             @Nullable TrafficExplainer traffic,
             Instant now) {
+        this.slot = slot;
         this.spec = spec;
         this.component = component;
         this.scores = scores;
         this.decision = decision;
-        this.place = PlacementComparison.place(decision, component.name());
+        this.place = SlotPlace.running(decision, component.name()).get(slot);
         this.traffic = traffic;
         this.now = now;
     }
@@ -52,7 +57,7 @@ final class ClusterRankingExplainer {
         if (decision == null) {
             return "The lead has not decided on " + name + " yet.";
         }
-        ClusterChoice choice = decision.choice(name);
+        ClusterChoice choice = decision.choice(slot);
         if (other.cluster().equals(place)) {
             return choice != null
                             && choice.cluster().equals(place)
@@ -60,7 +65,7 @@ final class ClusterRankingExplainer {
                     ? "It runs here. " + MoveExplainer.withoutHead(choice.why().get(0), name, other.cluster())
                     : "It runs here.";
         }
-        if (choice != null && choice.cluster().equals(other.cluster()) && decision.pending(name) == null) {
+        if (choice != null && choice.cluster().equals(other.cluster()) && decision.pending(slot) == null) {
             return "It is moving here.";
         }
         return whyExcluded(decision, other.cluster())
@@ -85,7 +90,7 @@ final class ClusterRankingExplainer {
                 .filter(one -> one.cluster().equals(place))
                 .findFirst()
                 .orElse(null);
-        PendingComponent pending = last.pending(name);
+        PendingComponent pending = last.pending(slot);
         if (present == null) {
             return pending != null
                     ? pending.message()
@@ -103,7 +108,7 @@ final class ClusterRankingExplainer {
 
     private String whyNotMoved(CandidateCluster offer, CandidateCluster present, Decision last) {
         String name = component.name();
-        ClusterChoice choice = last.choice(name);
+        ClusterChoice choice = last.choice(slot);
         if (last.homes().containsKey(name)) {
             return "the data of " + name + " is in " + last.homes().get(name) + ".";
         }
@@ -136,7 +141,7 @@ final class ClusterRankingExplainer {
         if (choice != null && choice.byDistance()) {
             return "the distances to what " + name + " is connected with count too.";
         }
-        return MoveExplainer.cooldownLeft(last, last.generation(), spec, name, now)
+        return MoveExplainer.cooldownLeft(last, last.generation(), spec, slot, now)
                 .map(left -> "the cooldown of " + name + " lasts another " + DisplayFormatter.span(left) + ".")
                 .orElse("the lead has not moved it yet: a move needs a healthy copy, no running Job, room, a way for"
                         + " its calls and its turn.");

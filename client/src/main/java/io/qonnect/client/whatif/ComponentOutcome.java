@@ -6,44 +6,46 @@ import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.qos.charge.Charge;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The effect of a hypothetical change on one component.
+/** The effect of a hypothetical change on one component.
  *
- * @param move the move that the change causes; null = the component runs where it would run anyway, or nowhere
- * @param unplaced set if the change leaves the component without a suitable cluster; null otherwise
+ * @param moves the moves that the change causes, one for each numbered slot at most
+ * @param unplaced the slots that the change leaves without a suitable cluster
+ * @param sites null = the component has no sites, or the change leaves them alone
  * @param contested the clusters in which the component competes with other components for the remaining capacity
+ * @param pods one for each numbered slot and site
  * @param traffic the connections on which the component calls
- * @param movesAnyway whether the component moves to the same cluster with and without the change
+ * @param movesAnyway whether a slot moves to the same cluster with and without the change
  */
 record ComponentOutcome(
         ComponentKey component,
-        WhatIfAnswer.@Nullable Move move,
-        WhatIfAnswer.@Nullable Unplaced unplaced,
+        List<WhatIfAnswer.Move> moves,
+        List<WhatIfAnswer.Unplaced> unplaced,
+        WhatIfAnswer.@Nullable Sites sites,
         List<WhatIfAnswer.Blocked> blocked,
         Set<String> contested,
-        Charge podsBefore,
-        Charge podsAfter,
+        List<PodOutcome> pods,
         List<TrafficOutcome> traffic,
         boolean movesAnyway) {
 
     EstimatedConsumption before() {
-        return withTraffic(podsBefore.total(), TrafficOutcome::moneyBefore);
+        return sum(copy -> copy.before().total(), TrafficOutcome::moneyBefore);
     }
 
     EstimatedConsumption after() {
-        return withTraffic(podsAfter.total(), TrafficOutcome::moneyAfter);
+        return sum(copy -> copy.after().total(), TrafficOutcome::moneyAfter);
     }
 
-    private EstimatedConsumption withTraffic(
-            EstimatedConsumption pods, Function<TrafficOutcome, EstimatedConsumption> part) {
-        return traffic.stream().map(part).reduce(pods, EstimatedConsumption::plus);
+    private EstimatedConsumption sum(
+            Function<PodOutcome, EstimatedConsumption> ofPods,
+            Function<TrafficOutcome, EstimatedConsumption> ofTraffic) {
+        return Stream.concat(pods.stream().map(ofPods), traffic.stream().map(ofTraffic))
+                .reduce(EstimatedConsumption.NONE, EstimatedConsumption::plus);
     }
 
     /**
@@ -51,29 +53,11 @@ record ComponentOutcome(
      * old or the new cluster counts as unchanged, not as saved.
      */
     EstimatedConsumption change() {
-        return withTraffic(changeOfPods(), TrafficOutcome::change);
-    }
-
-    private EstimatedConsumption changeOfPods() {
-        EstimatedConsumption before = podsBefore.total();
-        EstimatedConsumption after = podsAfter.total();
-        if (move != null && move.from() == null) {
-            return after;
-        }
-        EstimatedConsumption difference = after.minus(before);
-        return new EstimatedConsumption(
-                before.money().isEmpty() || after.money().isEmpty() ? Map.of() : difference.money(),
-                before.wattHours() == null || after.wattHours() == null ? null : difference.wattHours(),
-                before.grams() == null || after.grams() == null ? null : difference.grams());
+        return sum(PodOutcome::change, TrafficOutcome::change);
     }
 
     private boolean isKnownOnOneSide() {
-        EstimatedConsumption before = podsBefore.total();
-        EstimatedConsumption after = podsAfter.total();
-        return (move == null || move.from() != null)
-                && (before.money().isEmpty() != after.money().isEmpty()
-                        || (before.wattHours() == null) != (after.wattHours() == null)
-                        || (before.grams() == null) != (after.grams() == null));
+        return pods.stream().anyMatch(PodOutcome::isKnownOnOneSide);
     }
 
     static List<String> contested(List<ComponentOutcome> all) {
@@ -105,8 +89,7 @@ record ComponentOutcome(
                     + ", the price, power or carbon is known only before or"
                     + " only after. The change leaves those amounts out.");
         }
-        if (all.stream()
-                .anyMatch(one -> one.unplaced() != null && one.unplaced().from() != null)) {
+        if (all.stream().flatMap(one -> one.unplaced().stream()).anyMatch(slot -> slot.from() != null)) {
             remarks.add("What finds no place is counted in its old cluster, not as a saving.");
         }
         remarks.addAll(TrafficOutcome.remarks(
@@ -121,7 +104,8 @@ record ComponentOutcome(
     private static Optional<String> doubt(
             List<ComponentOutcome> all, Function<Charge, Set<Charge.Quantity>> doubtful, String basis) {
         List<List<Charge.Quantity>> affected = all.stream()
-                .map(one -> Stream.of(one.podsBefore(), one.podsAfter())
+                .map(one -> one.pods().stream()
+                        .flatMap(copy -> Stream.of(copy.before(), copy.after()))
                         .flatMap(charge -> doubtful.apply(charge).stream())
                         .toList())
                 .filter(quantities -> !quantities.isEmpty())

@@ -4,6 +4,8 @@ import io.qonnect.client.dryrun.DryRunSnapshot;
 import io.qonnect.client.dryrun.simulation.DryRunInput;
 import io.qonnect.client.view.DryRunResult;
 import io.qonnect.client.view.PublishWarnings;
+import io.qonnect.client.view.SiteChanges;
+import io.qonnect.client.view.SlotPlace;
 import io.qonnect.kb.application.EntrySplitter;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.cluster.ClusterProfile;
@@ -12,6 +14,7 @@ import io.qonnect.kb.history.EstimatedConsumption;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.qos.traffic.TrafficFlow;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,8 +44,8 @@ public final class ConsumptionEstimator {
         charger = new PlacementCharger(PlacementCharger.runningPods(input), profiles);
     }
 
-    /** Returns the cluster of each component of an application that has one. */
-    public Map<String, String> places(AppKey application) {
+    /** Returns the clusters of each component of an application that has any. */
+    public Map<String, List<String>> places(AppKey application) {
         return PublishWarnings.currentSpec(application, input.wishes())
                 .map(spec -> PlacementComparison.places(spec, input.decisions().get(application)))
                 .orElse(Map.of());
@@ -57,11 +60,21 @@ public final class ConsumptionEstimator {
     public static Comparison compare(DryRunSnapshot state, Wish next, List<DryRunResult.Place> places, Instant now) {
         AppKey key = next.application();
         DryRunInput input = state.narrowedTo(Set.of(key)).situation();
-        Map<String, String> present = new HashMap<>();
-        Map<String, String> future = new HashMap<>();
+        Map<String, List<String>> present = new HashMap<>();
+        Map<String, List<String>> future = new HashMap<>();
         for (DryRunResult.Place place : places) {
-            Optional.ofNullable(place.now()).ifPresent(cluster -> present.put(place.component(), cluster));
-            Optional.ofNullable(place.then()).ifPresent(cluster -> future.put(place.component(), cluster));
+            List<String> from = present.computeIfAbsent(place.component(), none -> new ArrayList<>());
+            List<String> to = future.computeIfAbsent(place.component(), none -> new ArrayList<>());
+            Optional.ofNullable(place.now()).ifPresent(from::add);
+            Optional.ofNullable(place.then()).ifPresent(to::add);
+            SiteChanges changes = place.sites();
+            if (changes != null) {
+                Set<String> sites = SlotPlace.sites(input.decisions().get(key), place.component());
+                from.addAll(sites);
+                changes.clusters(SiteChanges.Kind.Stops).forEach(sites::remove);
+                to.addAll(sites);
+                to.addAll(changes.clusters(SiteChanges.Kind.Starts));
+            }
         }
         ConsumptionEstimator before = new ConsumptionEstimator(input, now);
         ConsumptionEstimator after = new ConsumptionEstimator(
@@ -75,19 +88,19 @@ public final class ConsumptionEstimator {
                 only(known, sum(podsAfter).plus(after.traffic(key, future))));
     }
 
-    /** Returns the use of each component that has a cluster and runs pods. */
-    private List<EstimatedConsumption> pods(AppKey application, Map<String, String> places) {
+    /** Returns the use of each copy that runs pods. */
+    private List<EstimatedConsumption> pods(AppKey application, Map<String, List<String>> places) {
         return PublishWarnings.currentSpec(application, input.wishes()).stream()
                 .flatMap(spec -> spec.components().stream())
-                .filter(component -> places.containsKey(component.name())
-                        && !EntrySplitter.isSplitOff(component)
-                        && !charger.isAsleep(application, component.name()))
-                .map(component -> charger.pods(application, component, places.get(component.name()))
-                        .total())
+                .filter(component -> !EntrySplitter.isSplitOff(component))
+                .flatMap(component -> places.getOrDefault(component.name(), List.of()).stream()
+                        .filter(cluster -> !charger.isAsleep(application, component, cluster))
+                        .map(cluster ->
+                                charger.pods(application, component, cluster).total()))
                 .toList();
     }
 
-    private EstimatedConsumption traffic(AppKey application, Map<String, String> places) {
+    private EstimatedConsumption traffic(AppKey application, Map<String, List<String>> places) {
         Decision decision = input.decisions().get(application);
         return sum(PublishWarnings.currentSpec(application, input.wishes()).stream()
                 .flatMap(spec -> TrafficFlow.of(spec, decision == null ? List.of() : decision.traffic()).stream())

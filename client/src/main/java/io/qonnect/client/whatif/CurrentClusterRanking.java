@@ -1,15 +1,20 @@
 package io.qonnect.client.whatif;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.dryrun.DryRunSnapshot;
 import io.qonnect.client.dryrun.simulation.DryRunInput;
 import io.qonnect.client.view.PublishWarnings;
+import io.qonnect.client.view.SiteExplainer;
+import io.qonnect.client.view.SlotPlace;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.application.RankingAlgorithm;
 import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.Slot;
 import io.qonnect.kb.name.ComponentKey;
+import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.kb.score.ClusterRejection;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.kb.score.ScoreTerm;
@@ -27,6 +32,9 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +46,8 @@ import org.jspecify.annotations.Nullable;
  * @param candidates the clusters that could take the component, the best first
  * @param rejected the other clusters, by name
  * @param ruledOut the rejected clusters by reason, first what an operator can change
+ * @param clusters where the numbered slots of a spread component run, in their order; empty for other components
+ * @param sites the number of sites of a component with {@code clusters: All}, which has no candidates; null for others
  */
 public record CurrentClusterRanking(
         @Nullable String cluster,
@@ -45,7 +55,9 @@ public record CurrentClusterRanking(
         double gainNeeded,
         List<Ranked> candidates,
         List<Rejected> rejected,
-        List<RuledOut> ruledOut) {
+        List<RuledOut> ruledOut,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> clusters,
+        @Nullable Integer sites) {
     /**
      * The clusters that are rejected for one reason.
      *
@@ -80,25 +92,44 @@ public record CurrentClusterRanking(
         ComponentSpec component = spec.component(key.component())
                 .orElseThrow(
                         () -> RequestFailed.refused(key.application() + " has no component " + key.component() + "."));
+        Decision decision = dryRunInput.decisions().get(key.application());
+        Map<String, Rejected> rejected = new TreeMap<>();
+        Consumer<ClusterRejection> reject =
+                no -> rejected.put(no.cluster(), new Rejected(no.cluster(), no.code(), no.text()));
+        if (SlotPlace.isAtSites(component, decision)) {
+            SiteExplainer.exceptions(component, decision, dryRunInput.clusters().values())
+                    .forEach(reject);
+            return new CurrentClusterRanking(
+                    null,
+                    spec.qos().algorithm(),
+                    spec.minImprovementPercent(),
+                    List.of(),
+                    List.copyOf(rejected.values()),
+                    byReason(rejected.values()),
+                    List.of(),
+                    SlotPlace.sites(decision, component.name()).size());
+        }
         ScoreRequest request = dryRunInput.scoreRequest(key.application(), now);
         ComponentScores scores = Scorer.scoreAllClusters(request, component);
-        Decision decision = dryRunInput.decisions().get(key.application());
         TrafficExplainer traffic = decision == null || !TrafficFlow.mayCount(spec)
                 ? null
                 : TrafficExplainer.of(spec, Scorer.score(request), decision).orElse(null);
-        ClusterRankingExplainer reasons = new ClusterRankingExplainer(spec, component, scores, decision, traffic, now);
-        Map<String, Rejected> rejected = new TreeMap<>();
-        scores.rejections().forEach(no -> rejected.put(no.cluster(), new Rejected(no.cluster(), no.code(), no.text())));
+        Map<Slot, String> places = SlotPlace.running(decision, component.name());
+        boolean spread = SlotPlace.numberedSlots(decision, component.name()).size() > 1;
+        BiFunction<Slot, ComponentScores, ClusterRankingExplainer> explainer =
+                (slot, seen) -> new ClusterRankingExplainer(spec, component, slot, seen, decision, traffic, now);
+        Function<CandidateCluster, String> reasons = decision != null && spread
+                ? new SlotRankingExplainer(component, decision, scores, request.profiles(), explainer)::of
+                : explainer.apply(Slot.first(component.name()), scores)::of;
+        scores.rejections().forEach(reject);
         state.members().values().stream()
                 .filter(member -> member.profile() == null)
-                .forEach(member -> rejected.put(
+                .forEach(member -> reject.accept(new ClusterRejection(
                         member.name(),
-                        new Rejected(
-                                member.name(),
-                                RejectionCode.NOT_READY.text(),
-                                "Nothing is known of " + member.name() + " yet.")));
+                        RejectionCode.NOT_READY.text(),
+                        "Nothing is known of " + member.name() + " yet.")));
         return new CurrentClusterRanking(
-                PlacementComparison.place(decision, key.component()),
+                places.values().stream().findFirst().orElse(null),
                 spec.qos().algorithm(),
                 spec.minImprovementPercent(),
                 scores.candidates().stream()
@@ -108,10 +139,12 @@ public record CurrentClusterRanking(
                                 one.terms().stream()
                                         .map(CurrentClusterRanking::points)
                                         .toList(),
-                                reasons.of(one)))
+                                reasons.apply(one)))
                         .toList(),
                 List.copyOf(rejected.values()),
-                byReason(rejected.values()));
+                byReason(rejected.values()),
+                spread ? List.copyOf(places.values()) : List.of(),
+                null);
     }
 
     private static Points points(ScoreTerm term) {

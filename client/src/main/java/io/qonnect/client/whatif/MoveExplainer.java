@@ -3,9 +3,11 @@ package io.qonnect.client.whatif;
 import io.qonnect.client.dryrun.simulation.ClusterRecords;
 import io.qonnect.client.dryrun.simulation.DryRunInput;
 import io.qonnect.client.text.DisplayFormatter;
+import io.qonnect.client.view.SlotPlace;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.Slot;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.qos.explain.PlacementExplainer;
 import io.qonnect.qos.filter.ClusterFilterChain;
@@ -16,6 +18,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -34,30 +37,31 @@ final class MoveExplainer {
     /**
      * Returns the reason for a move.
      *
-     * @param today the component's cluster now; null = none
-     * @param from the component's cluster without the change; null = none
+     * @param place the slot's clusters without the change and with it; it must have the latter
+     * @param today the slot's cluster now; null = none
      */
     String of(
             AppKey key,
             ApplicationSpec spec,
             ComponentSpec component,
             Decision decision,
-            @Nullable String today,
-            @Nullable String from,
-            String to) {
+            SlotPlace place,
+            @Nullable String today) {
+        String from = place.from();
+        String to = Objects.requireNonNull(place.to());
         if (to.equals(today)) {
             return "It stays in " + today + ". Without the change it would "
                     + (from == null ? "end" : "move to " + from) + ".";
         }
         List<String> sentences = new ArrayList<>();
         boolean forced = today != null && mustLeave(spec, component, today);
-        Optional.ofNullable(decision.choice(component.name())).stream()
+        Optional.ofNullable(decision.choice(place.slot())).stream()
                 .flatMap(choice -> choice.why().stream())
                 // a forced move first says why the component left, and then why it goes to this cluster
                 .limit(forced ? 2 : 1)
                 .forEach(why -> sentences.add(withoutHead(why, component.name(), to)));
         if (today != null && !forced) {
-            cooldownLeft(present.decisions().get(key), decision.generation(), spec, component.name(), now)
+            cooldownLeft(present.decisions().get(key), decision.generation(), spec, place.slot(), now)
                     .ifPresent(left ->
                             sentences.add("It moves in " + DisplayFormatter.span(left) + ", after its cooldown."));
         }
@@ -89,10 +93,10 @@ final class MoveExplainer {
      * cooldown is over, or if the lead has not decided on this generation yet.
      */
     static Optional<Duration> cooldownLeft(
-            @Nullable Decision decision, long generation, ApplicationSpec spec, String component, Instant now) {
+            @Nullable Decision decision, long generation, ApplicationSpec spec, Slot slot, Instant now) {
         return decision == null || decision.generation() != generation
                 ? Optional.empty()
-                : Optional.of(Duration.between(now, decision.lastMove(component).at())
+                : Optional.of(Duration.between(now, decision.lastMove(slot).at())
                                 .plusSeconds(spec.cooldownSeconds()))
                         .filter(left -> left.toSeconds() > 0);
     }

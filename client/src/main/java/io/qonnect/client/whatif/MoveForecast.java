@@ -4,12 +4,14 @@ import io.qonnect.client.RequestFailed;
 import io.qonnect.client.dryrun.DryRunSnapshot;
 import io.qonnect.client.dryrun.simulation.DryRunInput;
 import io.qonnect.client.dryrun.simulation.DryRunLead;
+import io.qonnect.client.view.SlotStatus;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.cluster.NodePool;
 import io.qonnect.kb.cluster.ValueTrend;
 import io.qonnect.kb.decision.ClusterChoice;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.DecisionTrigger;
+import io.qonnect.kb.decision.Slot;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.qos.reading.ReadingSeries;
 import java.time.Instant;
@@ -38,6 +40,7 @@ public record MoveForecast(Instant until, List<ForeseenMove> moves) {
      *
      * @param cause the type of the decision's trigger, such as {@code BetterOffer}; null = the decision has none
      * @param why the lead's reason for the new cluster
+     * @param slot the number of the slot, from 1; null = the component has only one
      */
     public record ForeseenMove(
             String component,
@@ -45,7 +48,8 @@ public record MoveForecast(Instant until, List<ForeseenMove> moves) {
             String from,
             String to,
             @Nullable String cause,
-            String why) {}
+            String why,
+            @Nullable String slot) {}
 
     public MoveForecast {
         moves = List.copyOf(moves);
@@ -61,14 +65,13 @@ public record MoveForecast(Instant until, List<ForeseenMove> moves) {
         }
         Instant until = now.plus(ReadingSeries.HORIZON);
         List<Decision> decisions = new DryRunLead(input, now).runAhead(wish, changes(input, now, until), until);
-        Map<String, String> places = new HashMap<>();
+        Map<Slot, String> places = new HashMap<>();
         Optional.ofNullable(input.decisions().get(application))
-                .ifPresent(present ->
-                        present.choices().forEach(choice -> places.put(choice.component(), choice.cluster())));
+                .ifPresent(present -> present.choices().forEach(choice -> places.put(choice.slot(), choice.cluster())));
         List<ForeseenMove> moves = new ArrayList<>();
         for (Decision decision : decisions) {
             for (ClusterChoice choice : decision.choices()) {
-                String from = places.put(choice.component(), choice.cluster());
+                String from = places.put(choice.slot(), choice.cluster());
                 if (from != null && !from.equals(choice.cluster())) {
                     moves.add(move(decision, choice, from));
                 }
@@ -89,7 +92,8 @@ public record MoveForecast(Instant until, List<ForeseenMove> moves) {
                 from,
                 choice.cluster(),
                 trigger == null ? null : trigger.type(),
-                why);
+                why,
+                decision.slotsOf(choice.component()).size() > 1 ? SlotStatus.nameOf(choice.slot()) : null);
     }
 
     /** Returns the times at which a value of any cluster is expected to change. Of too many, evenly spread ones are kept, the last included. */
@@ -116,5 +120,13 @@ public record MoveForecast(Instant until, List<ForeseenMove> moves) {
     /** Returns the moves of one component, in order. */
     public List<ForeseenMove> of(String component) {
         return moves.stream().filter(move -> move.component().equals(component)).toList();
+    }
+
+    /** Returns the moves of one numbered slot, in order. */
+    public List<ForeseenMove> of(Slot slot) {
+        return of(slot.component()).stream()
+                .filter(move ->
+                        move.slot() == null ? slot.isFirst() : move.slot().equals(SlotStatus.nameOf(slot)))
+                .toList();
     }
 }

@@ -14,6 +14,9 @@ import java.util.stream.Stream;
 
 /** The hourly cost of one connection's traffic without a hypothetical change, and with it. */
 record TrafficOutcome(TrafficCharge before, TrafficCharge after) {
+    /** The most clusters without a price that a remark names in full. Sites can be hundreds. */
+    private static final int MAX_UNPRICED = 32;
+
     EstimatedConsumption moneyBefore() {
         return money(before);
     }
@@ -53,7 +56,9 @@ record TrafficOutcome(TrafficCharge before, TrafficCharge after) {
             remarks.add("The change leaves out the traffic of "
                     + DisplayFormatter.count(
                             all.stream().filter(one -> !one.isPriced()).count(), "connection") + ", because "
-                    + Metric.EGRESS.id() + " is not known for " + String.join(", ", unpriced) + ".");
+                    + Metric.EGRESS.id() + " is not known for "
+                    + (unpriced.size() > MAX_UNPRICED ? DisplayFormatter.some(unpriced) : String.join(", ", unpriced))
+                    + ".");
         }
         return remarks;
     }

@@ -2,6 +2,7 @@ package io.qonnect.client.whatif;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.qonnect.client.view.SiteChanges;
 import io.qonnect.kb.history.EstimatedConsumption;
 import io.qonnect.kb.name.AppKey;
 import java.util.ArrayList;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param change the difference, over the components for which both amounts are known
  * @param commands the commands that would make the change in the federation
  * @param basis the data that the answer was aggregated from; null in an answer that was read from JSON
+ * @param sites the components with {@code clusters: All} whose sites would change
  */
 public record WhatIfAnswer(
         List<Move> moves,
@@ -36,27 +38,81 @@ public record WhatIfAnswer(
         EstimatedConsumption change,
         List<String> remarks,
         List<String> commands,
-        @JsonIgnore @Nullable SourceData basis) {
+        @JsonIgnore @Nullable SourceData basis,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Sites> sites) {
+    /** Creates an answer in which no site changes. */
+    public WhatIfAnswer(
+            List<Move> moves,
+            List<Unplaced> unplaced,
+            List<Blocked> blocked,
+            List<String> contested,
+            EstimatedConsumption before,
+            EstimatedConsumption after,
+            EstimatedConsumption change,
+            List<String> remarks,
+            List<String> commands,
+            @Nullable SourceData basis) {
+        this(moves, unplaced, blocked, contested, before, after, change, remarks, commands, basis, List.of());
+    }
 
     public WhatIfAnswer {
+        sites = sites == null ? List.of() : sites;
         contested = contested == null ? List.of() : contested;
     }
 
     /**
-     * A component that would run elsewhere.
+     * A component, or one of its numbered slots, that would run elsewhere.
      *
      * @param from its cluster without the change; null = it has none
+     * @param slot the number of the slot, from 1; null = the component has only one
      */
     public record Move(
-            AppKey application, String component, @Nullable String from, String to, String why) {}
+            AppKey application,
+            String component,
+            @Nullable String from,
+            String to,
+            String why,
+            @Nullable String slot) {
+        /** Creates the move of a component that runs in one cluster. */
+        public Move(AppKey application, String component, @Nullable String from, String to, String why) {
+            this(application, component, from, to, why, null);
+        }
+    }
 
     /**
-     * A component that finds no cluster.
+     * A component, or one of its numbered slots, that finds no cluster.
      *
      * @param from its cluster without the change; null = it has none
+     * @param slot the number of the slot, from 1; null = the component has only one
+     * @param remaining the clusters in which its other slots would run; empty = the component would run nowhere else
      */
     public record Unplaced(
-            AppKey application, String component, @Nullable String from, String why) {}
+            AppKey application,
+            String component,
+            @Nullable String from,
+            String why,
+            @Nullable String slot,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> remaining) {
+        public Unplaced {
+            remaining = remaining == null ? List.of() : List.copyOf(remaining);
+        }
+
+        /** Creates the entry of a component that runs in one cluster. */
+        public Unplaced(AppKey application, String component, @Nullable String from, String why) {
+            this(application, component, from, why, null, List.of());
+        }
+    }
+
+    /** A component that runs at all sites, and whose sites would change. */
+    public record Sites(AppKey application, String component, SiteChanges sites) {}
+
+    /** Returns the number of components of which any slot would move. */
+    public int countMovingComponents() {
+        return (int) moves.stream()
+                .map(move -> move.application().component(move.component()))
+                .distinct()
+                .count();
+    }
 
     public record Blocked(AppKey application, String component, String cluster, String why) {}
 
@@ -81,8 +137,8 @@ public record WhatIfAnswer(
         List<String> remarks = new ArrayList<>(basis.remarks);
         remarks.addAll(ComponentOutcome.remarks(all));
         return new WhatIfAnswer(
-                all.stream().flatMap(one -> Stream.ofNullable(one.move())).toList(),
-                all.stream().flatMap(one -> Stream.ofNullable(one.unplaced())).toList(),
+                all.stream().flatMap(one -> one.moves().stream()).toList(),
+                all.stream().flatMap(one -> one.unplaced().stream()).toList(),
                 all.stream().flatMap(one -> one.blocked().stream()).toList(),
                 ComponentOutcome.contested(all),
                 sum(all, ComponentOutcome::before),
@@ -90,7 +146,8 @@ public record WhatIfAnswer(
                 sum(all, ComponentOutcome::change),
                 List.copyOf(remarks),
                 List.copyOf(commands),
-                basis);
+                basis,
+                all.stream().flatMap(one -> Stream.ofNullable(one.sites())).toList());
     }
 
     private static EstimatedConsumption sum(
@@ -123,6 +180,7 @@ public record WhatIfAnswer(
         noteCut.accept(unplaced, "find no place");
         noteCut.accept(blocked, "hold up the drain");
         noteCut.accept(moves, "move");
+        noteCut.accept(sites, "change sites");
         return new WhatIfAnswer(
                 moves.stream().limit(max).toList(),
                 unplaced.stream().limit(max).toList(),
@@ -133,11 +191,13 @@ public record WhatIfAnswer(
                 change,
                 List.copyOf(noted),
                 commands,
-                null);
+                null,
+                sites.stream().limit(max).toList());
     }
 
     /** Returns the answer with other commands, such as only those for the applications that a reader may see. */
     public WhatIfAnswer withCommands(List<String> others) {
-        return new WhatIfAnswer(moves, unplaced, blocked, contested, before, after, change, remarks, others, basis);
+        return new WhatIfAnswer(
+                moves, unplaced, blocked, contested, before, after, change, remarks, others, basis, sites);
     }
 }

@@ -1,5 +1,6 @@
 package io.qonnect.gateway.api;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.qonnect.admission.change.AdmissionResult;
 import io.qonnect.admission.change.ObjectDeletion;
@@ -13,6 +14,7 @@ import io.qonnect.client.view.DryRunResult;
 import io.qonnect.client.view.IgnoredInput;
 import io.qonnect.client.view.PublishWarnings;
 import io.qonnect.client.view.UnroutedCallDetector;
+import io.qonnect.client.view.WavePlan;
 import io.qonnect.client.whatif.ConsumptionEstimator;
 import io.qonnect.gateway.access.Rights;
 import io.qonnect.gateway.model.FederationModel;
@@ -40,6 +42,7 @@ import org.jspecify.annotations.Nullable;
  * @param unlinked the calls that cannot be routed between clusters
  * @param diff a unified diff in which the values of Secrets are masked; empty = nothing would change
  * @param perHour the estimated money, energy and carbon now and after the change; null for a deletion
+ * @param waves the components that would get the version in waves
  */
 record ApplicationChangePreview(
         AppKey application,
@@ -52,7 +55,8 @@ record ApplicationChangePreview(
         List<String> unlinked,
         List<String> warnings,
         String diff,
-        ConsumptionEstimator.@Nullable Comparison perHour) {
+        ConsumptionEstimator.@Nullable Comparison perHour,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<WavePlan> waves) {
 
     /** Returns the preview of a version that has passed the checks, from the result of its dry run. */
     static ApplicationChangePreview ofVersion(
@@ -80,7 +84,8 @@ record ApplicationChangePreview(
                 warnings,
                 diff(key, inForce, wanted.spec()),
                 ConsumptionEstimator.compare(
-                        model.read(state -> DryRunSnapshot.of(state.view())), admitted.wish(), result.places(), now));
+                        model.read(state -> DryRunSnapshot.of(state.view())), admitted.wish(), result.places(), now),
+                result.waves());
     }
 
     /**
@@ -102,7 +107,8 @@ record ApplicationChangePreview(
                 List.of(),
                 orphan ? List.of() : PublishWarnings.ofDeletion(key, Map.of(key, inForce)),
                 diff(key, Optional.of(inForce), null),
-                null);
+                null,
+                List.of());
     }
 
     private static String diff(AppKey key, Optional<Wish> inForce, @Nullable ApplicationSpec wanted) {

@@ -9,6 +9,7 @@ import io.qonnect.gateway.model.CurrentFederationState;
 import io.qonnect.gateway.model.GatewayModels;
 import io.qonnect.gateway.model.MoveForecastCache;
 import io.qonnect.gateway.model.VisibleApplication;
+import io.qonnect.kb.application.Spread;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.cluster.Fact;
 import io.qonnect.kb.name.AppKey;
@@ -49,6 +50,7 @@ final class PathQueryHandlers {
                     "measure", "cost, energy, carbon, or the id of a metric, such as energy.price");
         }
         Instant since = ClusterQueryHandlers.startOfCurves(request);
+        int slot = (int) request.number("slot", 1, Spread.MAX_CLUSTERS).orElse(1);
         Sources sources = models.present().read(state -> {
             ComponentStatus component = state.application(application, request.rights()).stream()
                     .flatMap(one -> one.components().stream())
@@ -64,7 +66,7 @@ final class PathQueryHandlers {
         });
         Instant now = request.now();
         return ApiReply.json(new ComponentPathBuilder(
-                        sources.federation(), key, models.past().values(now), now)
+                        sources.federation(), key, slot, models.past().values(now), now)
                 .build(
                         measure.orElse(null),
                         since,

@@ -37,12 +37,17 @@ public record ClusterAttributes(String name, Tier tier, Map<String, String> labe
 
     /** Whether a component's tiers and affinity allow this cluster. */
     public boolean isAllowedFor(ComponentSpec component) {
-        return tierMismatch(component).isEmpty() && affinityMismatch(component).isEmpty();
+        return mismatch(component).isEmpty();
+    }
+
+    /** Returns why a component's tiers or affinity rule this cluster out; empty = they allow it. */
+    public Optional<Infeasible> mismatch(ComponentSpec component) {
+        return tierMismatch(component).or(() -> affinityMismatch(component));
     }
 
     /** Returns why the cluster must not get Secrets by a component's declaration; empty = it may. */
     public Optional<Infeasible> mismatchForSecrets(ComponentSpec component) {
-        return tierMismatch(component).or(() -> affinityMismatch(component)).or(() -> untrustedMatch(component));
+        return mismatch(component).or(() -> untrustedMatch(component));
     }
 
     Optional<Infeasible> tierMismatch(ComponentSpec component) {

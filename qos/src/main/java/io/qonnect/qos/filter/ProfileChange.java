@@ -153,11 +153,17 @@ public final class ProfileChange {
         boolean hasCopy = present.getOrDefault(component.name(), Set.of()).contains(after.cluster());
         ClusterFilterChain.Verdict now = verdict(spec, component, after, hasCopy);
         return (weighed && now.feasibility().equals(Feasibility.FEASIBLE))
+                || changesSpreadLabel(component)
                 || !now.equals(verdict(spec, component, before, hasCopy));
     }
 
-    /**
-     * Whether an application must be scored again because the pools that one of its components is charged by have changed.
+    private boolean changesSpreadLabel(ComponentSpec component) {
+        String across = component.spread() == null ? null : component.spread().across();
+        return across != null
+                && !Objects.equals(before.labels().get(across), after.labels().get(across));
+    }
+
+    /** Whether an application must be scored again because the pools that one of its components is charged by have changed.
      *
      * @param demands what each component asks of nodes, by component name
      */

@@ -2,6 +2,7 @@ package io.qonnect.qos.sheet;
 
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.Spread;
+import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.score.MoveProposals;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Rates the clusters for a component with numbered slots. Each slot gets its own offers, from among the clusters that
@@ -29,7 +31,7 @@ final class SpreadScorer {
     private final List<ScoredCluster> ranked;
     private final int wantedSlots;
 
-    /** The value of the label {@code across}, by cluster. Empty if the component names no label. */
+    /** What no two slots may share, by cluster: the value of the label {@code across}, or else the name. A cluster that lacks the label is left out, and can take no slot. */
     private final Map<String, String> values = new HashMap<>();
 
     /**
@@ -44,10 +46,10 @@ final class SpreadScorer {
         Spread spread = component.spread();
         this.wantedSlots = spread == null ? request.slotsOf(component.name()).size() : spread.clusters();
         String across = spread == null ? null : spread.across();
-        if (across != null) {
-            request.profiles()
-                    .forEach(profile ->
-                            values.put(profile.cluster(), profile.labels().getOrDefault(across, "")));
+        for (ClusterProfile profile : request.profiles()) {
+            values.compute(
+                    profile.cluster(),
+                    (name, none) -> across == null ? name : profile.labels().get(across));
         }
     }
 
@@ -71,11 +73,10 @@ final class SpreadScorer {
             if (slots.contains(Set.of(present.cluster()))) {
                 Set<String> taken = occupied.stream()
                         .filter(cluster -> !cluster.equals(present.cluster()))
-                        .map(this::valueOf)
+                        .flatMap(cluster -> Stream.ofNullable(values.get(cluster)))
                         .collect(Collectors.toSet());
                 List<ScoredCluster> open = ranked.stream()
-                        .filter(other ->
-                                other.cluster().equals(present.cluster()) || !taken.contains(valueOf(other.cluster())))
+                        .filter(other -> other.cluster().equals(present.cluster()) || isOpen(other.cluster(), taken))
                         .toList();
                 offers.add(MoveTargetEvaluator.offersForSlot(request, component, present, open));
             }
@@ -106,9 +107,11 @@ final class SpreadScorer {
         Map<String, Integer> places = new LinkedHashMap<>();
         for (ScoredCluster scored : ranked) {
             String cluster = scored.cluster();
-            if (!request.presentOf(component).contains(cluster)
+            String value = values.get(cluster);
+            if (value != null
+                    && !request.presentOf(component).contains(cluster)
                     && !request.fullOf(component).contains(cluster)) {
-                places.put(cluster, seen.merge(valueOf(cluster), 1, Integer::sum));
+                places.put(cluster, seen.merge(value, 1, Integer::sum));
             }
         }
         return places.entrySet().stream()
@@ -118,8 +121,7 @@ final class SpreadScorer {
                 .toList();
     }
 
-    /** Returns what two slots must not share: the label's value, or else the cluster itself. */
-    private String valueOf(String cluster) {
-        return values.getOrDefault(cluster, "cluster " + cluster);
+    private boolean isOpen(String cluster, Set<String> taken) {
+        return values.containsKey(cluster) && !taken.contains(values.get(cluster));
     }
 }

@@ -4,6 +4,7 @@ import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.cluster.Metric;
 import io.qonnect.kb.decision.ClusterChoice;
 import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.Slot;
 import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.kb.score.CostSheet;
@@ -14,6 +15,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -39,7 +41,12 @@ public final class TrafficExplainer {
 
     /** Returns an explainer for the clusters that a decision has chosen; empty = traffic does not count in that choice. */
     public static Optional<TrafficExplainer> of(ApplicationSpec spec, ScoreSheet sheet, Decision decision) {
-        List<TrafficFlow> flows = TrafficFlow.of(spec, decision.traffic());
+        // the lead places spread components without regard to traffic, and one cluster cannot stand for their copies
+        Predicate<String> isSingle =
+                component -> decision.slotsOf(component).stream().allMatch(Slot::isFirst);
+        List<TrafficFlow> flows = TrafficFlow.of(spec, decision.traffic()).stream()
+                .filter(flow -> isSingle.test(flow.caller()) && isSingle.test(flow.called()))
+                .toList();
         return Optional.ofNullable(sheet.costs())
                 .filter(costs -> !flows.isEmpty())
                 .map(costs -> new TrafficExplainer(

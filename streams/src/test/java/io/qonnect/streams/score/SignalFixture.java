@@ -287,6 +287,12 @@ final class SignalFixture {
                 .toList();
     }
 
+    /** Registers a cluster with one node of 4 cores and a label {@code zone}, or gives it another zone. */
+    void zonedCluster(String name, String zone, String facts) {
+        labels.put(name, ", zone: " + zone);
+        cluster(name, facts);
+    }
+
     /** Registers a cluster with one node of 4 cores that is rented or owned. */
     void billedCluster(String name, String billing, String facts) {
         labels.put(name, ", " + Billing.LABEL + ": " + billing);

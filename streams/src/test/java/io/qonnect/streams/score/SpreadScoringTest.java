@@ -73,6 +73,32 @@ class SpreadScoringTest {
     }
 
     @Test
+    void offersAClusterOnlyWhileItHasAFreeLabelValue() {
+        signals.zonedCluster("a", "north", CARBON + ": 10 g/kWh");
+        signals.zonedCluster("b", "south", CARBON + ": 400 g/kWh");
+        signals.cluster("c", CARBON + ": 100 g/kWh");
+        begin(Spread.over(2, "zone"));
+        signals.placeSlots(Map.of("a", 1, "b", 2));
+        assertThat(offeredFrom("b")).isEmpty();
+
+        signals.zonedCluster("c", "west", CARBON + ": 100 g/kWh");
+        assertThat(offeredFrom("b")).containsExactly("c");
+
+        signals.zonedCluster("c", "north", CARBON + ": 100 g/kWh");
+        assertThat(offeredFrom("b")).isEmpty();
+    }
+
+    @Test
+    void scoresTheSlotsOfAWishThatAnEarlierReleaseStoredWithoutSpread() {
+        declare("a", 3, 100);
+        signals.cluster("b", CARBON + ": 10 g/kWh");
+        signals.wish("weights: {carbon: 1}");
+        signals.placeSlots(Map.of("a0", 1, "a2", 2));
+
+        assertThat(offeredFrom("a2")).containsExactly("b");
+    }
+
+    @Test
     void offersNothingToASlotThatIsMoving() {
         begin(Spread.over(2, null), "a", "b", "c", "d");
         measure(Map.of("a", 300, "b", 300, "c", 200, "d", 50), 5);

@@ -1,9 +1,11 @@
 package io.qonnect.client.dryrun.simulation;
 
+import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.Rollout;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.score.ScoreSheet;
 import io.qonnect.planner.lead.FirstLatencyMeasurementGate;
@@ -14,6 +16,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -41,8 +45,12 @@ public final class DryRunLead {
     private final Instant now;
     private @Nullable List<ScoreSheet> presentSheets;
 
-    /** A decision with the score sheet that it was made from. */
-    public record PlannedDecision(Decision decision, ScoreSheet sheet) {}
+    /**
+     * A decision with the score sheet that it was made from.
+     *
+     * @param inWaves the components that get the wish in waves
+     */
+    public record PlannedDecision(Decision decision, ScoreSheet sheet, List<String> inWaves) {}
 
     public DryRunLead(DryRunInput dryRunInput, Instant now) {
         this.dryRunInput = dryRunInput;
@@ -52,16 +60,20 @@ public final class DryRunLead {
     /**
      * Plans one wish, which must not be a deletion.
      *
-     * @return the immediate decision for the application, which may only start a move; empty = no decision is possible
+     * @return the immediate decision for the application, which may only start a move, or with spread components the last one; empty = no decision is possible
      */
     public Optional<PlannedDecision> decide(Wish wish) {
-        SimulatedClockLead lead = new SimulatedClockLead(dryRunInput, now);
+        SimulatedClockLead lead = new SimulatedClockLead(dryRunInput, dryRunInput.wishes(), now);
         ScoreSimulator score = new ScoreSimulator(dryRunInput, now);
         lead.feed(new LeadInput.WishRead(0, wish));
         score.onWish(wish);
         score.wake(wish.application());
         // no agent measures round-trip times for a dry run, so skip the lead's wait for the first measurements
         lead.advanceClock(Duration.ofNanos(FirstLatencyMeasurementGate.MAX_WAIT_NANOS));
+        Decision present = dryRunInput.decisions().get(wish.application());
+        if (hasSpread(wish) || (present != null && present.rollout() != null)) {
+            return settleSpread(wish, lead, score);
+        }
         ScoreSheet newest = null;
         for (int i = 0; i < MAX_SHEETS; i++) {
             for (ScoreSheet sheet : score.takeSheets(true)) {
@@ -76,7 +88,33 @@ public final class DryRunLead {
         Decision decision = lead.decisions().get(wish.application());
         return newest == null || decision == null || decision.generation() != wish.generation()
                 ? Optional.empty()
-                : Optional.of(new PlannedDecision(decision, newest));
+                : Optional.of(new PlannedDecision(decision, newest, List.of()));
+    }
+
+    /**
+     * Plans a wish until its application rests. The first decision would show too little, because slots move one at a
+     * time, and a federation's first siblings wait for leads of earlier releases.
+     */
+    private static Optional<PlannedDecision> settleSpread(Wish wish, SimulatedClockLead lead, ScoreSimulator score) {
+        Set<String> inWaves = new TreeSet<>();
+        DryRunLoop loop = new DryRunLoop(
+                lead,
+                score,
+                decision -> Optional.ofNullable(decision.rollout())
+                        .filter(rollout -> wish.application().equals(decision.application())
+                                && rollout.generation() == wish.generation()
+                                && rollout.state() == Rollout.State.Progressing
+                                && rollout.wave() > 0)
+                        .ifPresent(rollout -> inWaves.addAll(rollout.components())));
+        loop.runUntil(SimulatedClockLead.HORIZON);
+        return Optional.ofNullable(lead.decisions().get(wish.application()))
+                .filter(decision -> decision.generation() == wish.generation())
+                .map(decision ->
+                        new PlannedDecision(decision, score.sheetOf(wish.application()), List.copyOf(inWaves)));
+    }
+
+    private static boolean hasSpread(Wish wish) {
+        return wish.wanted().filter(ApplicationSpec::hasSpread).isPresent();
     }
 
     /**
@@ -86,7 +124,7 @@ public final class DryRunLead {
      * @param changed the input after the change; pass the current input to see what would happen without a change
      */
     public DryRunFinalState settle(DryRunInput changed) {
-        SimulatedClockLead lead = new SimulatedClockLead(changed, now);
+        SimulatedClockLead lead = new SimulatedClockLead(changed, dryRunInput.wishes(), now);
         ScoreSimulator score = new ScoreSimulator(dryRunInput, now);
         dryRunInput.wishes().values().forEach(score::onWish);
         if (presentSheets == null) {
@@ -98,7 +136,8 @@ public final class DryRunLead {
             if (wish.deleted()) {
                 lead.feed(new LeadInput.WishRead(0, wish));
             }
-            if (!lead.isSettled(wish) || isAffected(key, changed)) {
+            // any cluster may become a site, and no score would show that
+            if (!lead.isSettled(wish) || isAffected(key, changed) || hasSpread(wish)) {
                 score.wake(key);
             }
         });
@@ -128,7 +167,7 @@ public final class DryRunLead {
      * @return the decisions on the application, in order, with the times at which the lead would make them
      */
     public List<Decision> runAhead(Wish wish, List<Instant> changes, Instant end) {
-        SimulatedClockLead lead = new SimulatedClockLead(dryRunInput, now);
+        SimulatedClockLead lead = new SimulatedClockLead(dryRunInput, dryRunInput.wishes(), now);
         ScoreSimulator score = new ScoreSimulator(dryRunInput, now);
         score.onWish(wish);
         score.wake(wish.application());

@@ -7,6 +7,7 @@ import io.qonnect.kb.cluster.Capacity;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.decision.ClusterChoice;
 import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.Slot;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.kb.score.ComponentScores;
@@ -29,6 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * What a dry run knows of one application beside {@link ScoreCore}: whether a new score sheet could move a component at
@@ -40,7 +42,7 @@ final class DryRunScoringState {
     private final ScoreCore core;
     private final Map<String, MaxResourceRequest> needs = new HashMap<>();
     private final Map<String, ComponentScores> scores = new HashMap<>();
-    private final Map<String, String> chosen = new HashMap<>();
+    private final Map<Slot, String> chosen = new HashMap<>();
 
     /** Components for which another cluster was chosen during the dry run. */
     private final Set<String> moved = new HashSet<>();
@@ -79,7 +81,7 @@ final class DryRunScoringState {
         hasTraffic = TrafficFlow.mayCount(spec)
                 && !TrafficFlow.of(spec, decision.traffic()).isEmpty();
         for (ClusterChoice choice : decision.choices()) {
-            String before = chosen.put(choice.component(), choice.cluster());
+            String before = chosen.put(choice.slot(), choice.cluster());
             if (before != null && !before.equals(choice.cluster())) {
                 moved.add(choice.component());
             }
@@ -133,7 +135,12 @@ final class DryRunScoringState {
             return false;
         }
         if (moved.contains(component)) {
-            return ranked.stream().takeWhile(one -> !one.equals(offer)).noneMatch(one -> isChosen(component, one));
+            Set<String> own = chosenFor(component);
+            return ranked.stream()
+                            .takeWhile(one -> !one.equals(offer))
+                            .filter(one -> own.contains(one.cluster()))
+                            .count()
+                    < Math.max(1, own.size());
         }
         return ranked.stream()
                 .filter(one -> places.contains(one.cluster()))
@@ -143,8 +150,11 @@ final class DryRunScoringState {
                                 || MinimumGain.of(spec).isReachedBy(offer, here)));
     }
 
-    private boolean isChosen(String component, CandidateCluster candidate) {
-        return candidate.cluster().equals(chosen.get(component));
+    private Set<String> chosenFor(String component) {
+        return chosen.entrySet().stream()
+                .filter(slot -> slot.getKey().component().equals(component))
+                .map(Map.Entry::getValue)
+                .collect(Collectors.toSet());
     }
 
     /**
@@ -186,6 +196,9 @@ final class DryRunScoringState {
     }
 
     private boolean mayMove(ComponentSpec component, MoveTargetPrefilter prefilter) {
+        if (component.runsAtAllSites()) {
+            return false;
+        }
         Set<String> places = core.clusters(key.component(component.name()));
         ClusterProfile here =
                 places.size() == 1 ? core.profileOf(places.iterator().next()).orElse(null) : null;

@@ -3,7 +3,10 @@ package io.qonnect.client.dryrun.simulation;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.cluster.Capacity;
 import io.qonnect.kb.cluster.ClusterProfile;
+import io.qonnect.kb.cluster.Resources;
+import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyBuilder;
+import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.DecisionBuilder;
 import io.qonnect.kb.name.AppKey;
@@ -126,10 +129,19 @@ final class ScoreSimulator {
                 .copies(decision.copies().stream()
                         .map(copy -> new CopyBuilder()
                                 .from(copy)
-                                .scaled(present.scaled(copy.component()))
+                                .scaled(presentPods(present, copy))
                                 .build())
                         .toList())
                 .build();
+    }
+
+    /** Returns what the pods of a copy's slot request now; null = what the manifests ask. */
+    private static @Nullable Resources presentPods(Decision present, Copy copy) {
+        return present.copiesOf(copy.slot()).stream()
+                .filter(one -> one.state() == CopyState.Serving)
+                .findFirst()
+                .map(Copy::scaled)
+                .orElse(null);
     }
 
     void onRescore(RescoreRequest rescore) {
@@ -181,6 +193,10 @@ final class ScoreSimulator {
         return applications.values().stream()
                 .filter(scored -> scored.isDue(current))
                 .toList();
+    }
+
+    ScoreSheet sheetOf(AppKey application) {
+        return core.sheetOf(application);
     }
 
     ScoreRequest request(Wish wish) {

@@ -60,8 +60,10 @@ final class SimulatedClockLead {
     /**
      * Replays the dry run's clusters and decisions into a new {@link LeadCore}, and makes it the lead. Application
      * specs are passed in later.
+     *
+     * @param inForce the wishes before the change that is tried out
      */
-    SimulatedClockLead(DryRunInput dryRunInput, Instant now) {
+    SimulatedClockLead(DryRunInput dryRunInput, Map<AppKey, Wish> inForce, Instant now) {
         this.dryRunInput = dryRunInput;
         this.start = now;
         Duration never = LOST_AFTER.multipliedBy(10);
@@ -87,6 +89,7 @@ final class SimulatedClockLead {
         awaitLoss(dryRunInput.lost());
         startNanos = nanos;
         readDecisions();
+        readBaselines(inForce);
         lead();
         massFailure = effects.stream()
                 .anyMatch(effect -> effect instanceof LeadEffect.EmitEvent emit
@@ -139,6 +142,21 @@ final class SimulatedClockLead {
             working().forEach((name, agent) -> report(name, agent.heartbeatReports()));
         }
         measure();
+    }
+
+    /**
+     * Gives the lead a baseline for each roll-out. Dry runs do not read the topic {@code baselines}, so the wish in force
+     * stands in for the baseline. The two differ only while a roll-out goes on or has stalled.
+     */
+    private void readBaselines(Map<AppKey, Wish> inForce) {
+        dryRunInput.decisions().forEach((key, decision) -> {
+            Long generation =
+                    decision.rollout() == null ? null : decision.rollout().baseline();
+            Wish wish = inForce.get(key);
+            if (generation != null && wish != null && !wish.deleted()) {
+                feed(new LeadInput.BaselineRead(key, new Wish(key, generation, wish.hash(), false, wish.spec())));
+            }
+        });
     }
 
     /** Returns a decision whose measured traffic outlasts the dry run, in which no source renews it. */
@@ -213,8 +231,7 @@ final class SimulatedClockLead {
     }
 
     /**
-     * Passes an input to {@link LeadCore} and answers in place of Kafka. Appended decisions are acknowledged and read
-     * back at once, and requests to read a cluster's reports complete at once.
+     * Passes an input to {@link LeadCore} and answers in place of Kafka. Decisions and baselines are read back at once, and requests to read a cluster's reports complete at once.
      */
     void feed(LeadInput input) {
         List<LeadEffect> own = core.handle(new InputArrival(nanos, start.plus(elapsed())), input);
@@ -224,6 +241,8 @@ final class SimulatedClockLead {
                 long offset = core.decisionLog().nextOffset();
                 feed(new LeadInput.AppendAcked(append.decision().stamp(), offset));
                 feed(new LeadInput.DecisionRead(offset, append.decision()));
+            } else if (effect instanceof LeadEffect.WriteBaseline write) {
+                feed(new LeadInput.BaselineRead(write.application(), write.baseline()));
             } else if (effect instanceof LeadEffect.ReadReports read) {
                 feed(new LeadInput.ReportsReadTo(read.cluster(), read.askedNanos()));
             }
