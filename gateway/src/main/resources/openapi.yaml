@@ -374,6 +374,7 @@ paths:
       - $ref: "#/components/parameters/inNamespace"
       - $ref: "#/components/parameters/name"
       - $ref: "#/components/parameters/component"
+      - $ref: "#/components/parameters/cluster"
       responses:
         "200":
           description: OK
@@ -963,7 +964,7 @@ components:
         author: {type: string, description: "who published the version in force; absent = not said"}
         publishedAt: {type: string, format: date-time, description: "absent = not known"}
         owner: {type: string, description: "the hub whose Application resource owns it, so that the API refuses changes; absent = none"}
-        resumable: {type: boolean, description: "whether a component has failed in a cluster, where `resume` would try it again"}
+        resumable: {type: boolean, description: "whether a roll-out has stopped or a component has failed in a cluster, so that `resume` has something to try again"}
         components: {type: array, items: {$ref: "#/components/schemas/ComponentStatus"}}
         calls: {type: array, items: {$ref: "#/components/schemas/ComponentCall"}}
         timeline: {type: array, items: {$ref: "#/components/schemas/Lane"}}
@@ -1223,6 +1224,7 @@ components:
         to: {type: string, description: "the component that answers, or else the name that is called"}
         service: {type: string}
         fromCluster: {type: string}
+        fromClusters: {type: array, items: {type: string}, description: "the sites whose calls fare alike; `fromCluster` and `toCluster` are those of the first. Absent = one copy calls"}
         toCluster: {type: string, description: "absent = no copy answers, or the user may not view the Service"}
         state: {$ref: "#/components/schemas/CallState"}
         detail: {type: string, description: "the way that the calls take, or what is in their way"}
@@ -1232,7 +1234,7 @@ components:
       required: [status, copies]
       properties:
         status: {$ref: "#/components/schemas/ComponentStatus"}
-        copies: {type: array, items: {$ref: "#/components/schemas/CopyContents"}, description: the serving copy first}
+        copies: {type: array, items: {$ref: "#/components/schemas/CopyContents"}, description: "the serving copy first; of sites, the 10 that need attention most"}
     CopyContents:
       description: "What a component consists of in one cluster, as that cluster's agent last reported it."
       type: object
@@ -1719,6 +1721,7 @@ components:
       properties:
         component: {type: string}
         stays: {type: array, items: {$ref: "#/components/schemas/Stay"}}
+        slot: {type: string, description: "the numbered slot of a spread component, which has a lane for each. Sites have none"}
     LoginMethod:
       description: "The kinds of login, as the console learns them."
       enum: [none, token, oidc, kubernetes]

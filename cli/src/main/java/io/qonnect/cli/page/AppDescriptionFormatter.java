@@ -1,5 +1,7 @@
 package io.qonnect.cli.page;
 
+import java.util.Comparator;
+import java.util.Set;
 import io.qonnect.cli.render.Table;
 import io.qonnect.client.SuggestedCommandFormatter;
 import io.qonnect.client.pods.CopyContents;
@@ -36,17 +38,27 @@ import java.util.stream.Stream;
 /** Formats the output of {@code describe app}: the spec, the chosen clusters with reasons, moves and events. */
 public final class AppDescriptionFormatter {
     private static final int MAX_MOVES = 10;
+    private static final int MAX_LEFT_BEHIND = 10;
+    private static final int SITES_IN_DETAIL = 3;
 
     private final FederationView view;
     private final AppKey key;
     private final Optional<ApplicationSpec> spec;
     private final AppStatus status;
+    private final List<ComponentStatus> components;
+
+    /** The components with only the sites whose objects, pods and claims are shown. */
+    private final List<ComponentStatus> shown;
 
     private AppDescriptionFormatter(FederationView view, AppKey key) {
         this.view = view;
         this.key = key;
         this.spec = Optional.ofNullable(view.wishes().get(key)).flatMap(Wish::wanted);
         this.status = AppStatus.of(view, key);
+        this.components = ComponentStatus.of(view, key);
+        this.shown = components.stream()
+                .map(component -> component.abridged(SITES_IN_DETAIL, Optional.empty()))
+                .toList();
     }
 
     /**
@@ -57,18 +69,20 @@ public final class AppDescriptionFormatter {
     public static String text(FederationView view, AppKey key, SuggestedCommandFormatter commands) {
         AppDescriptionFormatter description = new AppDescriptionFormatter(view, key);
         List<String> waits = WaitReasonFormatter.lines(view, key, commands);
-        PodSectionFormatter contents = new PodSectionFormatter(CopyContents.of(view, key));
+        PodSectionFormatter contents = new PodSectionFormatter(description.contents());
         return new DescribePageBuilder(description.head())
-                .section("Health", HealthFormatter.lines(description.status, ComponentStatus.of(view, key)))
+                .section("Health", HealthFormatter.lines(description.status, description.components))
                 .section("Refused", description.refusal())
                 .section("Wish", description.wish())
                 .section("Moved by hand", MoveByHandExplainer.ofAll(view, key))
                 .section("Places", description.placementTable())
+                .section("Spread", SpreadSectionFormatter.slots(description.components, commands))
+                .section("Roll-out", SpreadSectionFormatter.rollout(description.status, commands))
                 .section("Addresses", contents.addresses())
                 .section("Objects", contents.objects())
                 .section("Pods", contents.pods(view))
                 .section("Calls", ServiceCallsFormatter.lines(view, key))
-                .section("Claims", ResourceListings.claimLines(ClaimStatus.of(view, key)))
+                .section("Claims", ResourceListings.claimLines(description.claims()))
                 .section("Noted", description.remarks())
                 .section(
                         "At risk",
@@ -87,9 +101,8 @@ public final class AppDescriptionFormatter {
 
     private String head() {
         Pause pause = status.pause();
-        long degradedCount = ComponentStatus.of(view, key).stream()
-                .filter(ComponentStatus::servesDegraded)
-                .count();
+        long degradedCount =
+                components.stream().filter(ComponentStatus::servesDegraded).count();
         return DisplayFormatter.app(key)
                 + (key.namespace().equals(key.name()) ? "" : " in namespace " + key.namespace()) + ": "
                 + status.state() + ", " + status.serving() + " of " + status.components()
@@ -98,6 +111,23 @@ public final class AppDescriptionFormatter {
                 + (status.undoneWork().isEmpty() ? "" : ", but work is not done")
                 + ". Generation " + status.generation() + "."
                 + (pause == null ? "" : " It is " + PauseProgress.describe(pause) + ".");
+    }
+
+    private List<CopyContents> contents() {
+        return shown.stream()
+                .flatMap(component -> CopyContents.of(view, component).stream())
+                .sorted(Comparator.comparing(CopyContents::component).thenComparing(CopyContents::cluster))
+                .toList();
+    }
+
+    private List<ClaimStatus> claims() {
+        Set<String> clusters = shown.stream()
+                .flatMap(component -> component.copies().stream())
+                .map(CopyStatus::cluster)
+                .collect(Collectors.toSet());
+        return ClaimStatus.of(view, key).stream()
+                .filter(claim -> claim.components().isEmpty() || clusters.contains(claim.cluster()))
+                .toList();
     }
 
     private List<String> refusal() {
@@ -133,7 +163,7 @@ public final class AppDescriptionFormatter {
     private List<String> placementTable() {
         Table table = new Table(
                 List.of("COMPONENT", "TIER", "STATE", "CLUSTER", "COPY", "READY", "GENERATION", "HEALTH", "ACTIVITY"));
-        for (ComponentStatus component : ComponentStatus.of(view, key)) {
+        for (ComponentStatus component : components) {
             String tiers = spec.flatMap(s -> s.component(component.component()))
                     .map(AppDescriptionFormatter::tiers)
                     .orElse("-");
@@ -156,7 +186,7 @@ public final class AppDescriptionFormatter {
      * Returns the agents' notes on objects, and their messages about copies that are Available. Undone work and messages about other copies appear in the section on what the application waits for.
      */
     private List<String> remarks() {
-        return ComponentStatus.of(view, key).stream()
+        return shown.stream()
                 .flatMap(component -> component.copies().stream()
                         .flatMap(copy -> remarks(copy)
                                 .map(remark -> component.component() + " in " + copy.cluster() + ": " + remark)))
@@ -212,10 +242,16 @@ public final class AppDescriptionFormatter {
     }
 
     private List<String> dataLeftBehind() {
-        return view.decisionState().decision(key).stream()
+        List<String> all = view.decisionState().decision(key).stream()
                 .flatMap(d -> d.kept().stream())
                 .map(AppExplanation::describeDataLeft)
                 .toList();
+        return status.spread().isEmpty() || all.size() <= MAX_LEFT_BEHIND
+                ? all
+                : Stream.concat(
+                                all.stream().limit(MAX_LEFT_BEHIND),
+                                Stream.of("And " + (all.size() - MAX_LEFT_BEHIND) + " more."))
+                        .toList();
     }
 
     static String indented(String block) {

@@ -26,6 +26,7 @@ final class ApplicationSpecFormatter {
                 + (spec.cooldownSeconds() > 0
                         ? ", not within " + spec.cooldownSeconds() + " s of its last move."
                         : "."));
+        lines.addAll(SpreadSectionFormatter.wish(spec));
         if (spec.isExclusive()) {
             lines.add("Never runs twice: a component starts elsewhere only when it has surely stopped where it was.");
         }

@@ -1,5 +1,9 @@
 package io.qonnect.cli.page;
 
+import java.util.stream.Collectors;
+import io.qonnect.kb.application.Spread;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import static io.qonnect.cli.page.ResourceListing.column;
 import static io.qonnect.cli.page.ResourceListing.wide;
 
@@ -19,6 +23,8 @@ public final class PodListing {
     public static final ResourceListing<PodStatus> PODS = of(Clock.systemUTC());
 
     private static final int MAX_QUOTE_LENGTH = 120;
+
+    private static final int MAX_NOTED = Spread.MAX_CLUSTERS;
 
     private PodListing() {}
 
@@ -44,13 +50,27 @@ public final class PodListing {
                 PodStatus::withoutCreated);
     }
 
-    /** Returns what the table of these copies does not show, such as pods that are only counted. */
+    /** Returns what the table of these copies does not show, such as pods that are only counted. Of many sites, a few are named. */
     public static List<String> notes(List<CopyContents> copies) {
-        return copies.stream()
-                .flatMap(copy -> copy.notes().stream()
-                        .map(note -> DisplayFormatter.app(copy.application()) + "/" + copy.component() + " in "
-                                + copy.cluster() + ": " + note))
-                .toList();
+        List<String> notes = new ArrayList<>();
+        copies.stream()
+                .filter(copy -> !copy.notes().isEmpty())
+                .collect(Collectors.groupingBy(
+                        copy -> DisplayFormatter.app(copy.application()) + "/" + copy.component(),
+                        LinkedHashMap::new,
+                        Collectors.toList()))
+                .forEach((component, noted) -> {
+                    noted.stream()
+                            .limit(MAX_NOTED)
+                            .forEach(copy -> copy.notes()
+                                    .forEach(note -> notes.add(component + " in " + copy.cluster() + ": " + note)));
+                    if (noted.size() > MAX_NOTED) {
+                        notes.add(component + " has such notes in "
+                                + DisplayFormatter.count(noted.size() - MAX_NOTED, "more cluster")
+                                + "; --cluster NAME shows those of one.");
+                    }
+                });
+        return notes;
     }
 
     static String state(PodStatus pod) {

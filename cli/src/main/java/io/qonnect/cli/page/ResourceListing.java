@@ -1,5 +1,6 @@
 package io.qonnect.cli.page;
 
+import java.util.function.Predicate;
 import io.qonnect.cli.render.Table;
 import io.qonnect.client.view.FederationView;
 import java.util.ArrayList;
@@ -124,5 +125,11 @@ public record ResourceListing<T>(
     public ResourceListing<T> withColumns(List<Column<T>> more) {
         return new ResourceListing<>(
                 items, name, Stream.concat(columns.stream(), more.stream()).toList(), reasons, stable);
+    }
+
+    /** Returns this listing with only some of its items. */
+    public ResourceListing<T> filtered(Predicate<T> wanted) {
+        return new ResourceListing<>(
+                view -> items.apply(view).stream().filter(wanted).toList(), name, columns, reasons, stable);
     }
 }

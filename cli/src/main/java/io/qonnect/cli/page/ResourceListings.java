@@ -1,5 +1,6 @@
 package io.qonnect.cli.page;
 
+import io.qonnect.client.view.SpreadStatus;
 import static io.qonnect.cli.page.ResourceListing.column;
 import static io.qonnect.cli.page.ResourceListing.wide;
 
@@ -12,7 +13,6 @@ import io.qonnect.client.view.AppStatus;
 import io.qonnect.client.view.ClaimStatus;
 import io.qonnect.client.view.ClusterStatus;
 import io.qonnect.client.view.ComponentStatus;
-import io.qonnect.client.view.ComponentStatus.CopyStatus;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.LeadStatus;
 import io.qonnect.client.view.QualifiedNames;
@@ -21,8 +21,6 @@ import io.qonnect.kb.cluster.ElasticCapacity;
 import io.qonnect.kb.cluster.Fact;
 import io.qonnect.kb.cluster.FactState;
 import io.qonnect.kb.cluster.Metric;
-import io.qonnect.kb.decision.CopyState;
-import io.qonnect.kb.report.ObjectNote;
 import io.qonnect.kb.tenant.Tenant;
 import java.time.Clock;
 import java.time.Duration;
@@ -54,7 +52,7 @@ public final class ResourceListings {
                     wide("ALGORITHM", a -> orDash(a.algorithm())),
                     wide("DECISION", a -> orDash(a.stamp())),
                     wide("DECIDED", a -> orDash(a.decidedAt())),
-                    wide("CLUSTERS", a -> String.join(",", a.clusters().values())),
+                    wide("CLUSTERS", ResourceListings::clusters),
                     column("HEALTH", a -> a.health().label()),
                     column("ACTIVITY", a -> HealthFormatter.cell(a.activity())),
                     wide("WHY", a -> orDash(String.join("; ", a.reasons())))),
@@ -70,16 +68,16 @@ public final class ResourceListings {
                     column("APPLICATION", c -> DisplayFormatter.app(c.application())),
                     column("COMPONENT", ComponentStatus::component),
                     column("STATE", c -> c.state().name()),
-                    copies("CLUSTER", false, CopyStatus::cluster),
-                    copies("COPY", false, c -> c.state().name()),
-                    copies("READY", false, CopyStatus::pods),
-                    copies("GENERATION", false, c -> Long.toString(c.generation())),
-                    copies("STAMP", true, CopyStatus::stamp),
+                    copies("CLUSTER", false, ComponentRow::cluster),
+                    copies("COPY", false, ComponentRow::copy),
+                    copies("READY", false, ComponentRow::ready),
+                    copies("GENERATION", false, ComponentRow::generation),
+                    copies("STAMP", true, ComponentRow::stamp),
                     column("HEALTH", c -> c.health().label()),
                     column("ACTIVITY", c -> HealthFormatter.cell(c.activity())),
-                    new ResourceListing.Column<>("WHY", true, ResourceListings::reasonLines)),
-            ResourceListings::reasons,
-            UnaryOperator.identity());
+                    copies("WHY", true, ComponentRow::why)),
+            c -> ComponentRow.of(c).stream().map(ComponentRow::problem).toList(),
+            c -> c.hasSites() ? c.abridged(0, Optional.empty()) : c);
 
     public static final ResourceListing<ClusterStatus> CLUSTERS = new ResourceListing<>(
             ClusterStatus::all,
@@ -214,46 +212,24 @@ public final class ResourceListings {
     }
 
     private static ResourceListing.Column<ComponentStatus> copies(
-            String title, boolean wide, Function<CopyStatus, String> cell) {
+            String title, boolean wide, Function<ComponentRow, String> cell) {
         return new ResourceListing.Column<>(
-                title,
-                wide,
-                c -> c.copies().isEmpty()
-                        ? List.of("-")
-                        : c.copies().stream().map(cell).toList());
+                title, wide, c -> ComponentRow.of(c).stream().map(cell).toList());
     }
 
-    /** Returns the current problems of a component, without the reasons for its placement. */
-    private static List<String> reasons(ComponentStatus component) {
-        String pending = orDash(component.pending());
-        return component.copies().isEmpty()
-                ? List.of(pending)
-                : component.copies().stream()
-                        .map(c -> problems(c).isEmpty() ? pending : problems(c))
-                        .toList();
-    }
-
-    private static String problems(CopyStatus copy) {
-        return Stream.concat(Stream.of(copy.issue()), copy.undoneWork().stream().map(ObjectNote::message))
-                .filter(text -> !text.isEmpty())
-                .map(DisplayFormatter::plain)
-                .collect(Collectors.joining("; "));
-    }
-
-    private static List<String> reasonLines(ComponentStatus component) {
-        String pending = component.pending();
-        if (component.copies().isEmpty()) {
-            return List.of(pending == null ? "-" : DisplayFormatter.plain(pending));
-        }
-        return component.copies().stream()
-                .map(c -> Stream.of(
-                                Stream.of(reason(component, c)),
-                                Stream.ofNullable(pending),
-                                c.undoneWork().stream().map(ObjectNote::message))
-                        .flatMap(texts -> texts)
-                        .map(DisplayFormatter::plain)
-                        .collect(Collectors.joining(" ")))
-                .toList();
+    /** Returns the cluster of each component. Those of a spread component are joined by a plus, and sites are counted. */
+    private static String clusters(AppStatus app) {
+        return app.clusters().entrySet().stream()
+                .map(one -> {
+                    SpreadStatus spread = app.spread().get(one.getKey());
+                    if (spread != null && spread.sites()) {
+                        return DisplayFormatter.count(spread.wanted(), "site");
+                    }
+                    return spread == null || spread.clusters().isEmpty()
+                            ? one.getValue()
+                            : String.join("+", spread.clusters());
+                })
+                .collect(Collectors.joining(","));
     }
 
     private static String orDash(@Nullable Object value) {
@@ -321,14 +297,5 @@ public final class ResourceListings {
                         + Stream.concat(Stream.ofNullable(source.problem()), source.ignored().stream())
                                 .collect(Collectors.joining(" ")))
                 .strip());
-    }
-
-    /** Returns why a copy is where it is, if all is well with it; else what it does or lacks. */
-    private static String reason(ComponentStatus component, CopyStatus copy) {
-        String why = component.why();
-        boolean placed = component.copies().size() == 1
-                ? copy.state() == CopyState.Serving
-                : copy.state() == CopyState.Preparing;
-        return why != null && placed && copy.message() == null && component.pending() == null ? why : copy.reason();
     }
 }

@@ -43,9 +43,13 @@ final class ServiceCallsFormatter {
                             .orElse("-");
             callers.computeIfAbsent(
                             List.of(
-                                    call.from(),
+                                    call.sites().isEmpty()
+                                            ? call.from()
+                                            : call.sites().size() + " sites",
                                     call.service(),
-                                    DisplayFormatter.plain(to),
+                                    !call.sites().isEmpty() && to.equals(call.from())
+                                            ? "each site"
+                                            : DisplayFormatter.plain(to),
                                     DisplayFormatter.plain(Objects.requireNonNullElse(call.way(), "none")),
                                     connection),
                             row -> new LinkedHashSet<>())

@@ -1,5 +1,7 @@
 package io.qonnect.cli.page;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import io.qonnect.planner.status.ClusterNameList;
 import static io.qonnect.cli.page.ResourceListing.column;
 
 import io.qonnect.client.text.DisplayFormatter;
@@ -21,7 +23,13 @@ public final class UsageListings {
      *
      * @param clusters the clusters that run a copy
      */
-    public record AppUsage(AppKey application, int copies, long cpuMillis, long memoryBytes, List<String> clusters) {}
+    public record AppUsage(
+            AppKey application,
+            int copies,
+            long cpuMillis,
+            long memoryBytes,
+            List<String> clusters,
+            @JsonIgnore boolean hasSites) {}
 
     public static final ResourceListing<AppUsage> APPS = new ResourceListing<>(
             view -> view.decisionState().decisions().entrySet().stream()
@@ -35,7 +43,13 @@ public final class UsageListings {
                     count("COPIES", AppUsage::copies),
                     cpu(AppUsage::cpuMillis),
                     memory(AppUsage::memoryBytes),
-                    column("CLUSTERS", app -> app.clusters().isEmpty() ? "-" : String.join(",", app.clusters()))));
+                    column(
+                            "CLUSTERS",
+                            app -> app.clusters().isEmpty()
+                                    ? "-"
+                                    : app.hasSites()
+                                            ? ClusterNameList.of(app.clusters())
+                                            : String.join(",", app.clusters()))));
 
     public static final ResourceListing<ClusterStatus> CLUSTERS = new ResourceListing<>(
             ClusterStatus::all,
@@ -63,7 +77,8 @@ public final class UsageListings {
                 running.size(),
                 running.stream().mapToLong(copy -> copy.request().cpuMillis()).sum(),
                 running.stream().mapToLong(copy -> copy.request().memoryBytes()).sum(),
-                running.stream().map(Copy::cluster).distinct().sorted().toList());
+                running.stream().map(Copy::cluster).distinct().sorted().toList(),
+                running.stream().anyMatch(copy -> copy.slot().isSite()));
     }
 
     private static <T> ResourceListing.Column<T> count(String title, Function<T, Integer> count) {

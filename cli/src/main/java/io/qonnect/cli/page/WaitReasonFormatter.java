@@ -1,5 +1,9 @@
 package io.qonnect.cli.page;
 
+import io.qonnect.client.view.SpreadStatus;
+import io.qonnect.client.view.SlotSentences;
+import io.qonnect.kb.decision.Rollout;
+import io.qonnect.kb.decision.CopyState;
 import io.qonnect.client.SuggestedCommandFormatter;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.AppState;
@@ -9,6 +13,7 @@ import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.HoldKind;
 import io.qonnect.client.view.OperationProgress;
 import io.qonnect.client.view.PlacementBlockers;
+import io.qonnect.client.view.RolloutStatus;
 import io.qonnect.client.view.ServiceCallLister;
 import io.qonnect.kb.decision.PendingComponent;
 import io.qonnect.kb.name.AppKey;
@@ -22,6 +27,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Lists what an application waits for, and what the user can change to end the wait. */
 final class WaitReasonFormatter {
+
+    private static final int MAX_SITES = 3;
 
     private final FederationView view;
     private final AppKey application;
@@ -50,6 +57,13 @@ final class WaitReasonFormatter {
                 .filter(decision -> decision.pause() != null)
                 .ifPresent(paused -> lines.add(
                         "The end of its pause: " + commands.of("unpause " + DisplayFormatter.app(application))));
+        RolloutStatus.of(view, application)
+                .filter(rollout -> rollout.state() != Rollout.State.Complete && !rollout.paused())
+                .ifPresent(rollout -> lines.add(
+                        rollout.isStalled()
+                                ? "A corrected version, or another try: "
+                                        + commands.of("resume " + DisplayFormatter.app(application))
+                                : "Wave " + rollout.wave() + " of " + rollout.waves() + " to pass."));
         components.forEach(c -> lines.addAll(waits.of(c)));
         lines.addAll(ServiceCallLister.obstacles(view, application));
         if (components.stream().flatMap(c -> c.copies().stream()).anyMatch(CopyStatus::blockedByFinalizer)) {
@@ -65,13 +79,31 @@ final class WaitReasonFormatter {
             lines.add(DisplayFormatter.about(component.component(), DisplayFormatter.plain(pending)));
             changes(component.component()).forEach(c -> lines.add("  " + c));
         }
-        for (CopyStatus copy : component.copies()) {
+        SpreadStatus spread = component.spread();
+        if (spread != null && component.state() == AppState.Partial) {
+            lines.add(component.component() + " " + SlotSentences.serving(spread, component.slots()) + ".");
+            changes(component.component()).forEach(c -> lines.add("  " + c));
+        }
+        for (CopyStatus copy : awaitedCopies(component)) {
             copy(component.component(), copy).ifPresent(lines::add);
             copy.undoneWork()
                     .forEach(note -> lines.add(component.component() + " in " + copy.cluster()
                             + " does not do its work: " + DisplayFormatter.plain(note.message())));
         }
         return lines;
+    }
+
+    /** Returns the copies that may be waited for. Of sites, these are the first few that are online; the section on spread counts all. */
+    private List<CopyStatus> awaitedCopies(ComponentStatus component) {
+        return !component.hasSites()
+                ? component.abridged(Optional.empty()).copies()
+                : component.copies().stream()
+                        .filter(copy -> !view.isOffline(copy.cluster())
+                                && (copy.state() != CopyState.Serving
+                                        || copy.seen() != CopyCondition.Available
+                                        || !copy.undoneWork().isEmpty()))
+                        .limit(MAX_SITES)
+                        .toList();
     }
 
     private Optional<String> copy(String component, CopyStatus copy) {

@@ -1,5 +1,6 @@
 package io.qonnect.client.change;
 
+import io.qonnect.client.view.MoveByHandExplainer;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.SuggestedCommandFormatter;
 import io.qonnect.client.text.DisplayFormatter;
@@ -12,7 +13,6 @@ import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.EntrySplitter;
 import io.qonnect.kb.cluster.ClusterProfile;
-import io.qonnect.kb.decision.ClusterChoice;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.reader.SafeText;
 import io.qonnect.kb.tenant.Tenant;
@@ -50,6 +50,11 @@ public record MoveByHand(
                     component
                             + " is the entry of another component, and its place follows from the field entry of that component. Nothing was changed.");
         }
+        if (cluster != null && moved.runsAtAllSites()) {
+            throw RequestFailed.notAccepted(
+                    component
+                            + " runs at every site that its tier and clusterAffinity allow, so it cannot be moved. Change those instead, or drain a site. Nothing was changed.");
+        }
         Map<String, String> moves = new TreeMap<>(spec.movesByHand());
         moves.compute(component, (name, before) -> cluster);
         return spec.withMovesByHand(moves);
@@ -62,10 +67,9 @@ public record MoveByHand(
      * @param outlook the dry run of that version
      */
     public void requirePossible(FederationView view, ApplicationSpec admitted, DryRunResult outlook) {
-        DryRunResult.Place place = outlook.places().stream()
+        List<DryRunResult.Place> places = outlook.places().stream()
                 .filter(one -> one.component().equals(component))
-                .findFirst()
-                .orElseThrow();
+                .toList();
         if (cluster == null) {
             return;
         }
@@ -77,8 +81,9 @@ public record MoveByHand(
                             : "There is no cluster " + SafeText.quoted(cluster) + ". To list them: "
                                     + SuggestedCommandFormatter.PROGRAM + " get clusters");
         }
-        Optional<String> rejection = rejection(view, admitted, profile, cluster.equals(place.now()));
-        if (rejection.isPresent() || !cluster.equals(place.then())) {
+        Optional<String> rejection =
+                rejection(view, admitted, profile, places.stream().anyMatch(place -> cluster.equals(place.now())));
+        if (rejection.isPresent() || places.stream().noneMatch(place -> cluster.equals(place.then()))) {
             List<String> sentences =
                     new ArrayList<>(List.of(component + " cannot move to " + cluster + ", so nothing was changed:"));
             rejection
@@ -133,15 +138,13 @@ public record MoveByHand(
                     OperationProgress.Outcome.Refused,
                     List.of("A later change of " + DisplayFormatter.app(application) + " has replaced this one."));
         }
-        Optional<String> chosen = view.decisionState()
-                .decision(application)
-                .map(decision -> decision.choice(component))
-                .map(ClusterChoice::cluster);
-        return cluster == null || chosen.filter(cluster::equals).isPresent()
+        List<String> chosen = MoveByHandExplainer.chosenClusters(view, application, component);
+        return cluster == null || chosen.contains(cluster)
                 ? ofVersion
                 : new OperationProgress(
                         OperationProgress.Outcome.Pending,
-                        List.of(component + " serves on " + chosen.orElse("no cluster") + ", because " + cluster
+                        List.of(component + " serves on "
+                                + (chosen.isEmpty() ? "no cluster" : String.join(", ", chosen)) + ", because " + cluster
                                 + " did not take it."));
     }
 }

@@ -1,5 +1,6 @@
 package io.qonnect.client.doctor;
 
+import io.qonnect.kb.decision.PendingComponent;
 import io.qonnect.client.doctor.Finding.Area;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.FederationView;
@@ -23,25 +24,37 @@ final class ApplicationChecks {
 
     private ApplicationChecks() {}
 
-    /** Returns the findings about one component, the reason why it cannot be placed first. */
+    /** Returns the findings about one component, the reason why it cannot be placed first. One site stands for all. */
     static List<Finding> of(DiagnosisInput snapshot, AppKey application, String component) {
+        Decision decision =
+                snapshot.view().decisionState().decision(application).orElse(null);
+        if (decision == null) {
+            return List.of();
+        }
         Subject subject = Subject.of(application, component);
-        return snapshot.view().decisionState().decision(application).stream()
-                .flatMap(decision -> Stream.concat(
-                        decision.pending().stream()
-                                .filter(pending -> pending.component().equals(component))
-                                .map(pending -> PendingChecks.of(snapshot, decision, pending)),
-                        decision.copiesOf(component).stream()
-                                .flatMap(copy ->
-                                        copy(DisplayFormatter.app(application), decision, copy, snapshot).stream()
-                                                .map(finding -> finding.withSubjects(
-                                                                subject, Subject.cluster(copy.cluster()))
-                                                        .withRemedies(new Remedy(Remedy.Kind.inspect, subject))))))
-                .toList();
+        List<Copy> copies = decision.copiesOf(component);
+        boolean runs = copies.stream().anyMatch(copy -> copy.state().runs());
+        // a site that is cordoned or has never reported is a finding about its cluster, unless the component runs
+        // nowhere
+        Stream<Finding> pending = decision.pending().stream()
+                .filter(one -> one.component().equals(component)
+                        && !one.has(PendingComponent.SPREAD_AWAITED)
+                        && !(one.slot().isSite() && runs))
+                .limit(1)
+                .map(one -> PendingChecks.of(snapshot, decision, one));
+        Stream<Finding> ofCopies = copies.stream()
+                .flatMap(copy -> copy(DisplayFormatter.app(application), decision, copy, snapshot).stream()
+                        .map(finding -> finding.withSubjects(subject, Subject.cluster(copy.cluster()))
+                                .withRemedies(new Remedy(Remedy.Kind.inspect, subject))))
+                .limit(copies.stream().anyMatch(copy -> copy.slot().isSite()) ? 1 : Long.MAX_VALUE);
+        return Stream.concat(pending, ofCopies).toList();
     }
 
     private static Optional<Finding> copy(String app, Decision decision, Copy copy, DiagnosisInput snapshot) {
         FederationView view = snapshot.view();
+        if (copy.slot().isSite() && view.isOffline(copy.cluster())) {
+            return Optional.empty();
+        }
         Optional<ComponentReport> report = view.report(
                         copy.cluster(),
                         new ComponentKey(Objects.requireNonNull(decision.application()), copy.component()))

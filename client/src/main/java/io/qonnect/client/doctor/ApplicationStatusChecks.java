@@ -40,6 +40,7 @@ final class ApplicationStatusChecks {
                 .forEach(risk -> findings.add(risk(app, risk)
                         .withHarm(Harm.atRisk)
                         .withSubjects(Subject.of(status.application(), risk.component()))));
+        SpreadChecks.ofRollout(snapshot, status).ifPresent(findings::add);
         Pause pause = status.pause();
         if (pause != null) {
             findings.add(Finding.warning(

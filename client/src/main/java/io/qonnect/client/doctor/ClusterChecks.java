@@ -1,5 +1,6 @@
 package io.qonnect.client.doctor;
 
+import io.qonnect.planner.status.SiteClusters;
 import io.qonnect.client.doctor.Finding.Area;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.ClusterStatus;
@@ -50,12 +51,22 @@ final class ClusterChecks {
                         .withRemedies(new Remedy(Remedy.Kind.resumeFailovers, null))));
         List<ClusterStatus> clusters = ClusterStatus.all(view);
         int healthyCount = 0;
+        Set<String> sites = SiteClusters.of(view.decisionState().decisions().values());
+        List<String> offline = new ArrayList<>();
         for (ClusterStatus cluster : clusters) {
+            if (sites.contains(cluster.cluster())
+                    && (view.isOffline(cluster.cluster()) || cluster.state() == ClusterStatus.State.NotReady)) {
+                offline.add(cluster.cluster());
+                continue;
+            }
             Optional<Finding> finding = finding(cluster, snapshot);
             Subject subject = Subject.cluster(cluster.cluster());
             finding.filter(any -> !named.contains(subject))
                     .ifPresent(found -> findings.add(found.withSubjects(subject)));
             healthyCount += finding.isEmpty() ? 1 : 0;
+        }
+        if (!offline.isEmpty()) {
+            findings.add(SpreadChecks.ofOfflineSites(snapshot, offline));
         }
         if (clusters.isEmpty()) {
             findings.add(Finding.warning(

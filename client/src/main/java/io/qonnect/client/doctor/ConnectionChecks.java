@@ -1,5 +1,9 @@
 package io.qonnect.client.doctor;
 
+import io.qonnect.planner.status.SiteClusters;
+import java.util.Map;
+import io.qonnect.planner.status.ClusterNameList;
+import java.util.LinkedHashMap;
 import io.qonnect.client.doctor.Finding.Area;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.AppStatus;
@@ -38,6 +42,7 @@ final class ConnectionChecks {
     private final List<Finding> failed = new ArrayList<>();
     private final List<Double> connectMillis = new ArrayList<>();
     private final Set<String> unchecked = new TreeSet<>();
+    private int failedFromSites;
 
     private ConnectionChecks(DiagnosisInput snapshot) {
         this.snapshot = snapshot;
@@ -61,10 +66,22 @@ final class ConnectionChecks {
                         network.driver() != ConnectivityDriverType.VALUES && !silent.contains(network.cluster()))
                 .filter(this::checkAgent)
                 .toList();
+        // nobody probes a site, and a site probes only the clusters that it may call
+        Set<String> sites = SiteClusters.of(view.decisionState().decisions().values());
+        List<ClusterNetwork> probed = linked.stream()
+                .filter(network -> !sites.contains(network.cluster()))
+                .toList();
         for (ClusterNetwork from : linked) {
-            linked.stream().filter(to -> !to.equals(from)).forEach(to -> checkConnection(from, to));
-            checkDefinitions(from, linked);
+            if (!sites.contains(from.cluster())) {
+                probed.stream().filter(to -> !to.equals(from)).forEach(to -> checkConnection(from, to));
+            }
+            checkDefinitions(from, probed);
         }
+        List<String> online = linked.stream()
+                .map(ClusterNetwork::cluster)
+                .filter(cluster -> sites.contains(cluster) && !view.isOffline(cluster))
+                .toList();
+        probed.forEach(to -> checkConnectionsOfSites(online, to));
         findings.addAll(failed);
         view.clusters().values().forEach(this::checkBalancers);
         view.wishes().keySet().forEach(this::checkCalls);
@@ -150,6 +167,31 @@ final class ConnectionChecks {
         }
     }
 
+    /** Adds one finding for all sites that do not reach a cluster. */
+    private void checkConnectionsOfSites(List<String> sites, ClusterNetwork to) {
+        Map<String, NetworkReport.Connection> broken = new LinkedHashMap<>();
+        for (String site : sites) {
+            view.network().connection(site, to.cluster()).ifPresent(connection -> {
+                Double millis = connection.millis();
+                if (millis == null) {
+                    broken.put(site, connection);
+                } else {
+                    connectMillis.add(millis);
+                }
+            });
+        }
+        broken.values().stream()
+                .findFirst()
+                .ifPresent(first -> findings.add(problem(
+                        to.cluster() + " is not reached from " + ClusterNameList.of(List.copyOf(broken.keySet()))
+                                + " by " + first.peer().way() + " at "
+                                + first.peer().address() + " port "
+                                + first.peer().port() + ": " + first.failure() + ".",
+                        remedy(to, first.peer()),
+                        to)));
+        failedFromSites += broken.size();
+    }
+
     private String remedy(ClusterNetwork to, ProbePeers.Peer peer) {
         if (peer.address().equals(to.gateway())) {
             return "Check that this gateway is the one of " + to.cluster() + " and passes the port on. To correct it: `"
@@ -221,7 +263,8 @@ final class ConnectionChecks {
                             Locale.ROOT,
                             "Working: %d of %s between clusters, in %.1f to %.1f ms.",
                             connectMillis.size(),
-                            DisplayFormatter.count(connectMillis.size() + failed.size(), "connection"),
+                            DisplayFormatter.count(
+                                    connectMillis.size() + failed.size() + failedFromSites, "connection"),
                             Collections.min(connectMillis),
                             Collections.max(connectMillis))));
         }

@@ -65,7 +65,7 @@ final class HealthChecks {
             } else if (health.status() == HealthStatus.Down) {
                 down.add(component);
             } else {
-                findings.add(degraded(component));
+                findings.add(SpreadChecks.refine(snapshot, component, degraded(component)));
             }
         }
         if (!down.isEmpty()) {
@@ -131,7 +131,7 @@ final class HealthChecks {
     /** Whether the pods of a component that has served began to fail soon after a version that was not the first. */
     private boolean beganWithVersion(ComponentStatus component) {
         HealthCause cause = component.health().cause();
-        return (cause == HealthCause.NoReadyPod || cause == HealthCause.PodsFail)
+        return (cause == HealthCause.NoReadyPod || cause == HealthCause.PodsFail || cause == HealthCause.CopiesFail)
                 && followsNewVersion(component)
                 && !isBriefGap(component);
     }

@@ -31,7 +31,7 @@ final class PendingChecks {
     }
 
     static Finding of(DiagnosisInput snapshot, Decision decision, PendingComponent pending) {
-        Optional<String> servesIn = decision.copiesOf(pending.component()).stream()
+        Optional<String> servesIn = decision.copiesOf(pending.slot()).stream()
                 .filter(copy -> copy.state() == CopyState.Serving)
                 .map(Copy::cluster)
                 .findFirst();

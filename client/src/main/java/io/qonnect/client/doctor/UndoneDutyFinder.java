@@ -72,7 +72,8 @@ final class UndoneDutyFinder {
         }
         Set<String> used = view.decisionState().decisions().values().stream()
                 .flatMap(decision -> decision.copies().stream())
-                .filter(copy -> copy.state() == CopyState.Serving)
+                .filter(copy ->
+                        copy.state() == CopyState.Serving && !copy.slot().isSite())
                 .map(Copy::cluster)
                 .collect(Collectors.toSet());
         return ClusterStatus.all(view).stream()

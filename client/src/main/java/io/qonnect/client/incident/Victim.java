@@ -42,7 +42,8 @@ record Victim(
         for (ComponentStatus component : ComponentStatus.of(view, application)) {
             ComponentKey key = application.component(component.component());
             HealthCause cause = component.health().cause();
-            if (cause == HealthCause.Removed) {
+            // nothing replaces the copy of a site, so its silence is no incident
+            if (cause == HealthCause.Removed || component.hasSites()) {
                 continue;
             }
             decision.outages().stream()

@@ -1,5 +1,9 @@
 package io.qonnect.client.pods;
 
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import io.qonnect.client.view.ComponentStatus;
+import java.util.Set;
 import io.qonnect.client.SuggestedCommandFormatter;
 import io.qonnect.client.health.Silence;
 import io.qonnect.client.text.DisplayFormatter;
@@ -88,6 +92,27 @@ public record CopyContents(
                 .flatMap(decision -> decision.copies().stream())
                 .sorted(Comparator.comparing(Copy::component).thenComparing(Copy::cluster))
                 .map(copy -> of(view, application.component(copy.component()), copy))
+                .toList();
+    }
+
+    /** Returns the copies that a component's status lists, which may be abridged. Sites keep the order of its slots. */
+    public static List<CopyContents> of(FederationView view, ComponentStatus component) {
+        ComponentKey key = component.application().component(component.component());
+        if (!component.hasSites()) {
+            Set<String> listed = component.copies().stream()
+                    .map(ComponentStatus.CopyStatus::cluster)
+                    .collect(Collectors.toSet());
+            return of(view, key).stream()
+                    .filter(copy -> listed.contains(copy.cluster()))
+                    .toList();
+        }
+        Map<String, Copy> copies = view.decisionState().decision(key.application()).stream()
+                .flatMap(decision -> decision.copiesOf(key.component()).stream())
+                .collect(Collectors.toMap(Copy::cluster, copy -> copy));
+        return component.slots().stream()
+                .flatMap(slot -> Stream.ofNullable(slot.cluster()).map(copies::get))
+                .filter(Objects::nonNull)
+                .map(copy -> of(view, key, copy))
                 .toList();
     }
 

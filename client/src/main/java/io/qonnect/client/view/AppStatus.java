@@ -1,5 +1,6 @@
 package io.qonnect.client.view;
 
+import io.qonnect.kb.decision.Rollout;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.qonnect.client.health.Activity;
 import io.qonnect.client.health.Health;
@@ -166,7 +167,7 @@ public record AppStatus(
         return parts.isEmpty() ? "-" : String.join(" ", parts);
     }
 
-    /** Returns a refusal, the pause, the troubles and the undone work in words, or else the reason of a bad health. */
+    /** Returns a refusal, the pause, the troubles and the undone work in words, or else the reason of a bad health; then a running wave, and the sites that do not serve. */
     public List<String> reasons() {
         return Stream.of(
                         Stream.ofNullable(refused).map(RefusedVersion::summary),
@@ -174,8 +175,20 @@ public record AppStatus(
                         Stream.ofNullable(health.reason())
                                 .filter(any -> troubles.isEmpty() && undoneWork.isEmpty() && health.needsAttention()),
                         troubles.stream(),
-                        undoneWork.stream().map(UndoneWork::sentence))
+                        undoneWork.stream().map(UndoneWork::sentence),
+                        spreadRemarks())
                 .flatMap(sentences -> sentences)
                 .toList();
+    }
+
+    private Stream<String> spreadRemarks() {
+        return Stream.concat(
+                Stream.ofNullable(rollout)
+                        .filter(one -> one.state() == Rollout.State.Progressing)
+                        .map(RolloutStatus::describe),
+                spread.entrySet().stream()
+                        .filter(one -> one.getValue().sites()
+                                && one.getValue().serving() < one.getValue().wanted())
+                        .map(one -> one.getKey() + ": " + one.getValue().describe()));
     }
 }

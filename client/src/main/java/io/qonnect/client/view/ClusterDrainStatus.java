@@ -1,5 +1,6 @@
 package io.qonnect.client.view;
 
+import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.ComponentStatus.CopyStatus;
 import io.qonnect.kb.decision.Copy;
@@ -61,14 +62,14 @@ public final class ClusterDrainStatus {
     }
 
     /**
-     * Returns whether {@code remove --forget} may give up every component in this cluster. That is allowed for a
-     * component that has already been replaced. If the cluster is lost, it is also allowed for a component that has
+     * Returns whether {@code remove --forget} may give up every component in this cluster. That is allowed for a component that has already been replaced, and for the copy of a site, which nothing replaces. If the cluster is lost, it is also allowed for a component that has
      * finished its work, must never run in two clusters, or is tied to data in this cluster.
      */
     public boolean canAllBeForgotten() {
         return entries.stream()
                 .allMatch(e -> isReplaced(e)
                         || isDone(e)
+                        || e.copy.slot().isSite()
                         || (e.copy.state() == CopyState.Stranded
                                 && (e.copy.lastReport() != null
                                         || pending(e)
@@ -108,6 +109,19 @@ public final class ClusterDrainStatus {
 
     private CopyStatus status(AppKey application, Copy copy) {
         return ComponentStatus.copy(view, application, copy);
+    }
+
+    /** Returns a warning if a drain would stop copies instead of moving them, because the cluster is their site. */
+    public Optional<String> siteWarning() {
+        List<String> names = entries.stream()
+                .filter(e -> e.copy.slot().isSite() && e.copy.state().runs())
+                .map(PlacedCopy::name)
+                .toList();
+        return names.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        cluster + " is a site of " + String.join(", ", names)
+                                + ". The copy of a site is stopped, not moved. Its claims stay, and it starts again after uncordon.");
     }
 
     /** Returns the progress of a drain. */
@@ -168,6 +182,12 @@ public final class ClusterDrainStatus {
      * Whether the copy does not leave by itself: no other cluster can take it, or a hold lasts until somebody ends it.
      */
     private boolean stuck(PlacedCopy entry) {
+        if (entry.copy.slot().isSite()) {
+            ClusterRegistration registration = view.clusters().get(cluster);
+            return entry.copy.state().runs()
+                    && entry.decision.pause() != null
+                    && (registration == null || !registration.forced());
+        }
         return entry.copy.state().runs()
                 && !entry.decision.deleted()
                 && pending(entry).filter(p -> !p.has(PendingComponent.JOB_RUNS)).isPresent()
@@ -180,6 +200,12 @@ public final class ClusterDrainStatus {
                     + (ready()
                             ? " is being removed" + reasonText(entry)
                             : " is still to be removed: the cluster is not ready");
+        }
+        if (entry.copy.slot().isSite()) {
+            return entry.name()
+                    + (stuck(entry)
+                            ? " is held: its application is paused"
+                            : " is stopped there, and starts nowhere else");
         }
         if (isDone(entry)) {
             return entry.name() + " has done its work there, and waits for the cluster to return";
@@ -232,13 +258,13 @@ public final class ClusterDrainStatus {
 
     private static Optional<PendingComponent> pending(PlacedCopy entry) {
         return entry.decision.pending().stream()
-                .filter(p -> p.component().equals(entry.copy.component()))
+                .filter(p -> p.slot().equals(entry.copy.slot()))
                 .findFirst();
     }
 
     private static Optional<String> target(PlacedCopy entry) {
         return entry.decision.choices().stream()
-                .filter(c -> c.component().equals(entry.copy.component()))
+                .filter(c -> c.slot().equals(entry.copy.slot()))
                 .map(c -> c.cluster())
                 .findFirst();
     }

@@ -71,35 +71,46 @@ public record ComponentStatus(
         slots = List.copyOf(slots);
     }
 
-    /** Returns this status for a list: of many sites, only the few remain that need attention most.
+    /**
+     * Returns this status for a list: of many sites, only the few remain that need attention most.
      *
      * @param site a site that the list is about, which remains too
      */
     public ComponentStatus abridged(Optional<String> site) {
-        if (slots.size() <= LISTED_SITES) {
+        return abridged(LISTED_SITES, site);
+    }
+
+    /** Like {@link #abridged(Optional)}, with at most {@code limit} sites. A component without sites stays whole. */
+    public ComponentStatus abridged(int limit, Optional<String> site) {
+        // the sites of a component that has changed to a number are still being removed
+        if (slots.size() <= (hasSites() ? limit : Spread.MAX_CLUSTERS + limit)) {
             return this;
         }
         List<SlotStatus> first = slots.stream()
-                .sorted(Comparator.comparing(slot -> !site.equals(Optional.ofNullable(slot.cluster()))))
-                .limit(LISTED_SITES)
+                .sorted(Comparator.comparing(
+                        (SlotStatus slot) -> slot.isSite() && !site.equals(Optional.ofNullable(slot.cluster()))))
+                .limit(hasSites() ? limit : Spread.MAX_CLUSTERS + limit)
                 .toList();
-        Set<String> kept = first.stream()
-                .flatMap(slot -> Stream.ofNullable(slot.cluster()))
-                .collect(Collectors.toSet());
+        Set<String> kept = first.stream().map(SlotStatus::slot).collect(Collectors.toSet());
         return new ComponentStatus(
                 application,
                 component,
                 state,
                 cluster,
                 generation,
-                copies.stream().filter(copy -> kept.contains(copy.cluster())).toList(),
+                copies.stream().filter(copy -> kept.contains(copy.slot())).toList(),
                 pending,
                 health,
                 activity,
                 why,
-                clusters.stream().limit(LISTED_SITES).toList(),
+                clusters.stream().limit(first.size()).toList(),
                 spread,
                 first);
+    }
+
+    /** Whether the component runs at every matching site. */
+    public boolean hasSites() {
+        return spread != null && spread.sites();
     }
 
     /**
@@ -277,8 +288,7 @@ public record ComponentStatus(
         ComponentProgress progress = progress(view, key);
         SpreadProgress spread = progress.spread();
         String across = PublishWarnings.currentSpec(application, view.wishes())
-                .flatMap(spec -> spec.component(name))
-                .map(ComponentSpec::spread)
+                .flatMap(spec -> ComponentProgress.spreadOf(spec, name))
                 .map(Spread::across)
                 .orElse(null);
         List<SlotStatus> slots = spread == null ? List.of() : SlotStatus.of(view, key, spread, across);

@@ -88,7 +88,7 @@ final class HealthAssessor {
                         .flatMap(slot -> Stream.ofNullable(slot.since()))
                         .min(Comparator.naturalOrder())
                         .orElse(null),
-                "it " + SlotSentences.failing(slots).orElseGet(() -> SlotSentences.missing(spread, slots)));
+                "it " + SlotSentences.failing(slots).orElseGet(() -> SlotSentences.serving(spread, slots)));
     }
 
     /** Whether no pod of a component answers, for another reason than its first start. */

@@ -22,16 +22,12 @@ public final class MoveByHandExplainer {
         if (wish == null) {
             return Optional.empty();
         }
-        String chosen = view.decisionState()
-                .decision(application)
-                .map(decision -> decision.choice(component))
-                .map(ClusterChoice::cluster)
-                .orElse("");
+        List<String> chosen = chosenClusters(view, application, component);
         return wish.wanted()
                 .flatMap(spec -> spec.component(component))
                 .map(ComponentSpec::movedTo)
                 .map(cluster -> component + " was moved to " + cluster + " by hand"
-                        + (cluster.equals(chosen)
+                        + (chosen.contains(cluster)
                                 ? ", and stays while that cluster can run it."
                                 : ", and goes there as soon as it can.")
                         + " To hand it back: " + handBack(wish, component));
@@ -64,5 +60,13 @@ public final class MoveByHandExplainer {
     public static String annotateCommand(AppKey application, String component, String change) {
         return "kubectl -n " + application.namespace() + " annotate --overwrite applications.qonnect.io "
                 + application.name() + " " + MoveAnnotations.PREFIX + component + change;
+    }
+
+    /** Returns the clusters that the lead has chosen for a component: one for each of its slots. */
+    public static List<String> chosenClusters(FederationView view, AppKey application, String component) {
+        return view.decisionState().decision(application).stream()
+                .flatMap(decision -> decision.choicesOf(component).stream())
+                .map(ClusterChoice::cluster)
+                .toList();
     }
 }

@@ -1,5 +1,9 @@
 package io.qonnect.client.view;
 
+import io.qonnect.kb.decision.Slot;
+import java.util.stream.Collectors;
+import io.qonnect.kb.decision.Copy;
+import java.util.Set;
 import io.qonnect.kb.decision.ClusterChoice;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
@@ -22,13 +26,15 @@ public final class MoveCollector {
     /** The moves of one application. */
     private static final class MoveHistory {
         private final List<Move> moves = new ArrayList<>();
-        private final Map<String, String> places = new HashMap<>();
+        private final Map<Slot, String> places = new HashMap<>();
+        /** The choices of the last decision, which tell a slot that is renumbered from one that moves. */
+        private List<ClusterChoice> choices = List.of();
 
         /**
-         * The unfinished move of each component, as an index into {@link #moves}. The entry is removed once the
+         * The unfinished move of each slot, as an index into {@link #moves}. The entry is removed once the
          * component serves in its new cluster.
          */
-        private final Map<String, Integer> open = new HashMap<>();
+        private final Map<Slot, Integer> open = new HashMap<>();
     }
 
     /**
@@ -79,25 +85,49 @@ public final class MoveCollector {
         MoveHistory history = histories.computeIfAbsent(application, a -> new MoveHistory());
         for (ClusterChoice choice : decision.choices()) {
             String component = choice.component();
-            String known = history.places.put(component, choice.cluster());
+            String known = history.places.put(choice.slot(), choice.cluster());
             String from = known == null ? previousCluster(decision, choice) : known;
-            if (!choice.cluster().equals(from)) {
-                history.open.put(component, history.moves.size());
+            if (!choice.cluster().equals(from) && !isRenumbered(history.choices, choice)) {
+                history.open.put(choice.slot(), history.moves.size());
                 String why = PlacementExplainer.firstReason(choice).orElse("");
                 String cause =
                         decision.trigger() == null ? null : decision.trigger().type();
                 history.moves.add(new Move(component, decision.at(), from, choice.cluster(), why, cause, null, null));
             }
         }
+        history.choices = decision.choices();
         for (Outage outage : decision.outages()) {
-            Integer index = history.open.get(outage.component());
-            if (index != null
-                    && (outage.until() == null
-                            || !outage.until().isBefore(history.moves.get(index).at()))) {
-                history.moves.set(index, history.moves.get(index).during(outage));
+            for (int index : history.open.values()) {
+                Move move = history.moves.get(index);
+                if (move.component().equals(outage.component())
+                        && (outage.until() == null || !outage.until().isBefore(move.at()))) {
+                    history.moves.set(index, move.during(outage));
+                }
             }
         }
         history.open.values().removeIf(i -> markIfArrived(decision, history.moves, i));
+        forgetEndedSlots(history, decision);
+    }
+
+    private static boolean isRenumbered(List<ClusterChoice> before, ClusterChoice choice) {
+        return before.stream()
+                .anyMatch(old -> old.component().equals(choice.component())
+                        && old.cluster().equals(choice.cluster()));
+    }
+
+    /** Forgets the slots that a smaller number or {@code All} has ended, so that a later slot of that number does not seem to move. */
+    private static void forgetEndedSlots(MoveHistory history, Decision decision) {
+        Set<String> withSites = decision.copies().stream()
+                .map(Copy::slot)
+                .filter(Slot::isSite)
+                .map(Slot::component)
+                .collect(Collectors.toSet());
+        history.places
+                .keySet()
+                .removeIf(slot -> (!slot.isFirst() || withSites.contains(slot.component()))
+                        && decision.choice(slot) == null
+                        && decision.pending(slot) == null);
+        history.open.keySet().retainAll(history.places.keySet());
     }
 
     /**
@@ -137,15 +167,17 @@ public final class MoveCollector {
     }
 
     /**
-     * Forgets the moves before a time. The last move of each component is kept, because it shows when the component
-     * came to its present cluster.
+     * Forgets the moves before a time. The last move of each slot is kept, because it shows when the slot came to its present cluster.
      */
     void forgetBefore(Instant time) {
         for (MoveHistory history : histories.values()) {
             if (history.open.isEmpty()) {
-                Map<String, Move> last = new HashMap<>();
-                history.moves.forEach(move -> last.put(move.component(), move));
-                history.moves.removeIf(move -> move.at().isBefore(time) && !move.equals(last.get(move.component())));
+                Map<Slot, Move> last = new HashMap<>();
+                history.places.forEach((slot, cluster) -> history.moves.stream()
+                        .filter(move -> move.component().equals(slot.component())
+                                && move.to().equals(cluster))
+                        .forEach(move -> last.put(slot, move)));
+                history.moves.removeIf(move -> move.at().isBefore(time) && !last.containsValue(move));
             }
         }
     }

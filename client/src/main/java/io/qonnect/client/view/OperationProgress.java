@@ -1,5 +1,11 @@
 package io.qonnect.client.view;
 
+import java.util.Map;
+import io.qonnect.planner.status.ClusterNameList;
+import java.util.stream.Stream;
+import io.qonnect.kb.decision.Rollout;
+import java.util.LinkedHashMap;
+import io.qonnect.kb.decision.Copy;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.ComponentStatus.CopyStatus;
 import io.qonnect.kb.application.Wish;
@@ -41,8 +47,7 @@ public record OperationProgress(
         /** The application version is accepted, and no cluster can take a component now. */
         Pending,
         /**
-         * The application version is accepted, and a component failed so often that it is not tried again
-         * automatically.
+         * The application version is accepted, and is not tried again automatically: a component failed too often, or its roll-out has stopped.
          */
         LeftAlone,
         /** All that can be removed now is gone. What remains is on clusters that are not ready. */
@@ -97,8 +102,28 @@ public record OperationProgress(
                     Outcome.Waiting,
                     "accepted as generation " + wish.generation() + "; waiting for the lead to decide");
         }
+        Optional<RolloutStatus> rollout = RolloutStatus.of(view, key)
+                .filter(one -> one.to() >= wish.generation() && one.state() != Rollout.State.Complete);
+        if (rollout.filter(RolloutStatus::isStalled).isPresent()) {
+            return of(Outcome.LeftAlone, "roll-out: " + rollout.get().describe());
+        }
         boolean leftAlone = decision.get().pending().stream().anyMatch(PlacementBlockers::hasExhaustedRetries);
-        return ofComponents(ComponentStatus.of(view, key), leftAlone ? Outcome.LeftAlone : Outcome.Pending);
+        OperationProgress progress =
+                ofComponents(ComponentStatus.of(view, key), leftAlone ? Outcome.LeftAlone : Outcome.Pending);
+        return rollout.filter(any -> progress.outcome() == Outcome.Waiting || progress.outcome() == Outcome.Done)
+                .map(progress::during)
+                .orElse(progress);
+    }
+
+    /** Returns this progress while the waves of a roll-out go on. */
+    private OperationProgress during(RolloutStatus rollout) {
+        return new OperationProgress(
+                Outcome.Waiting,
+                Stream.concat(
+                                Stream.of("roll-out: " + rollout.describe()),
+                                outcome == Outcome.Done ? Stream.empty() : sentences.stream())
+                        .toList(),
+                rollout.command() == null ? help : "To go on now: " + rollout.command());
     }
 
     private static OperationProgress ofComponents(List<ComponentStatus> components, Outcome ifPending) {
@@ -110,18 +135,30 @@ public record OperationProgress(
             return new OperationProgress(ifPending, pending);
         }
         List<String> open = components.stream()
-                .filter(c -> c.state() != AppState.Serving && c.state() != AppState.Retiring)
+                .filter(c -> c.state() != AppState.Serving
+                        && c.state() != AppState.Retiring
+                        && c.state() != AppState.Partial)
                 .map(OperationProgress::line)
                 .toList();
-        return open.isEmpty()
-                ? new OperationProgress(
-                        Outcome.Done,
-                        components.stream()
-                                .map(c -> c.component()
-                                        + (c.finished() ? " has done its work" : " serves on " + c.cluster())
-                                        + nothingAdopted(c))
-                                .toList())
-                : new OperationProgress(Outcome.Waiting, open, StartFailureHints.advice(components));
+        if (!open.isEmpty()) {
+            return new OperationProgress(Outcome.Waiting, open, StartFailureHints.advice(components));
+        }
+        boolean partial = components.stream().anyMatch(c -> c.state() == AppState.Partial);
+        return new OperationProgress(
+                partial ? ifPending : Outcome.Done,
+                components.stream()
+                        .map(c -> c.component() + " " + result(c) + nothingAdopted(c))
+                        .toList());
+    }
+
+    private static String result(ComponentStatus component) {
+        SpreadStatus spread = component.spread();
+        if (spread == null) {
+            return component.finished() ? "has done its work" : "serves on " + component.cluster();
+        }
+        return spread.sites() || component.state() == AppState.Partial
+                ? SlotSentences.serving(spread, component.slots())
+                : "serves on " + String.join(", ", spread.clusters());
     }
 
     private static String nothingAdopted(ComponentStatus component) {
@@ -141,11 +178,18 @@ public record OperationProgress(
     }
 
     private static String line(ComponentStatus component) {
+        SpreadStatus spread = component.spread();
+        if (spread != null && spread.sites()) {
+            return component.component() + " " + SlotSentences.serving(spread, component.slots())
+                    + SlotSentences.failing(component.slots())
+                            .map(clause -> "; it " + clause)
+                            .orElse("");
+        }
         if (component.copies().isEmpty()) {
             return component.component() + " " + component.state();
         }
         return component.component() + " "
-                + component.copies().stream()
+                + component.abridged(Optional.empty()).copies().stream()
                         .map(c -> c.state() + " on " + c.cluster() + " (" + c.progress() + ")")
                         .collect(Collectors.joining(", "));
     }
@@ -202,13 +246,21 @@ public record OperationProgress(
                 : null;
     }
 
-    /** Returns a sentence for each component copy that cannot be removed now because its cluster is not ready. */
+    /** Returns a sentence for each copy that cannot be removed now because its cluster is not ready. The sites of a component share one. */
     public static List<String> blockedRemovals(FederationView view, AppKey key) {
-        return view.decisionState().decision(key).stream()
+        Map<String, List<Copy>> groups = view.decisionState().decision(key).stream()
                 .flatMap(d -> d.copies().stream())
                 .filter(c -> !isReady(view, c.cluster()))
-                .map(c -> c.component() + " on " + c.cluster()
-                        + " stays open: the cluster is not ready; it is removed there as soon as its agent can.")
+                .collect(Collectors.groupingBy(
+                        c -> c.component() + (c.slot().isSite() ? "" : "/" + c.cluster()),
+                        LinkedHashMap::new,
+                        Collectors.toList()));
+        return groups.values().stream()
+                .map(copies -> copies.get(0).component() + " on "
+                        + ClusterNameList.of(copies.stream().map(Copy::cluster).toList()) + " stays open: "
+                        + (copies.size() == 1
+                                ? "the cluster is not ready; it is removed there as soon as its agent can."
+                                : "the clusters are not ready; it is removed there as soon as their agents can."))
                 .toList();
     }
 

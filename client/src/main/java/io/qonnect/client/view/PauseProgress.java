@@ -1,5 +1,7 @@
 package io.qonnect.client.view;
 
+import io.qonnect.planner.status.ClusterNameList;
+import java.util.stream.Stream;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.OperationProgress.Outcome;
 import io.qonnect.kb.decision.CopyState;
@@ -41,14 +43,25 @@ public final class PauseProgress {
                     Outcome.Waiting, List.of("waiting for the lead to take the order"), NOT_DECIDED_HELP);
         }
         List<String> unconfirmed = ComponentStatus.of(view, application).stream()
-                .flatMap(component -> component.copies().stream())
-                .filter(copy -> copy.state() == CopyState.Serving && copy.seen() == null)
-                .map(copy -> "waiting for the agent of " + copy.cluster() + " to confirm")
+                .flatMap(component -> unconfirmed(view, component))
+                .map(clusters -> "waiting for the agent of " + clusters + " to confirm")
                 .distinct()
                 .toList();
         return unconfirmed.isEmpty()
                 ? new OperationProgress(
                         Outcome.Done, List.of(name + " is " + (pause == null ? "not paused" : describe(pause))))
                 : new OperationProgress(Outcome.Waiting, unconfirmed);
+    }
+
+    /** Returns the clusters whose agents have yet to confirm. Sites are named together, and those that are offline not at all. */
+    private static Stream<String> unconfirmed(FederationView view, ComponentStatus component) {
+        List<String> clusters = component.copies().stream()
+                .filter(copy -> copy.state() == CopyState.Serving && copy.seen() == null)
+                .map(ComponentStatus.CopyStatus::cluster)
+                .filter(cluster -> !component.hasSites() || !view.isOffline(cluster))
+                .toList();
+        return component.hasSites() && !clusters.isEmpty()
+                ? Stream.of(ClusterNameList.of(clusters))
+                : clusters.stream();
     }
 }

@@ -1,5 +1,7 @@
 package io.qonnect.client.view;
 
+import io.qonnect.planner.status.RolloutPhase;
+import io.qonnect.kb.decision.Rollout;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.PendingComponent;
 import io.qonnect.kb.decision.UndeclaredCopy;
@@ -67,18 +69,23 @@ public final class PlacementBlockers {
     }
 
     /**
-     * Describes the failures that {@code qonnect resume APP} would retry, one sentence each. These are components that
-     * have used up their retries, failures in individual clusters, and missed service levels (latency or error limits).
+     * Describes the failures that {@code qonnect resume APP} would retry, one sentence each. These are a roll-out that has stopped, components that have used up their retries, failures in individual clusters, and missed service levels (latency or error limits).
      * An empty list means that there is nothing to resume.
      */
     public static List<String> failureMessages(Decision decision) {
         List<String> messages = new ArrayList<>();
+        Rollout rollout = decision.rollout();
+        if (rollout != null && RolloutPhase.of(decision).isResumable()) {
+            messages.add("the roll-out of generation " + rollout.generation()
+                    + (rollout.message() == null ? "" : ": " + rollout.message()));
+        }
         Set<String> leftAlone = new TreeSet<>();
         decision.pending().stream()
                 .filter(PlacementBlockers::hasExhaustedRetries)
                 .forEach(p -> {
-                    messages.add(p.message());
-                    leftAlone.add(p.component());
+                    if (leftAlone.add(p.component())) {
+                        messages.add(p.message());
+                    }
                 });
         decision.failures().forEach((component, places) -> {
             if (!leftAlone.contains(component)) {

@@ -1,5 +1,6 @@
 package io.qonnect.client.view;
 
+import io.qonnect.planner.status.RolloutPhase;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.kb.application.ApplicationSpec;
@@ -64,7 +65,8 @@ public record RolloutStatus(
             AppKey application, Decision decision, Rollout rollout, @Nullable RolloutSpec spec) {
         RolloutCount count = RolloutCount.of(decision, rollout);
         Long from = Objects.equals(rollout.baseline(), rollout.generation()) ? null : rollout.baseline();
-        boolean paused = decision.pause() != null && rollout.state() == Rollout.State.Progressing && rollout.wave() > 0;
+        RolloutPhase phase = RolloutPhase.of(decision);
+        boolean paused = phase == RolloutPhase.Paused;
         String wave = "wave " + rollout.wave() + " of " + rollout.waves();
         String inWave = rollout.wave() == 0 ? "" : " in " + wave;
         String have = count.updated() + " of " + DisplayFormatter.count(count.copies(), "copy", "copies")
@@ -77,7 +79,7 @@ public record RolloutStatus(
                         + from;
             case Halted, UNKNOWN -> "halted" + inWave + ": " + have;
         };
-        String verb = rollout.isStalled() ? "resume" : paused ? "unpause" : null;
+        String verb = phase.isResumable() ? "resume" : paused ? "unpause" : null;
         return new RolloutStatus(
                 rollout.state(),
                 rollout.wave(),
@@ -109,6 +111,8 @@ public record RolloutStatus(
     /** Returns the state in words, followed by what the roll-out waits for or why it has stopped. */
     public String describe() {
         return text
-                + (message == null ? "" : "; " + DisplayFormatter.plain(message).replaceFirst("\\.$", ""));
+                + (message == null || paused
+                        ? ""
+                        : "; " + DisplayFormatter.plain(message).replaceFirst("\\.$", ""));
     }
 }

@@ -1,5 +1,7 @@
 package io.qonnect.client.view;
 
+import java.util.stream.Collectors;
+import java.util.Map;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSecrets;
@@ -24,9 +26,13 @@ final class SecretRiskFinder {
                         copy.component(),
                         "Cluster/" + copy.cluster(),
                         DisplayFormatter.plain(copy.describe())));
-        Stream<PlacementRisk> labels = decision.copies().stream()
+        Map<Boolean, List<Copy>> atSites = decision.copies().stream()
                 .filter(copy -> copy.state().runs() && copy.generation() == decision.generation())
-                .flatMap(copy -> undeclaredLabel(view, spec, copy).stream());
+                .collect(Collectors.partitioningBy(copy -> copy.slot().isSite()));
+        Stream<PlacementRisk> labels = Stream.of(false, true)
+                .flatMap(sites -> atSites.getOrDefault(sites, List.of()).stream()
+                        .flatMap(copy -> undeclaredLabel(view, spec, copy).stream())
+                        .limit(sites ? ComponentStatus.LISTED_SITES : Long.MAX_VALUE));
         return Stream.concat(copies, labels).toList();
     }
 

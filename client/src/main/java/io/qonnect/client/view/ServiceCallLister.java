@@ -1,5 +1,9 @@
 package io.qonnect.client.view;
 
+import java.util.Map;
+import io.qonnect.planner.status.ClusterNameList;
+import java.util.LinkedHashMap;
+import java.util.HashMap;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.CrossAppServiceRef;
@@ -30,6 +34,12 @@ public final class ServiceCallLister {
     private final ServiceReachabilityCheck own;
     private final Visibility visibility;
 
+    /** Whether one of the application's clusters is set up for routing between clusters. */
+    private final boolean linked;
+
+    /** The checks of the applications that are called, which all sites of a caller share. */
+    private final Map<AppKey, Optional<ServiceReachabilityCheck>> hosts = new HashMap<>();
+
     /**
      * The Service calls from one component in one cluster to another component.
      *
@@ -41,6 +51,7 @@ public final class ServiceCallLister {
      * @param fails whether the calls are known to fail: the caller serves and is known to make these calls, but no copy
      *     receives them
      * @param unanswered whether the called component is down, whatever the route
+     * @param sites the sites whose calls fare alike, of which {@code from} is the first; empty = the call stands for one copy
      */
     public record Call(
             String caller,
@@ -50,10 +61,27 @@ public final class ServiceCallLister {
             @Nullable String way,
             @Nullable String obstacle,
             boolean fails,
-            boolean unanswered) {
+            boolean unanswered,
+            List<String> sites) {
+        Call(
+                String caller,
+                String from,
+                String service,
+                @Nullable String to,
+                @Nullable String way,
+                @Nullable String obstacle,
+                boolean fails,
+                boolean unanswered) {
+            this(caller, from, service, to, way, obstacle, fails, unanswered, List.of());
+        }
+
+        /** Returns the calling cluster, or the first few of the calling sites. */
+        public String origin() {
+            return sites.isEmpty() ? from : ClusterNameList.of(sites);
+        }
 
         private String sentence() {
-            return "Calls from " + from + " to " + service + " " + obstacle + ".";
+            return "Calls from " + origin() + " to " + service + " " + obstacle + ".";
         }
     }
 
@@ -61,6 +89,7 @@ public final class ServiceCallLister {
         this.visibility = visibility;
         this.view = view;
         this.own = own;
+        this.linked = own.decision().copies().stream().anyMatch(copy -> own.hasDriver(copy.cluster()));
     }
 
     /**
@@ -76,7 +105,7 @@ public final class ServiceCallLister {
     /** Returns an application's calls as a reader may see them who may view only some namespaces. */
     public static List<Call> of(FederationView view, AppKey key, Visibility visibility) {
         return ServiceReachabilityCheck.of(view, key)
-                .map(own -> new ServiceCallLister(view, own, visibility).all())
+                .map(own -> mergeSites(own, new ServiceCallLister(view, own, visibility).all()))
                 .orElse(List.of());
     }
 
@@ -89,23 +118,68 @@ public final class ServiceCallLister {
                     .flatMap(component -> component.foreignServices().stream())
                     .anyMatch(service -> service.application().equals(host));
             (isExternalCaller ? ServiceReachabilityCheck.of(view, key) : Optional.<ServiceReachabilityCheck>empty())
-                    .ifPresent(other -> other.activeCopies()
-                            .forEach(caller -> other.graph().foreignServices(caller.component()).stream()
-                                    .filter(service -> service.application().equals(host))
-                                    .flatMap(service ->
-                                            new ServiceCallLister(view, other, Visibility.ALL).foreign(caller, service))
-                                    .map(c -> new Call(
-                                            DisplayFormatter.app(key) + "/" + c.caller(),
-                                            c.from(),
-                                            c.service(),
-                                            c.to(),
-                                            c.way(),
-                                            null,
-                                            false,
-                                            c.unanswered()))
-                                    .forEach(calls::add)));
+                    .ifPresent(other -> mergeSites(
+                                    other, new ServiceCallLister(view, other, Visibility.ALL).callsTo(host))
+                            .forEach(c -> calls.add(new Call(
+                                    DisplayFormatter.app(key) + "/" + c.caller(),
+                                    c.from(),
+                                    c.service(),
+                                    c.to(),
+                                    c.way(),
+                                    null,
+                                    false,
+                                    c.unanswered(),
+                                    c.sites()))));
         });
         return calls;
+    }
+
+    private List<Call> callsTo(AppKey host) {
+        return own.activeCopies().stream()
+                .flatMap(caller -> own.graph().foreignServices(caller.component()).stream()
+                        .filter(service -> service.application().equals(host))
+                        .flatMap(service -> foreign(caller, service)))
+                .toList();
+    }
+
+    /** Merges the calls of a component's sites that go to one place and fare alike. */
+    private static List<Call> mergeSites(ServiceReachabilityCheck own, List<Call> calls) {
+        Map<List<Object>, List<Call>> alike = new LinkedHashMap<>();
+        for (Call call : calls) {
+            Copy caller = own.copies().of(call.caller()).get(call.from());
+            List<Object> key = caller == null || !caller.slot().isSite()
+                    ? List.of(alike.size())
+                    : List.of(
+                            call.caller(),
+                            call.service(),
+                            call.from().equals(call.to()) ? "" : String.valueOf(call.to()),
+                            call.obstacle() == null,
+                            call.fails());
+            alike.computeIfAbsent(key, any -> new ArrayList<>()).add(call);
+        }
+        return alike.values().stream()
+                .map(group -> {
+                    Call first = group.get(0);
+                    return group.size() == 1
+                            ? first
+                            : new Call(
+                                    first.caller(),
+                                    first.from(),
+                                    first.service(),
+                                    first.to(),
+                                    first.way(),
+                                    first.obstacle(),
+                                    first.fails(),
+                                    first.unanswered(),
+                                    group.stream().map(Call::from).distinct().toList());
+                })
+                .toList();
+    }
+
+    private Optional<ServiceReachabilityCheck> host(AppKey application) {
+        return application.equals(own.key())
+                ? Optional.of(own)
+                : hosts.computeIfAbsent(application, key -> ServiceReachabilityCheck.of(view, key));
     }
 
     /**
@@ -131,7 +205,7 @@ public final class ServiceCallLister {
     }
 
     private List<Call> all() {
-        boolean linked = hasDriver();
+
         CallGraph graph = own.graph();
         List<UnroutedCallDetector.UnlinkedCall> unlinked =
                 linked ? UnroutedCallDetector.find(own.key(), own.spec(), view.wishes(), visibility) : List.of();
@@ -184,12 +258,12 @@ public final class ServiceCallLister {
                 PLACEHOLDER + binding.map(one -> ": " + one.host()).orElse(""),
                 null,
                 false,
-                HealthAssessor.isDown(view, own.key().component(dependency.target())));
+                own.copies().isDown(dependency.target()));
     }
 
     /** Returns the calls that QONNECT routes to a Service of another application. */
     private Stream<Call> foreign(Copy caller, CrossAppServiceRef foreign) {
-        Stream<Call> calls = ServiceReachabilityCheck.of(view, foreign.application()).stream()
+        Stream<Call> calls = host(foreign.application()).stream()
                 .flatMap(host -> host.graph().service(foreign.service()).stream()
                         .filter(service -> !service.isAlias()
                                 && AllowedCallers.allows(
@@ -208,7 +282,7 @@ public final class ServiceCallLister {
      */
     private Optional<Call> withoutProvider(Copy caller, CrossAppServiceRef foreign, List<Call> calls) {
         // where nothing is linked, a call that is not allowed is not listed, so no other call may be
-        if (calls.isEmpty() || !hasDriver()) {
+        if (calls.isEmpty() || !linked) {
             return Optional.empty();
         }
         boolean fails = calls.stream().anyMatch(Call::fails);
@@ -223,23 +297,20 @@ public final class ServiceCallLister {
                 calls.stream().allMatch(Call::unanswered)));
     }
 
-    /** Whether one of the application's clusters is set up for routing between clusters. */
-    private boolean hasDriver() {
-        return own.decision().copies().stream().anyMatch(copy -> own.hasDriver(copy.cluster()));
-    }
-
     /** Returns a call that QONNECT does not route. It is blocked if caller and callee are in different clusters. */
     private Optional<Call> unlinked(Copy caller, UnroutedCallDetector.UnlinkedCall call) {
         String from = caller.cluster();
         AppKey host = Objects.requireNonNullElse(call.application(), own.key());
-        List<String> places = view.decisionState().decision(host).stream()
-                .flatMap(decision -> decision.choices().stream())
+        Optional<ServiceReachabilityCheck> called = host(host);
+        List<String> places = called.stream()
+                .flatMap(check -> check.decision().choices().stream())
                 .filter(choice -> call.providers().contains(choice.component()))
                 .map(ClusterChoice::cluster)
                 .toList();
         boolean unanswered = !call.providers().isEmpty()
                 && call.providers().stream()
-                        .allMatch(provider -> HealthAssessor.isDown(view, host.component(provider)));
+                        .allMatch(provider -> called.map(check -> check.copies().isDown(provider))
+                                .orElse(false));
         if (places.contains(from)) {
             return Optional.of(new Call(
                     caller.component(),

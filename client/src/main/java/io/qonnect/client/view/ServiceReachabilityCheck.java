@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Determines whether calls to an application's Services arrive, based on its newest spec and placement. */
 record ServiceReachabilityCheck(
-        FederationView view, AppKey key, Decision decision, ApplicationSpec spec, CallGraph graph) {
+        FederationView view, AppKey key, Decision decision, ApplicationSpec spec, CallGraph graph, CopyIndex copies) {
 
     /**
      * Returns a check of the application's newest spec and placement; empty = the application is deleted, or the lead
@@ -43,14 +43,15 @@ record ServiceReachabilityCheck(
                 Optional.ofNullable(view.wishes().get(key)).flatMap(Wish::wanted);
         return view.decisionState()
                 .decision(key)
-                .flatMap(decision -> spec.map(
-                        wanted -> new ServiceReachabilityCheck(view, key, decision, wanted, new CallGraph(wanted))));
+                .flatMap(decision -> spec.map(wanted -> new ServiceReachabilityCheck(
+                        view, key, decision, wanted, new CallGraph(wanted), new CopyIndex(view, key, decision))));
     }
 
-    /** Returns the component copies that are Serving or Preparing. */
+    /** Returns the copies that are Serving or Preparing, but not those of offline sites, whose reports are outdated. */
     List<Copy> activeCopies() {
         return decision.copies().stream()
                 .filter(copy -> copy.state() == CopyState.Serving || copy.state() == CopyState.Preparing)
+                .filter(copy -> !copy.slot().isSite() || !view.isOffline(copy.cluster()))
                 .toList();
     }
 
@@ -75,21 +76,31 @@ record ServiceReachabilityCheck(
      */
     Call call(ServiceReachabilityCheck calling, Copy caller, ProvidedService service, ComponentSpec provider) {
         String from = caller.cluster();
-        String chosen = decision.choices().stream()
-                .filter(choice -> choice.component().equals(provider.name()))
-                .map(ClusterChoice::cluster)
-                .findFirst()
-                .orElse(null);
+
         ReachabilityCheck reachability = routeCheck(from, provider);
         ServiceRoute route = reachability.routes(from, service.name()).stream()
                 .filter(one -> one.component().equals(provider.name()))
                 .findFirst()
                 .orElse(null);
+        String chosen = expectedCluster(provider, from, route);
         boolean foreign = !calling.key.equals(key);
         String name = service.name() + (foreign ? "." + key.namespace() : "");
         String to = route == null ? chosen : route.cluster();
         String way = route != null ? route.way() : from.equals(chosen) ? ServiceRoute.LOCAL : null;
-        boolean unanswered = HealthAssessor.isDown(view, key.component(provider.name()));
+        boolean unanswered = copies.isDown(provider.name());
+        if (provider.runsAtAllSites() && chosen == null) {
+            boolean fails = caller.state() == CopyState.Serving
+                    && (foreign || graph.isKnownToCall(caller.component(), service));
+            return new Call(
+                    caller.component(),
+                    from,
+                    name,
+                    null,
+                    null,
+                    "do not arrive: " + provider.name() + " answers only at its own sites",
+                    fails && !copies.of(provider.name()).isEmpty(),
+                    unanswered);
+        }
         if (chosen == null || chosen.equals(from)) {
             return new Call(caller.component(), from, name, to, way, null, false, unanswered);
         }
@@ -106,11 +117,28 @@ record ServiceReachabilityCheck(
                 .or(() -> shadowed(service, from))
                 .orElseGet(() -> whyNotDelivered(reachability, service, from, chosen, provider));
         boolean arrives = route == null
-                ? decision.copy(provider.name(), from) != null
+                ? copies.of(provider.name()).containsKey(from)
                 : !(dropped.isPresent() && route.cluster().equals(chosen))
                         && reachability.whyUnreachable(service, from, route, 1).isEmpty();
         boolean callsFail = isCalling && obstacle != null && !arrives;
         return new Call(caller.component(), from, name, to, way, obstacle, callsFail, unanswered);
+    }
+
+    /** Returns the cluster that should answer a caller; null = none. Of several slots, that is the one which its route uses. */
+    private @Nullable String expectedCluster(ComponentSpec provider, String from, @Nullable ServiceRoute route) {
+        if (provider.runsAtAllSites()) {
+            return copies.runsIn(provider.name(), from) ? from : null;
+        }
+        List<String> chosen = decision.choicesOf(provider.name()).stream()
+                .map(ClusterChoice::cluster)
+                .toList();
+        if (chosen.size() <= 1) {
+            return chosen.isEmpty() ? null : chosen.get(0);
+        }
+        if (route != null) {
+            return route.cluster();
+        }
+        return chosen.contains(from) ? from : chosen.get(0);
     }
 
     private Optional<String> dropped(
@@ -156,7 +184,7 @@ record ServiceReachabilityCheck(
         if (problem.isPresent()) {
             return "are not linked: " + DisplayFormatter.plain(problem.get());
         }
-        int serving = (int) decision.copiesOf(provider.name()).stream()
+        int serving = (int) copies.of(provider.name()).values().stream()
                 .filter(copy -> copy.state() == CopyState.Serving)
                 .count();
         boolean judged = reachability.findsEndpoints(from)
@@ -175,7 +203,9 @@ record ServiceReachabilityCheck(
      */
     private ReachabilityCheck routeCheck(String from, ComponentSpec provider) {
         Set<String> clusters = new TreeSet<>(Set.of(from));
-        decision.copiesOf(provider.name()).forEach(copy -> clusters.add(copy.cluster()));
+        if (!provider.runsAtAllSites()) {
+            clusters.addAll(copies.of(provider.name()).keySet());
+        }
         Map<String, LinkReport> reports = new TreeMap<>();
         for (String cluster : clusters) {
             Optional.ofNullable(view.network().links(cluster).get(key))
@@ -186,7 +216,8 @@ record ServiceReachabilityCheck(
 
     private Optional<String> isolating(ComponentSpec component, String cluster, Direction direction) {
         List<ComponentSpec> neighbours = spec.components().stream()
-                .filter(one -> one.name().equals(component.name()) || decision.copy(one.name(), cluster) != null)
+                .filter(one -> one.name().equals(component.name())
+                        || copies.of(one.name()).containsKey(cluster))
                 .toList();
         // a policy is beside the component that lists it, and goes with every component that shares it
         List<JsonNode> objects = spec.components().stream()

@@ -1,5 +1,7 @@
 package io.qonnect.client.view;
 
+import io.qonnect.planner.status.ClusterNameList;
+import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.planner.status.SlotState;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,26 +13,17 @@ import java.util.stream.Stream;
 
 /** Words the troubles of a spread component in a few sentences, however many slots have them. */
 public final class SlotSentences {
-    /** The number of clusters that a sentence names before it counts the others. */
-    private static final int NAMED = 3;
 
     private SlotSentences() {}
-
-    /** Returns a list such as {@code shop-1, shop-2, shop-3 and 12 more}. */
-    public static String names(List<String> clusters) {
-        int named = clusters.size() <= NAMED + 1 ? clusters.size() : NAMED;
-        return String.join(", ", clusters.subList(0, named))
-                + (named == clusters.size() ? "" : " and " + (clusters.size() - named) + " more");
-    }
 
     /** Returns the slots in one state. */
     public static List<SlotStatus> in(SlotState state, List<SlotStatus> slots) {
         return slots.stream().filter(slot -> slot.state() == state).toList();
     }
 
-    /** Returns the clusters of some slots, as {@link #names} lists them. */
+    /** Returns the clusters of some slots, as {@link ClusterNameList} lists them. */
     public static String clustersOf(List<SlotStatus> slots) {
-        return names(slots.stream()
+        return ClusterNameList.of(slots.stream()
                 .flatMap(slot -> Stream.ofNullable(slot.cluster()))
                 .toList());
     }
@@ -47,22 +40,26 @@ public final class SlotSentences {
                         + first.reason());
     }
 
-    /** Returns a clause such as {@code serves in 2 of 3 clusters: no cluster fits: ...}, for a numbered component. */
-    public static String missing(SpreadStatus spread, List<SlotStatus> slots) {
+    /** Returns a clause such as {@code serves in 2 of 3 clusters; no cluster fits: ...}. For sites it only counts. */
+    public static String serving(SpreadStatus spread, List<SlotStatus> slots) {
+        if (spread.wanted() == 0 && spread.leaving() > 0) {
+            return "is being removed from " + DisplayFormatter.count(spread.leaving(), "cluster");
+        }
         return "serves in " + spread.describe()
                 + slots.stream()
-                        .filter(slot -> slot.state() == SlotState.Pending || slot.state() == SlotState.Offline)
+                        .filter(slot -> !spread.sites()
+                                && (slot.state() == SlotState.Pending || slot.state() == SlotState.Offline))
                         .findFirst()
                         .map(slot -> "; " + slot.reason())
                         .orElse("");
     }
 
     /** Returns the present problems of a spread component. Sites that are offline or cordoned are none. */
-    static List<String> issues(ComponentStatus component, SpreadStatus spread) {
+    public static List<String> issues(ComponentStatus component, SpreadStatus spread) {
         List<String> clauses = new ArrayList<>();
         failing(component.slots()).ifPresent(clauses::add);
         if (component.state() != AppState.Pending && !spread.sites() && spread.pending() + spread.offline() > 0) {
-            clauses.add(missing(spread, component.slots()));
+            clauses.add(serving(spread, component.slots()));
         }
         Set<String> serving = in(SlotState.Serving, component.slots()).stream()
                 .flatMap(slot -> Stream.of(slot.cluster(), slot.movingTo()))
@@ -74,7 +71,7 @@ public final class SlotSentences {
                 .toList();
         if (!troubled.isEmpty()) {
             clauses.add("in "
-                    + names(troubled.stream()
+                    + ClusterNameList.of(troubled.stream()
                             .map(ComponentStatus.CopyStatus::cluster)
                             .toList()) + ": " + troubled.get(0).issue());
         }

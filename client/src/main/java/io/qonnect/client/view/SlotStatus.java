@@ -1,5 +1,7 @@
 package io.qonnect.client.view;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.health.Silence;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
@@ -51,6 +53,12 @@ public record SlotStatus(
                 .toList();
     }
 
+    /** Whether the slot is a site, rather than a numbered place. */
+    @JsonIgnore
+    public boolean isSite() {
+        return slot.startsWith("@");
+    }
+
     /** Returns the name that users see for a slot. */
     public static String nameOf(Slot slot) {
         return Objects.requireNonNullElse(slot.id(), "1");
@@ -93,7 +101,10 @@ public record SlotStatus(
     private static Optional<String> reason(FederationView view, ComponentKey key, SlotProgress slot) {
         PendingComponent pending = slot.pending();
         if (pending != null) {
-            return Optional.of(WaitExplainer.whyPending(pending));
+            return Optional.of(
+                    pending.slot().isSite()
+                            ? DisplayFormatter.plain(pending.message()).replaceFirst("\\.$", "")
+                            : WaitExplainer.whyPending(pending));
         }
         ReportedCopy copy = slot.copy();
         if (copy == null) {

@@ -33,7 +33,7 @@ final class ApplicationOrderHandlers {
         return order(request, OperatorOrder.Kind.Unpause, decision(request));
     }
 
-    /** Whether a component has failed in a cluster, where {@code resume} would try the component again. */
+    /** Whether a roll-out has stopped or a component has failed in a cluster, so that {@code resume} has something to try again. */
     static boolean isResumable(Decision decision) {
         return !PlacementBlockers.failureMessages(decision).isEmpty();
     }

@@ -1,5 +1,6 @@
 package io.qonnect.gateway.api;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.dryrun.DryRunSnapshot;
@@ -84,6 +85,7 @@ final class ApplicationQueryHandlers {
      * @param to the component that answers, or else the name that is called
      * @param toCluster null = no copy answers, or the user may not view the Service
      * @param detail the route that the calls take, or the obstacle that blocks them
+     * @param fromClusters the sites whose calls fare alike, of which {@code fromCluster} is the first; empty = one copy calls
      */
     record ComponentCall(
             String from,
@@ -92,7 +94,8 @@ final class ApplicationQueryHandlers {
             String fromCluster,
             @Nullable String toCluster,
             CallState state,
-            String detail) {}
+            String detail,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> fromClusters) {}
 
     /**
      * Whether Service calls arrive. {@code Obstructed} means that the route to the called component's cluster is
@@ -191,7 +194,7 @@ final class ApplicationQueryHandlers {
                             .map(spec -> calls(ServiceCallLister.of(state.view(), key, request.rights()), spec))
                             .orElse(List.of()),
                     entry.components().stream()
-                            .map(component -> MoveTimelineBuilder.lane(component, moves))
+                            .flatMap(component -> MoveTimelineBuilder.lanes(component, moves).stream())
                             .toList());
         });
         return ApiReply.json(detail).withEtag(detail.status().generation());
@@ -216,7 +219,8 @@ final class ApplicationQueryHandlers {
                                 ? "The called component is down."
                                 : call.obstacle() == null
                                         ? Objects.requireNonNullElse(call.way(), "")
-                                        : "The calls " + call.obstacle() + "."))
+                                        : "The calls " + call.obstacle() + ".",
+                        call.sites()))
                 .toList();
     }
 

@@ -1,5 +1,9 @@
 package io.qonnect.gateway.api;
 
+import java.util.stream.Collectors;
+import io.qonnect.client.view.SlotSentences;
+import java.util.Set;
+import io.qonnect.planner.status.SlotState;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.qonnect.client.health.Health;
@@ -14,7 +18,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Builds the clusters of the overview's map, each with the applications that matter most in it. */
 final class ClusterMapBuilder {
@@ -73,8 +76,10 @@ final class ClusterMapBuilder {
                             .forEach(copy -> byCluster
                                     .computeIfAbsent(copy.cluster(), none -> new ArrayList<>())
                                     .add(component)));
+            Map<String, Set<String>> harmed = application.components().stream()
+                    .collect(Collectors.toMap(ComponentStatus::component, ClusterMapBuilder::placesOfHarm));
             byCluster.forEach((cluster, components) ->
-                    guests.computeIfAbsent(cluster, none -> new ArrayList<>()).add(guest(cluster, components)));
+                    guests.computeIfAbsent(cluster, none -> new ArrayList<>()).add(guest(cluster, components, harmed)));
         }
         int named = clusters.size() <= FEW_CLUSTERS ? MANY_GUESTS : FEW_GUESTS;
         return clusters.stream()
@@ -91,9 +96,10 @@ final class ClusterMapBuilder {
                 guests.stream().sorted(HARM_THEN_SIZE).limit(named).toList());
     }
 
-    private static Guest guest(String cluster, List<ComponentStatus> components) {
+    private static Guest guest(String cluster, List<ComponentStatus> components, Map<String, Set<String>> harmed) {
         List<Health> harm = components.stream()
-                .filter(component -> cluster.equals(placeOfHarm(component)))
+                .filter(component ->
+                        harmed.getOrDefault(component.component(), Set.of()).contains(cluster))
                 .map(ComponentStatus::health)
                 .filter(Health::needsAttention)
                 .toList();
@@ -104,12 +110,38 @@ final class ClusterMapBuilder {
         return new Guest(components.get(0).application(), components.size(), names, down, harm.size() - down);
     }
 
-    /** Returns the one cluster in which a component's harm is shown. The cluster in which a replacement starts is not to blame for it. */
-    private static @Nullable String placeOfHarm(ComponentStatus component) {
-        return Stream.of(CopyState.Serving, CopyState.Stranded, CopyState.Preparing)
-                .flatMap(state -> component.copies().stream().filter(copy -> copy.state() == state))
-                .map(ComponentStatus.CopyStatus::cluster)
-                .findFirst()
-                .orElse(null);
+    /** Returns the clusters in which a component's harm is shown: those of its troubled slots, or else just one. The cluster in which a replacement starts is not to blame for it. */
+    private static Set<String> placesOfHarm(ComponentStatus component) {
+        return switch (component.health().cause()) {
+            case CopiesFail -> clustersOf(component, SlotState.Failing);
+            case CopiesMissing ->
+                Stream.concat(
+                                clustersOf(component, SlotState.Offline).stream(),
+                                clustersWith(component, CopyState.Stranded))
+                        .collect(Collectors.toSet());
+            default ->
+                Stream.concat(
+                                component.copies().stream()
+                                        .filter(copy -> component.spread() != null
+                                                && (!copy.issue().isEmpty()
+                                                        || !copy.undoneWork().isEmpty()))
+                                        .map(ComponentStatus.CopyStatus::cluster),
+                                Stream.of(CopyState.Serving, CopyState.Stranded, CopyState.Preparing)
+                                        .flatMap(state -> clustersWith(component, state)))
+                        .limit(1)
+                        .collect(Collectors.toSet());
+        };
+    }
+
+    private static Set<String> clustersOf(ComponentStatus component, SlotState state) {
+        return SlotSentences.in(state, component.slots()).stream()
+                .flatMap(slot -> Stream.ofNullable(slot.cluster()))
+                .collect(Collectors.toSet());
+    }
+
+    private static Stream<String> clustersWith(ComponentStatus component, CopyState state) {
+        return component.copies().stream()
+                .filter(copy -> copy.state() == state)
+                .map(ComponentStatus.CopyStatus::cluster);
     }
 }

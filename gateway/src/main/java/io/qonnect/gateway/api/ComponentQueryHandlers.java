@@ -13,7 +13,7 @@ final class ComponentQueryHandlers {
     /**
      * A component with all that its page shows.
      *
-     * @param copies its objects, pods and addresses in each cluster, the serving copy first
+     * @param copies its objects, pods and addresses in each cluster, the serving copy first; of many sites, the few that need attention most
      */
     record ComponentDetail(ComponentStatus status, List<CopyContents> copies) {}
 
@@ -33,7 +33,11 @@ final class ComponentQueryHandlers {
                     .filter(one -> one.component().equals(name))
                     .findFirst()
                     .orElseThrow(() -> new ApiError(404, "There is no component " + application.component(name) + "."));
-            return new ComponentDetail(status, CopyContents.of(state.view(), application.component(name)));
+            return new ComponentDetail(
+                    status,
+                    CopyContents.of(state.view(), status.abridged(request.text("cluster"))).stream()
+                            .filter(copy -> request.matchesFilter("cluster", copy.cluster()))
+                            .toList());
         }));
     }
 }

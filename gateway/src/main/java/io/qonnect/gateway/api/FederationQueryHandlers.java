@@ -20,7 +20,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -45,7 +44,7 @@ final class FederationQueryHandlers {
      *
      * @param headline the state in one sentence
      * @param serving the number of components that serve or have finished their work
-     * @param needAttention the number of components that are Pending, NotAvailable or Stalled, and of applications that
+     * @param needAttention the number of components that are Pending, Partial, NotAvailable or Stalled, and of applications that
      *     are Disconnected
      * @param moves the newest groups of moves
      * @param moving the first few components whose new copy starts now
@@ -126,20 +125,19 @@ final class FederationQueryHandlers {
         return application.status().state() == AppState.Disconnected ? 1 : (int) components;
     }
 
+    /** Returns the moves of a component, of which each numbered slot can have one. */
     private static Stream<RunningMove> runningMove(ComponentStatus component) {
-        return component.copies().size() < 2
-                ? Stream.empty()
-                : clusterWith(component, Set.of(CopyState.Preparing)).stream()
-                        .flatMap(to -> clusterWith(component, Set.of(CopyState.Serving, CopyState.Stranded)).stream()
-                                .map(from ->
-                                        new RunningMove(component.application(), component.component(), from, to)));
-    }
-
-    private static Optional<String> clusterWith(ComponentStatus component, Set<CopyState> states) {
+        if (component.copies().size() < 2 || component.hasSites()) {
+            return Stream.empty();
+        }
         return component.copies().stream()
-                .filter(copy -> states.contains(copy.state()))
-                .map(ComponentStatus.CopyStatus::cluster)
-                .findFirst();
+                .filter(to -> to.state() == CopyState.Preparing)
+                .flatMap(to -> component.copies().stream()
+                        .filter(from -> Objects.equals(from.slot(), to.slot())
+                                && (from.state() == CopyState.Serving || from.state() == CopyState.Stranded))
+                        .limit(1)
+                        .map(from -> new RunningMove(
+                                component.application(), component.component(), from.cluster(), to.cluster())));
     }
 
     private Stream<MoveTimelineBuilder.Move> moves(CurrentFederationState state, ApiRequest request, Instant since) {

@@ -1,5 +1,6 @@
 package io.qonnect.gateway.api;
 
+import io.qonnect.client.view.SlotStatus;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.qonnect.client.history.Savings;
 import io.qonnect.client.view.ComponentStatus;
@@ -94,8 +95,13 @@ final class MoveTimelineBuilder {
             @Nullable Double longestWaitSeconds,
             List<Move> moves) {}
 
-    /** The clusters of a component over time, oldest first. */
-    record Lane(String component, List<Stay> stays) {}
+    /**
+     * The clusters of a component over time, oldest first.
+     *
+     * @param slot the numbered slot of a spread component; null = the component is not spread
+     */
+    record Lane(
+            String component, List<Stay> stays, @Nullable String slot) {}
 
     /**
      * The time of a component in one cluster. Stays overlap while the new copy starts.
@@ -216,14 +222,57 @@ final class MoveTimelineBuilder {
                 moves.stream().limit(MOVES_PER_GROUP).toList());
     }
 
-    /** Returns the clusters of a component over time, given the moves of its application. */
+    /** Returns the first of {@link #lanes}, or a lane without stays. */
     static Lane lane(ComponentStatus component, List<Move> ofApplication) {
+        return lanes(component, ofApplication).stream()
+                .findFirst()
+                .orElse(new Lane(component.component(), List.of(), null));
+    }
+
+    /** Returns the clusters of each numbered slot over time, given the moves of the application. Sites never move, and have no lane. */
+    static List<Lane> lanes(ComponentStatus component, List<Move> ofApplication) {
         List<Move> moves = ofApplication.stream()
                 .filter(move -> move.component().equals(component.component()))
                 .toList();
+        if (component.spread() == null) {
+            return List.of(lane(component, null, presentCluster(component), moves));
+        }
+        return component.slots().stream()
+                .filter(slot -> !slot.isSite() && !component.hasSites())
+                .sorted(Comparator.comparing(SlotStatus::slot))
+                .map(slot -> {
+                    // a slot without a cluster may still have a copy in a lost one
+                    String cluster = Stream.concat(
+                                    Stream.of(slot.movingTo(), slot.cluster()),
+                                    component.copies().stream()
+                                            .filter(copy -> slot.slot().equals(copy.slot()))
+                                            .map(ComponentStatus.CopyStatus::cluster))
+                            .filter(Objects::nonNull)
+                            .findFirst()
+                            .orElse(null);
+                    return lane(component, slot.slot(), cluster, leadingTo(cluster, moves));
+                })
+                .toList();
+    }
+
+    /** Returns the chain of moves that ends in a cluster. The chain follows clusters, because slots may have been renumbered. */
+    private static List<Move> leadingTo(@Nullable String cluster, List<Move> moves) {
+        List<Move> chain = new ArrayList<>();
+        String next = cluster;
+        for (int i = moves.size() - 1; i >= 0 && next != null; i--) {
+            if (moves.get(i).to().equals(next)) {
+                chain.add(moves.get(i));
+                next = moves.get(i).from();
+            }
+        }
+        Collections.reverse(chain);
+        return chain;
+    }
+
+    private static Lane lane(
+            ComponentStatus component, @Nullable String slot, @Nullable String present, List<Move> moves) {
         List<Stay> stays = new ArrayList<>();
-        String first =
-                moves.isEmpty() ? presentCluster(component) : moves.get(0).from();
+        String first = moves.isEmpty() ? present : moves.get(0).from();
         if (first != null) {
             End end = end(component, first, moves, 0);
             stays.add(new Stay(first, null, end.at(), null, "", null, end.lost()));
@@ -233,7 +282,7 @@ final class MoveTimelineBuilder {
             End end = end(component, move.to(), moves, i + 1);
             stays.add(new Stay(move.to(), move.at(), end.at(), move.cause(), move.why(), move.arrived(), end.lost()));
         }
-        return new Lane(component.component(), stays);
+        return new Lane(component.component(), stays, slot);
     }
 
     private static @Nullable String presentCluster(ComponentStatus component) {

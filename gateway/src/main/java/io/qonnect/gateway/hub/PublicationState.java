@@ -1,5 +1,7 @@
 package io.qonnect.gateway.hub;
 
+import io.qonnect.client.view.SpreadStatus;
+import io.qonnect.kb.decision.Rollout;
 import io.qonnect.admission.change.OwnerRelease;
 import io.qonnect.client.health.Activity;
 import io.qonnect.client.view.AppStatus;
@@ -188,7 +190,13 @@ record PublicationState(
                                         .findFirst())
                                 .map(why -> SafeText.plain(why, MAX_REASON_LENGTH))
                                 .orElse(null),
-                        component.health().label()))
+                        component.health().label(),
+                        Optional.ofNullable(component.spread())
+                                .map(SpreadStatus::text)
+                                .orElse(null),
+                        Optional.ofNullable(component.spread())
+                                .map(SpreadStatus::clusters)
+                                .orElse(List.of())))
                 .toList();
     }
 
@@ -220,6 +228,15 @@ record PublicationState(
                 inForce == null ? null : ResourceStatus.Served.of(inForce.health(), MAX_REASON_LENGTH),
                 inForce == null || inForce.activity() == Activity.None
                         ? null
-                        : inForce.activity().name());
+                        : inForce.activity().name(),
+                Optional.ofNullable(inForce)
+                        .map(AppStatus::rollout)
+                        .filter(rollout -> rollout.state() != Rollout.State.Complete)
+                        .map(rollout -> new ResourceStatus.RolloutProgress(
+                                rollout.state().name(),
+                                rollout.wave(),
+                                rollout.waves(),
+                                SafeText.plain(rollout.describe(), ResourceHealth.MAX_MESSAGE_LENGTH)))
+                        .orElse(null));
     }
 }

@@ -1,6 +1,10 @@
 package io.qonnect.gateway.hub;
 
+import io.qonnect.planner.status.HealthCause;
+import io.qonnect.kb.decision.Rollout;
+import java.util.Optional;
 import io.qonnect.client.view.AppStatus;
+import io.qonnect.client.view.RolloutStatus;
 import io.qonnect.kb.reader.SafeText;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -48,10 +52,19 @@ public record ResourceHealth(Kind kind, String reason, String message) {
             case Stalled, Pending, Partial, NotAvailable, Disconnected -> Kind.Stalled;
         };
         String serving = status.serving() + " of " + status.components() + " components serve";
+        Optional<RolloutStatus> rollout = Optional.ofNullable(status.rollout());
+        // a copy that fails beside others often recovers by itself, but a roll-out that has stopped does not
+        boolean mayRecover = status.state() == AppState.Stalled
+                && status.health().cause() == HealthCause.CopiesFail
+                && rollout.filter(RolloutStatus::isStalled).isEmpty();
+        Stream<String> wave =
+                rollout.filter(one -> one.state() == Rollout.State.Progressing).map(RolloutStatus::describe).stream();
         return new ResourceHealth(
                 kind,
-                status.state().name(),
-                Stream.concat(Stream.of(serving), status.troubles().stream()).collect(Collectors.joining("; ")));
+                mayRecover ? HealthCause.CopiesFail.name() : status.state().name(),
+                Stream.of(Stream.of(serving), wave, status.troubles().stream())
+                        .flatMap(sentences -> sentences)
+                        .collect(Collectors.joining("; ")));
     }
 
     /**

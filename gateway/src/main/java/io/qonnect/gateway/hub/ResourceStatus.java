@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param pause null = the application is not paused
  * @param health whether the application serves its users; null = it is not in force
  * @param activity what is being done with its components; null = nothing
+ * @param rollout null = the newest version is not being rolled out in waves, and was not stopped
  */
 public record ResourceStatus(
         long observedGeneration,
@@ -38,10 +39,11 @@ public record ResourceStatus(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> undoneWork,
         @Nullable Paused pause,
         @Nullable Served health,
-        @Nullable String activity) {
+        @Nullable String activity,
+        @Nullable RolloutProgress rollout) {
 
     public static final ResourceStatus NONE =
-            new ResourceStatus(-1, null, null, List.of(), List.of(), null, null, List.of(), null, null, null);
+            new ResourceStatus(-1, null, null, List.of(), List.of(), null, null, List.of(), null, null, null, null);
 
     /** The {@link Health} of an application or a component, as text that a later release may extend. */
     public record Served(
@@ -76,13 +78,27 @@ public record ResourceStatus(
         }
     }
 
-    /** The cluster in which a component serves, and why that cluster was chosen. */
+    /**
+     * The cluster in which a component serves, and why that cluster was chosen.
+     *
+     * @param copies how many copies of a spread component serve, such as {@code 498 of 500, 2 offline}; null = it is not spread
+     * @param clusters the clusters in which a spread component serves; empty for sites, which may be hundreds
+     */
     public record Component(
             String name,
             String state,
             @Nullable String cluster,
             @Nullable String why,
-            @Nullable String health) {}
+            @Nullable String health,
+            @Nullable String copies,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> clusters) {
+        public Component {
+            clusters = clusters == null ? List.of() : List.copyOf(clusters);
+        }
+    }
+
+    /** A roll-out that is not complete. */
+    public record RolloutProgress(String state, int wave, int waves, String message) {}
 
     /**
      * The last record that was sent to {@code specs} for a resource. It lets any gateway replica distinguish a change

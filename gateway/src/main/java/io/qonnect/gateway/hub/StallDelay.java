@@ -1,5 +1,6 @@
 package io.qonnect.gateway.hub;
 
+import io.qonnect.planner.status.HealthCause;
 import io.qonnect.client.view.AppState;
 import io.qonnect.kb.reader.ErrorCodes;
 import java.time.Duration;
@@ -20,7 +21,8 @@ final class StallDelay {
     /** How long a resource may wait for the objects of another. Tools apply a renamed resource before they prune the old one. */
     static final Duration HAND_OVER = Duration.ofMinutes(1);
 
-    private static final Set<String> RECOVERABLE = Set.of(AppState.NotAvailable.name(), AppState.Disconnected.name());
+    private static final Set<String> RECOVERABLE =
+            Set.of(AppState.NotAvailable.name(), AppState.Disconnected.name(), HealthCause.CopiesFail.name());
 
     /** When each resource's trouble began. A gateway that takes over counts again, but leaves a Stalled resource Stalled. */
     private final Map<String, Onset> onsets = new ConcurrentHashMap<>();

@@ -72,6 +72,7 @@ class DeletionLimiterTest {
                 List.of(),
                 null,
                 null,
+                null,
                 null);
         HubResource held = deleted(1, 60, status);
         Instant later = START.plusSeconds(3_600);

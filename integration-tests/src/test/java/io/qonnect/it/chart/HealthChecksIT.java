@@ -107,6 +107,7 @@ class HealthChecksIT {
                         List.of(),
                         null,
                         null,
+                        null,
                         null));
     }
 

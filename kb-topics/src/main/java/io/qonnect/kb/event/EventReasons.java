@@ -36,6 +36,10 @@ public final class EventReasons {
     public static final String PLACE_NOT_THE_CAUSE = "PlaceNotTheCause";
     public static final String SERVICE_LEVEL_UNKNOWN = "ServiceLevelUnknown";
     public static final String SERVICE_LEVEL_MET = "ServiceLevelMet";
+    public static final String WAVE_STARTED = "WaveStarted";
+    public static final String ROLLOUT_COMPLETED = "RolloutCompleted";
+    public static final String ROLLOUT_HALTED = "RolloutHalted";
+    public static final String ROLLED_BACK = "RolledBack";
     public static final String RESUMED = "Resumed";
     public static final String PAUSED = "Paused";
     public static final String UNPAUSED = "Unpaused";

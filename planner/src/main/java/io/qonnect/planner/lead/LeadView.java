@@ -1,5 +1,11 @@
 package io.qonnect.planner.lead;
 
+import io.qonnect.kb.application.ComponentSpec;
+import java.util.Objects;
+import io.qonnect.planner.status.SpreadProgress;
+import java.util.List;
+import java.util.Optional;
+import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.name.AppKey;
@@ -89,8 +95,9 @@ public final class LeadView {
         if (state != null && wish != null) {
             wish.wanted()
                     .ifPresent(spec -> spec.components()
-                            .forEach(component ->
-                                    states.put(component.name(), state(wish, state.decision, component.name()))));
+                            .forEach(component -> states.put(
+                                    component.name(),
+                                    ComponentState.of(progress(wish, state.decision, component.name())))));
         }
         return states;
     }
@@ -112,22 +119,41 @@ public final class LeadView {
     private HealthCause health(Wish wish, @Nullable Decision decision, String component) {
         ComponentKey key = wish.application().component(component);
         Function<String, @Nullable ComponentReport> reports = cluster -> clusters.reported(cluster, key);
-        return ComponentHealth.of(
-                        ComponentProgress.of(wish, decision, component, reports, this::isSilent),
-                        decision,
-                        component,
-                        reports,
-                        this::isSilent)
+        return ComponentHealth.of(progress(wish, decision, component), decision, component, reports, this::isSilent)
                 .cause();
     }
 
-    private ComponentState state(Wish wish, @Nullable Decision decision, String component) {
+    private ComponentProgress progress(Wish wish, @Nullable Decision decision, String component) {
         ComponentKey key = wish.application().component(component);
-        return ComponentState.of(ComponentProgress.of(
-                wish, decision, component, cluster -> clusters.reported(cluster, key), this::isSilent));
+        return ComponentProgress.of(
+                wish, decision, component, cluster -> clusters.reported(cluster, key), this::isSilent);
     }
 
     private boolean isSilent(String cluster) {
         return !clusters.state(cluster).receivesHeartbeats();
+    }
+
+    /** Returns the slots of each spread component in the newest spec, by name. */
+    public Map<String, SpreadProgress> spread(AppKey application) {
+        AppState state = applications.find(application);
+        Wish wish = state == null ? null : state.wish;
+        Map<String, SpreadProgress> spread = new HashMap<>();
+        if (state != null && wish != null) {
+            for (ComponentSpec component :
+                    wish.wanted().map(ApplicationSpec::components).orElse(List.of())) {
+                if (component.spread() != null) {
+                    spread.put(
+                            component.name(),
+                            Objects.requireNonNull(progress(wish, state.decision, component.name())
+                                    .spread()));
+                }
+            }
+        }
+        return spread;
+    }
+
+    /** Returns the newest decision of an application; empty = there is none. */
+    public Optional<Decision> decision(AppKey application) {
+        return Optional.ofNullable(applications.find(application)).map(state -> state.decision);
     }
 }

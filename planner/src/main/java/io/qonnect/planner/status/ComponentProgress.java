@@ -1,5 +1,9 @@
 package io.qonnect.planner.status;
 
+import io.qonnect.kb.application.Spread;
+import io.qonnect.kb.application.EntrySpec;
+import java.util.Optional;
+import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.decision.ClusterChoice;
@@ -89,10 +93,17 @@ public record ComponentProgress(
                         .toList();
         boolean decided = decision != null && (wish == null || decision.generation() >= wish.generation());
         long generation = wish == null ? 0 : wish.generation();
-        ComponentSpec spec = wish == null
-                ? null
-                : wish.wanted().flatMap(wanted -> wanted.component(component)).orElse(null);
-        SpreadProgress spread = SpreadProgress.of(spec, generation, copies, pending, reports, offline);
+        Optional<ApplicationSpec> wanted = Optional.ofNullable(wish).flatMap(Wish::wanted);
+        ComponentSpec spec =
+                wanted.flatMap(application -> application.component(component)).orElse(null);
+        SpreadProgress spread = SpreadProgress.of(
+                spec,
+                wanted.flatMap(application -> spreadOf(application, component)).orElse(null),
+                generation,
+                copies,
+                pending,
+                reports,
+                offline);
         Phase phase;
         if (spec == null) {
             phase = copies.isEmpty() ? Phase.Deleted : Phase.Deleting;
@@ -179,5 +190,16 @@ public record ComponentProgress(
 
     private static boolean has(List<ReportedCopy> copies, CopyState state) {
         return copies.stream().anyMatch(copy -> copy.is(state));
+    }
+
+    /** Returns the spread of a component. An entry that follows its pods has a slot beside each of theirs. */
+    public static Optional<Spread> spreadOf(ApplicationSpec application, String component) {
+        String pods = application
+                .component(component)
+                .map(ComponentSpec::entry)
+                .filter(entry -> entry.policy() == EntrySpec.Policy.Follows)
+                .map(EntrySpec::of)
+                .orElse(component);
+        return application.component(pods).map(ComponentSpec::spread);
     }
 }

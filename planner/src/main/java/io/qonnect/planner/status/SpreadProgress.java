@@ -57,16 +57,18 @@ public record SpreadProgress(boolean sites, int wanted, List<SlotProgress> slots
      * Derives the progress of a component's slots.
      *
      * @param spec the component in the newest version; null = it is not wanted
+     * @param spread its spread, or that of the pods which it follows as an entry; null = it has none
      * @return null = the component is not spread, and has no copy from a time when it was
      */
     static @Nullable SpreadProgress of(
             @Nullable ComponentSpec spec,
+            @Nullable Spread spread,
             long generation,
             List<ReportedCopy> copies,
             List<PendingComponent> pending,
             Function<String, @Nullable ComponentReport> reports,
             Predicate<String> offline) {
-        Spread spread = spec == null ? null : spec.spread();
+
         if (spread == null
                 && copies.stream().allMatch(copy -> copy.copy().slot().isFirst())) {
             return null;
@@ -79,7 +81,8 @@ public record SpreadProgress(boolean sites, int wanted, List<SlotProgress> slots
             reasons.put(reason.slot(), reason);
             bySlot.putIfAbsent(reason.slot(), List.of());
         }
-        boolean sites = spec == null ? bySlot.keySet().stream().anyMatch(Slot::isSite) : spec.runsAtAllSites();
+        boolean sites =
+                spec == null ? bySlot.keySet().stream().anyMatch(Slot::isSite) : spread != null && spread.isAll();
         int number = spec == null ? 0 : spread == null ? 1 : spread.clusters();
         Set<Slot> numbered = IntStream.rangeClosed(1, number)
                 .mapToObj(each -> Slot.numbered(Objects.requireNonNull(spec).name(), each))
@@ -150,9 +153,9 @@ public record SpreadProgress(boolean sites, int wanted, List<SlotProgress> slots
                 .stream().filter(phases::contains).findFirst().orElse(Phase.Serving);
     }
 
-    private static Phase besideServingSlots(SlotProgress slot) {
+    private Phase besideServingSlots(SlotProgress slot) {
         return switch (slot.phase()) {
-            case Pending -> slot.state() == SlotState.Pending ? Phase.Partial : Phase.Pending;
+            case Pending -> slot.state() == SlotState.Pending && !sites ? Phase.Partial : Phase.Pending;
             case Down -> Phase.RollingOut;
             case Starting, Absent -> slot.isStalled() ? Phase.RollingOut : Phase.Starting;
             default -> slot.phase();
@@ -167,10 +170,10 @@ public record SpreadProgress(boolean sites, int wanted, List<SlotProgress> slots
                 .orElse(new ComponentHealth(HealthCause.Serves, null));
     }
 
-    private static HealthCause besideAnsweringSlots(SlotProgress slot) {
+    private HealthCause besideAnsweringSlots(SlotProgress slot) {
         return switch (slot.state()) {
             case Failing -> HealthCause.CopiesFail;
-            case Pending, Offline -> slot.isSkipped() ? HealthCause.Serves : HealthCause.CopiesMissing;
+            case Pending, Offline -> sites ? HealthCause.Serves : HealthCause.CopiesMissing;
             // a slot that is added takes nothing from users, but one that is replaced does
             case Starting ->
                 slot.slot().isSite()

@@ -1,9 +1,9 @@
 package io.qonnect.routes.metrics;
 
+import io.qonnect.planner.status.SlotMove;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Metrics;
 import io.micrometer.core.instrument.Timer;
-import io.qonnect.kb.decision.ClusterChoice;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.DecisionTrigger;
 import io.qonnect.kb.event.Event;
@@ -137,9 +137,8 @@ public final class LeadMetrics {
             return;
         }
         Optional.ofNullable(decisions.get(trigger.type())).ifPresent(Counter::increment);
-        for (ClusterChoice choice : decision.choices()) {
-            ClusterChoice old = before == null ? null : before.choice(choice.component());
-            if (old != null && !old.cluster().equals(choice.cluster())) {
+        for (SlotMove move : SlotMove.between(before, decision)) {
+            if (move.from() != null) {
                 Optional.ofNullable(moves.get(trigger.type())).ifPresent(Counter::increment);
             }
         }

@@ -1,5 +1,10 @@
 package io.qonnect.routes.metrics;
 
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.planner.status.SiteClusters;
+import io.qonnect.planner.status.RolloutPhase;
+import io.qonnect.kb.decision.Rollout;
+import io.qonnect.planner.status.SlotState;
 import io.micrometer.core.instrument.Metrics;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
@@ -37,6 +42,12 @@ final class StateGauges {
     private final MultiGauge health = gauge("components.by.health", "Components by their health");
     private final MultiGauge unhealthy = gauge("component.unhealthy", "1 for each component that is Degraded or Down");
 
+    private final MultiGauge copies = gauge("component.copies", "Slots of each spread component by their state");
+    private final MultiGauge sitesOffline =
+            gauge("component.sites.offline.ratio", "Share of a component's sites that are offline");
+    private final MultiGauge wave = gauge("rollout.wave", "Wave of each roll-out that is not complete");
+    private final MultiGauge site = gauge("cluster.site", "1 for each cluster that is nothing but a site");
+
     private static MultiGauge gauge(String name, String description) {
         return MultiGauge.builder("qonnect." + name).description(description).register(Metrics.globalRegistry);
     }
@@ -63,6 +74,51 @@ final class StateGauges {
         reportAge.register(ages, true);
         updateComponents(view);
         updateHealth(view);
+        updateSpread(view);
+        updateRollouts(view);
+    }
+
+    private void updateSpread(LeadView view) {
+        List<MultiGauge.Row<?>> counts = new ArrayList<>();
+        List<MultiGauge.Row<?>> shares = new ArrayList<>();
+        for (AppKey application : view.applications()) {
+            view.spread(application).forEach((component, spread) -> {
+                Tags tags = Tags.of("application", application.toString(), "component", component);
+                for (SlotState state : SlotState.values()) {
+                    counts.add(MultiGauge.Row.of(tags.and("state", state.name()), spread.count(state)));
+                }
+                if (spread.sites() && spread.wanted() > 0) {
+                    shares.add(MultiGauge.Row.of(tags, spread.count(SlotState.Offline) / (double) spread.wanted()));
+                }
+            });
+        }
+        copies.register(counts, true);
+        sitesOffline.register(shares, true);
+    }
+
+    private void updateRollouts(LeadView view) {
+        List<Decision> decisions = view.applications().stream()
+                .flatMap(application -> view.decision(application).stream())
+                .toList();
+        List<MultiGauge.Row<?>> waves = new ArrayList<>();
+        for (Decision decision : decisions) {
+            Rollout rollout = decision.rollout();
+            if (rollout != null && rollout.state() != Rollout.State.Complete) {
+                waves.add(MultiGauge.Row.of(
+                        Tags.of(
+                                "application",
+                                String.valueOf(decision.application()),
+                                "state",
+                                RolloutPhase.of(decision).name()),
+                        rollout.wave()));
+            }
+        }
+        wave.register(waves, true);
+        site.register(
+                SiteClusters.of(decisions).stream()
+                        .<MultiGauge.Row<?>>map(cluster -> MultiGauge.Row.of(Tags.of("cluster", cluster), 1))
+                        .toList(),
+                true);
     }
 
     private void updateHealth(LeadView view) {

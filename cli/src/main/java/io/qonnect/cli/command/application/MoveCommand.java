@@ -35,7 +35,8 @@ import picocli.CommandLine.Parameters;
         name = "move",
         description = {
             "Moves a component to a cluster by hand. It stays there until it is handed back.",
-            "If that cluster is lost or drained, the component runs elsewhere and returns afterwards."
+            "If that cluster is lost or drained, the component runs elsewhere and returns afterwards.",
+            "Of a component in several clusters, the copy in the worst one moves. Sites (spread: All) do not move."
         },
         footer = {
             "",
@@ -151,6 +152,16 @@ public final class MoveCommand extends BaseCommand {
                     .forEach(place -> console()
                             .message(place.component() + " moves too, from " + place.now() + " to " + place.then()
                                     + "."));
+            List<DryRunResult.Place> slots = outlook.places().stream()
+                    .filter(place -> place.component().equals(move.component()))
+                    .toList();
+            slots.stream()
+                    .filter(place -> slots.size() > 1
+                            && place.now() != null
+                            && !place.now().equals(place.then()))
+                    .forEach(place -> console()
+                            .message("The copy in " + place.now() + " moves; the other copies of " + move.component()
+                                    + " stay."));
         }
         refuseOwned(asOwner.wish(), move);
         AdmissionResult admitted = changes.require(change);

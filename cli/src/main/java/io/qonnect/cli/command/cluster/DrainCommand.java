@@ -20,7 +20,8 @@ import picocli.CommandLine.Parameters;
         description = {
             "Moves everything away from a cluster, and places nothing new on it.",
             "A component serves there until its new copy is available and its consumers use it. What fits"
-                    + " nowhere else stays, and running Jobs are left to finish. Exit code 0: the cluster is empty; 4: copies or data are left, with "
+                    + " nowhere else stays, and running Jobs are left to finish. The copy of a site (spread: All) is stopped, not moved."
+                    + " Exit code 0: the cluster is empty; 4: copies or data are left, with "
                     + "reasons."
         },
         footer = {"", "Example:", "  qonnect drain fog-cost --wait --timeout 10m"})
@@ -43,6 +44,10 @@ public final class DrainCommand extends BaseCommand {
     @Override
     public Integer call() {
         Duration timeout = waiting.timeout();
+        connection
+                .viewIfAllowed(ConnectionOptions.ViewTopic.Decisions)
+                .flatMap(view -> ClusterDrainStatus.of(view, name).siteWarning())
+                .ifPresent(console()::message);
         var at = new ClusterRegistrationStore(connection)
                 .change(name, force ? ClusterRegistration::asForced : ClusterRegistration::asDraining);
         console().data(name + " drains: " + ClusterRegistrationStore.position(at));

@@ -120,6 +120,7 @@ public final class RemoveCommand extends BaseCommand {
     private void refuseCopies(ClusterDrainStatus copies, List<String> sentences) {
         if (!forget) {
             sentences.add(0, name + " is not removed: copies are there.");
+            copies.siteWarning().ifPresent(sentences::add);
             sentences.add("Next: " + console().commands().of("drain " + name + " --wait"));
             throw RequestFailed.notAccepted(sentences);
         }
@@ -134,7 +135,12 @@ public final class RemoveCommand extends BaseCommand {
             throw RequestFailed.notAccepted(sentences);
         }
         if (copies.ready()) {
-            sentences.add(0, name + " is not removed: its agent is heard, and will remove the Retired copies.");
+            sentences.add(
+                    0,
+                    name + " is not removed: its agent is heard, "
+                            + (copies.siteWarning().isPresent()
+                                    ? "so drain it first."
+                                    : "and will remove the Retired copies."));
             throw RequestFailed.notAccepted(sentences);
         }
     }

@@ -1,5 +1,8 @@
 package io.qonnect.cli.command.inspect;
 
+import picocli.CommandLine.Option;
+import io.qonnect.cli.page.SiteListing;
+import io.qonnect.cli.command.options.ClusterNameConverter;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.cli.command.options.ConnectionOptions.ViewTopic;
 import io.qonnect.cli.command.options.EtcdOption;
@@ -34,7 +37,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "get",
-        description = "Lists apps, components, pods, claims, clusters, leads, sources or tenants.",
+        description = "Lists apps, components, sites, pods, claims, clusters, leads, sources or tenants.",
         footer = {
             "",
             "Examples:",
@@ -42,6 +45,7 @@ import picocli.CommandLine.Parameters;
             "  qonnect get apps -l team=retail -o jsonpath='{.items[*].metadata.name}'",
             "  qonnect get app bookinfo -o yaml > app.yaml   # to edit and apply",
             "  qonnect get components bookinfo -w      # watch a move, copy by copy",
+            "  qonnect get sites shops/till            # each site, the troubled ones first",
             "  qonnect get claims                      # also deleted ones that are kept",
             "  qonnect get clusters -o wide --sort-by price",
             "  qonnect get clusters -o name            # one kind/name per line, for scripts",
@@ -64,11 +68,19 @@ public final class GetCommand extends ListingCommand {
             index = "1..*",
             arity = "0..*",
             paramLabel = "NAME",
-            description = "Names to list; for components and claims, names of applications.")
+            description = "Names to list; for components, sites and claims, names of applications.")
     List<String> more = List.of();
 
     @Mixin
     public EtcdOption etcd = new EtcdOption();
+
+    @Option(
+            names = "--cluster",
+            paramLabel = "NAME",
+            converter = ClusterNameConverter.class,
+            description = "With pods or sites: only those in this cluster.")
+    @Nullable
+    String cluster;
 
     /** The kind that is being listed. */
     private ResourceType kind = ResourceType.apps;
@@ -81,6 +93,7 @@ public final class GetCommand extends ListingCommand {
     public enum ResourceType {
         apps,
         components,
+        sites,
         pods,
         claims,
         clusters,
@@ -103,6 +116,13 @@ public final class GetCommand extends ListingCommand {
                 // only its profile shows that a cluster is silent when no other is heard either
                 case components ->
                     List.of(ViewTopic.Applications, ViewTopic.Decisions, ViewTopic.Reports, ViewTopic.Profiles);
+                case sites ->
+                    List.of(
+                            ViewTopic.Applications,
+                            ViewTopic.Decisions,
+                            ViewTopic.Reports,
+                            ViewTopic.Profiles,
+                            ViewTopic.Clusters);
                 case claims -> List.of(ViewTopic.Applications, ViewTopic.Decisions, ViewTopic.Reports);
                 case clusters ->
                     List.of(ViewTopic.Clusters, ViewTopic.Profiles, ViewTopic.Decisions, ViewTopic.Reports);
@@ -129,6 +149,10 @@ public final class GetCommand extends ListingCommand {
         }
         if (what.isEmpty()) {
             throw RequestFailed.usage("Which kind? Name one, such as apps.");
+        }
+        if (cluster != null
+                && what.stream().anyMatch(one -> one.kind() != ResourceType.pods && one.kind() != ResourceType.sites)) {
+            throw RequestFailed.usage("--cluster goes with pods and sites.");
         }
         String next = list(what.get(0));
         for (KindConverter.KindAndName<ResourceType> further : what.subList(1, what.size())) {
@@ -162,6 +186,16 @@ public final class GetCommand extends ListingCommand {
                                         ResourceListings.COMPONENTS,
                                         ComponentStatus::application,
                                         ComponentStatus::component),
+                                names)));
+            case sites ->
+                commands.of("describe app "
+                        + app(list(
+                                ListedKind.ofApplications(
+                                        "site",
+                                        SiteListing.SITES.filtered(site ->
+                                                isInCluster(site.status().cluster())),
+                                        SiteListing.Site::application,
+                                        SiteListing.Site::component),
                                 names)));
             case pods -> commands.of("logs " + app(listPods(names)));
             case claims -> {
@@ -197,9 +231,15 @@ public final class GetCommand extends ListingCommand {
     /** Lists pods, and then says which pods of the same applications the table cannot show. */
     private Listed<PodStatus> listPods(List<String> names) {
         Listed<PodStatus> listed = list(
-                ListedKind.ofApplications("pod", PodListing.PODS, PodStatus::application, PodStatus::component), names);
+                ListedKind.ofApplications(
+                        "pod",
+                        PodListing.PODS.filtered(pod -> isInCluster(pod.cluster())),
+                        PodStatus::application,
+                        PodStatus::component),
+                names);
         PodListing.notes(CopyContents.all(view).stream()
-                        .filter(copy -> selection.matches(view, copy.application())
+                        .filter(copy -> isInCluster(copy.cluster())
+                                && selection.matches(view, copy.application())
                                 && (names.isEmpty()
                                         || listed.matches().stream()
                                                 .anyMatch(match ->
@@ -207,6 +247,10 @@ public final class GetCommand extends ListingCommand {
                         .toList())
                 .forEach(console()::message);
         return listed;
+    }
+
+    private boolean isInCluster(@Nullable String name) {
+        return cluster == null || cluster.equals(name);
     }
 
     private static String app(Listed<?> listed) {

@@ -1,5 +1,7 @@
 package io.qonnect.cli.command.inspect;
 
+import java.util.Optional;
+import io.qonnect.cli.command.options.ClusterNameConverter;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.cli.command.base.BaseCommand;
 import io.qonnect.cli.command.options.ApplicationName;
@@ -67,6 +69,14 @@ public final class LogsCommand extends BaseCommand {
     NamespaceOption namespace = new NamespaceOption();
 
     @Option(
+            names = "--cluster",
+            paramLabel = "NAME",
+            converter = ClusterNameConverter.class,
+            description = "Only the pods in this cluster. Default: all clusters, but at most 10 sites of a component.")
+    @Nullable
+    String cluster;
+
+    @Option(
             names = "--tail",
             paramLabel = "N",
             defaultValue = "200",
@@ -122,6 +132,7 @@ public final class LogsCommand extends BaseCommand {
 
     private boolean isProcess(String text) {
         return namespace.name == null
+                && cluster == null
                 && component == null
                 && (PROCESS.matcher(text).matches()
                         || (connection.isContext()
@@ -131,12 +142,14 @@ public final class LogsCommand extends BaseCommand {
     private int printPodCommands(String text) {
         FederationView view =
                 connection.view(GetCommand.ResourceType.pods.parts().toArray(ConnectionOptions.ViewTopic[]::new));
-        List<String> ofPod = PodLogsFormatter.linesOfPod(view, namespace::matches, text);
+        List<String> ofPod = PodLogsFormatter.linesOfPod(view, namespace::matches, text, Optional.ofNullable(cluster));
         List<String> lines = ofPod.isEmpty() ? linesOfApplication(view, text) : ofPod;
         console()
                 .message(
                         lines.isEmpty()
-                                ? "It is in no cluster, so it has no pods."
+                                ? (cluster == null
+                                        ? "It is in no cluster, so it has no pods."
+                                        : "It has no copy in " + cluster + ".")
                                 : "The logs of pods stay in their clusters. To read them, run:");
         lines.forEach(console()::data);
         return ExitCode.OK;
@@ -158,7 +171,7 @@ public final class LogsCommand extends BaseCommand {
             throw RequestFailed.notAccepted("There is no component " + SafeText.quoted(target.component())
                     + " in application \"" + DisplayFormatter.app(key) + "\".");
         }
-        return PodLogsFormatter.lines(view, key, target.component());
+        return PodLogsFormatter.lines(view, key, target.component(), Optional.ofNullable(cluster));
     }
 
     private Deque<String> last(BufferedReader log) throws IOException {

@@ -1,5 +1,10 @@
 package io.qonnect.planner.lead.events;
 
+import io.qonnect.kb.decision.Slot;
+import io.qonnect.planner.status.SlotMove;
+import java.util.stream.Collectors;
+import java.util.Set;
+import java.util.HashMap;
 import io.qonnect.kb.decision.ClusterChoice;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
@@ -17,7 +22,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -35,21 +39,27 @@ public final class DecisionEventFactory {
         if (key == null) {
             return events;
         }
-        Map<String, ClusterChoice> before = new TreeMap<>();
-        Map<String, PendingComponent> pendingBefore = new TreeMap<>();
+        Map<Slot, PendingComponent> pendingBefore = new HashMap<>();
+        Map<Slot, Copy> copiesBefore = new HashMap<>();
         if (old != null) {
-            old.choices().forEach(c -> before.put(c.component(), c));
-            old.pending().forEach(p -> pendingBefore.put(p.component(), p));
+            old.pending().forEach(p -> pendingBefore.put(p.slot(), p));
+            old.copies().forEach(c -> copiesBefore.put(placeOf(c), c));
         }
         pause(events, key, old == null ? null : old.pause(), next);
         next.trials().forEach((component, trial) -> addTrialEvents(events, key, component, old, trial, next));
-        next.choices().forEach(c -> addChoiceEvents(events, key, before.get(c.component()), c, next));
+        RolloutEventFactory.between(this, key, old, next).ifPresent(events::add);
+        SlotMove.between(old, next).forEach(move -> addMoveEvents(events, key, move, next));
         next.pending().stream()
-                .filter(p -> isNews(p, pendingBefore.get(p.component())))
-                .forEach(p ->
-                        events.add(event(next.at(), Severity.Warning, code(p), key, p.component(), null, p.message())));
-        next.copies()
-                .forEach(c -> copy(events, key, old == null ? null : old.copy(c.component(), c.cluster()), c, next));
+                .filter(p -> !p.has(PendingComponent.SPREAD_AWAITED) && isNews(p, pendingBefore.get(p.slot())))
+                .forEach(p -> events.add(event(
+                        next.at(),
+                        Severity.Warning,
+                        code(p),
+                        key,
+                        p.component(),
+                        p.slot().site(),
+                        p.message())));
+        next.copies().forEach(c -> copy(events, key, copiesBefore.get(placeOf(c)), c, next));
         addClaimEvents(events, key, old == null ? List.of() : old.kept(), next);
         if (next.deleted() && (old == null || !old.deleted())) {
             events.add(event(
@@ -71,7 +81,12 @@ public final class DecisionEventFactory {
                     null,
                     "nothing of " + key + " is left"));
         }
-        return events;
+        return SiteEventMerger.merge(events, old, next);
+    }
+
+    /** Returns a key for a copy that stays the same when its slot is renumbered. */
+    private static Slot placeOf(Copy copy) {
+        return Slot.site(copy.component(), copy.cluster());
     }
 
     private void pause(List<Event> events, AppKey key, @Nullable Pause before, Decision next) {
@@ -123,21 +138,18 @@ public final class DecisionEventFactory {
                 .orElse(EventReasons.UNSCHEDULABLE);
     }
 
-    private void addChoiceEvents(
-            List<Event> events, AppKey key, @Nullable ClusterChoice old, ClusterChoice now, Decision next) {
-        if (old != null && old.cluster().equals(now.cluster())) {
-            return;
-        }
+    private void addMoveEvents(List<Event> events, AppKey key, SlotMove move, Decision next) {
+        ClusterChoice now = move.choice();
         String why = now.why().isEmpty()
                 ? now.component() + " -> " + now.cluster()
                 : now.why().get(0);
         events.add(event(
                 next.at(), Severity.Normal, EventReasons.PLACEMENT_DECIDED, key, now.component(), now.cluster(), why));
-        if (old == null) {
+        if (move.from() == null) {
             return;
         }
-        boolean stranded = next.copiesOf(now.component()).stream().anyMatch(c -> c.state() == CopyState.Stranded);
-        String text = now.component() + " goes from " + old.cluster() + " to " + now.cluster();
+        boolean stranded = next.copiesOf(now.slot()).stream().anyMatch(c -> c.state() == CopyState.Stranded);
+        String text = now.component() + " goes from " + move.from() + " to " + now.cluster();
         events.add(
                 stranded
                         ? event(
@@ -182,8 +194,9 @@ public final class DecisionEventFactory {
      * again.
      */
     private void addClaimEvents(List<Event> events, AppKey key, List<RetainedVolumeClaims> before, Decision next) {
+        Set<RetainedVolumeClaims> known = Set.copyOf(before);
         for (RetainedVolumeClaims left : next.kept()) {
-            if (!before.contains(left)) {
+            if (!known.contains(left)) {
                 String text = left.component() + " left its data in " + left.cluster() + ", in its claims "
                         + left.claims() + ": they stay until it is deleted";
                 events.add(event(
@@ -196,9 +209,14 @@ public final class DecisionEventFactory {
                         text));
             }
         }
+        Set<Slot> running = before.isEmpty()
+                ? Set.of()
+                : next.copies().stream()
+                        .filter(copy -> copy.state().runs())
+                        .map(DecisionEventFactory::placeOf)
+                        .collect(Collectors.toSet());
         for (RetainedVolumeClaims left : before) {
-            Copy copy = next.copy(left.component(), left.cluster());
-            if (copy != null && copy.state().runs()) {
+            if (running.contains(Slot.site(left.component(), left.cluster()))) {
                 String text = left.component() + " starts in " + left.cluster()
                         + " with the data that it left there, in its" + " claims " + left.claims();
                 events.add(event(

@@ -1,0 +1,111 @@
+package io.qonnect.client.doctor;
+
+import java.util.stream.Stream;
+import io.qonnect.client.view.AppStatus;
+import io.qonnect.client.health.Silence;
+import io.qonnect.client.text.DisplayFormatter;
+import java.util.Optional;
+import io.qonnect.client.view.ComponentStatus;
+import io.qonnect.planner.status.ClusterNameList;
+import io.qonnect.client.view.SlotSentences;
+import java.util.Comparator;
+import java.util.List;
+import io.qonnect.planner.status.SlotState;
+import io.qonnect.client.view.RolloutStatus;
+
+/** Checks spread components and roll-outs. However many sites share a fault, it is one finding. */
+final class SpreadChecks {
+    /** The number of clusters that a finding links to. */
+    private static final int MAX_SUBJECTS = 5;
+
+    private SpreadChecks() {}
+
+    /** Returns a finding if the roll-out of the newest version does not go on by itself. A pause has its own finding. */
+    static Optional<Finding> ofRollout(DiagnosisInput snapshot, AppStatus status) {
+        RolloutStatus rollout = status.rollout();
+        if (rollout == null || rollout.command() == null || rollout.paused() || rollout.to() != status.generation()) {
+            return Optional.empty();
+        }
+        String app = DisplayFormatter.app(status.application());
+        String wave = " in wave " + rollout.wave() + " of " + rollout.waves();
+        String resume = "`" + snapshot.commands().of("resume " + app) + "`";
+        String found = "The new version of " + app
+                + switch (rollout.state()) {
+                    case RolledBack -> " failed" + wave + ", and the version before it runs again.";
+                    case Progressing, Complete -> " waits" + wave + ".";
+                    case Halted, UNKNOWN ->
+                        " failed" + wave + ", and stays in " + rollout.updated() + " of " + rollout.copies()
+                                + " places.";
+                };
+        Subject application = Subject.of(status.application());
+        Remedy retry = new Remedy(Remedy.Kind.retry, application);
+        Finding finding = Finding.warning(
+                        Finding.Area.applications,
+                        found,
+                        "Bring the silent sites back, or go on without them: " + resume + ".",
+                        RunbookEntry.ROLLOUT_STALLED)
+                .withHarm(Harm.atRisk)
+                .withSubjects(application)
+                .withRemedies(retry)
+                .withDetail(rollout.describe() + ".");
+        return Optional.of(
+                !rollout.isStalled()
+                        ? finding
+                        : finding.withLevel(Finding.Level.problem)
+                                .withAction("Publish a corrected version, or go back: `"
+                                        + snapshot.commands().of("rollback " + app)
+                                        + "`. To try the same version again: " + resume + ".")
+                                .withRemedies(new Remedy(Remedy.Kind.rollBack, application), retry));
+    }
+
+    /** Adds to the finding about a degraded component what is known of its slots. Other findings stay as they are. */
+    static Finding refine(DiagnosisInput snapshot, ComponentStatus component, Finding degraded) {
+        String sites = "`"
+                + snapshot.commands()
+                        .of("get sites " + DisplayFormatter.app(component.application()) + "/" + component.component())
+                + "`";
+        Subject subject = Subject.of(component.application(), component.component());
+        return switch (component.health().cause()) {
+            case CopiesFail ->
+                degraded.withRunbook(RunbookEntry.SITES_FAIL)
+                        .withAction(degraded.action() + " " + sites + " has the reason of each cluster.")
+                        .withSubjects(Stream.concat(
+                                        Stream.of(subject),
+                                        subjects(SlotSentences.in(SlotState.Failing, component.slots()).stream()
+                                                .flatMap(slot -> Stream.ofNullable(slot.cluster()))))
+                                .toList());
+            case CopiesMissing ->
+                (SlotSentences.in(SlotState.Pending, component.slots()).isEmpty()
+                                ? degraded.withAction("Wait: if a cluster stays silent, another one takes its place. "
+                                        + sites + " says how far that is.")
+                                : degraded)
+                        .withRunbook(RunbookEntry.TOO_FEW_CLUSTERS);
+            default -> degraded;
+        };
+    }
+
+    /** Returns the one finding about clusters that are nothing but sites, and are offline. */
+    static Finding ofOfflineSites(DiagnosisInput snapshot, List<String> sites) {
+        String names = ClusterNameList.of(sites);
+        return Finding.warning(
+                        Finding.Area.clusters,
+                        sites.size() == 1
+                                ? "The site " + names
+                                        + " is offline. It keeps what it runs, and catches up when it returns."
+                                : sites.size() + " sites are offline: " + names
+                                        + ". They keep what they run, and catch up when they return.",
+                        "If that is unexpected, check the power, the network and the agent there. `"
+                                + snapshot.commands().of("get sites") + "` says since when.",
+                        RunbookEntry.SITES_OFFLINE)
+                .withSince(sites.stream()
+                        .flatMap(site -> snapshot.view().silences().of(site).stream())
+                        .map(Silence::since)
+                        .min(Comparator.naturalOrder())
+                        .orElse(null))
+                .withSubjects(subjects(sites.stream()).toList());
+    }
+
+    private static Stream<Subject> subjects(Stream<String> clusters) {
+        return clusters.limit(MAX_SUBJECTS).map(Subject::cluster);
+    }
+}
