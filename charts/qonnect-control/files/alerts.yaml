@@ -17,7 +17,8 @@ groups:
           summary: Most clusters are silent, so nothing is replaced.
           description: Look for what the clusters share, such as their way to Kafka. If they are gone, run qonnect resume.
       - alert: QonnectClusterLost
-        expr: max by (cluster) (qonnect_cluster_state{state="Lost"} and on (instance) qonnect_lead_leader == 1) == 1
+        # a cluster that is nothing but a site may be offline for days, and is left to QonnectSitesOffline
+        expr: max by (cluster) (qonnect_cluster_state{state="Lost"} and on (instance) qonnect_lead_leader == 1) == 1 unless on (cluster) qonnect_cluster_site
         for: 30s
         labels: {severity: warning}
         annotations:
@@ -46,14 +47,39 @@ groups:
           summary: "{{ $labels.component }} of {{ $labels.application }} was serving, and is down."
           description: "Run qonnect describe app {{ $labels.application }}, or qonnect doctor for what helps."
       - alert: QonnectComponentDegraded
-        expr: max by (application, component) (qonnect_component_unhealthy{health="Degraded"} and on (instance) qonnect_lead_leader == 1)
+        expr: max by (application, component) (qonnect_component_unhealthy{health="Degraded", cause!="CopiesMissing"} and on (instance) qonnect_lead_leader == 1)
         for: 10m
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.component }} of {{ $labels.application }} serves in part, or its cluster is silent."
           description: "Run qonnect describe app {{ $labels.application }}."
+      - alert: QonnectTooFewCopies
+        expr: max by (application, component) (qonnect_component_unhealthy{cause="CopiesMissing"} and on (instance) qonnect_lead_leader == 1)
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.component }} of {{ $labels.application }} serves in fewer clusters than it asks for."
+          description: "Run qonnect describe app {{ $labels.application }}. See docs/runbook.md#too-few-clusters."
+      - alert: QonnectSitesOffline
+        expr: max by (application, component) (qonnect_component_sites_offline_ratio and on (instance) qonnect_lead_leader == 1) > 0.25
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "More than a quarter of the sites of {{ $labels.component }} of {{ $labels.application }} are offline."
+          description: "Run qonnect get sites {{ $labels.application }}. See docs/runbook.md#sites-are-offline."
+      - alert: QonnectRolloutStalled
+        expr: max by (application) (qonnect_rollout_wave{state=~"Halted|RolledBack"})
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "The newest version of {{ $labels.application }} failed in wave {{ $value }}."
+          description: "Run qonnect describe app {{ $labels.application }}. See docs/runbook.md#a-roll-out-has-stopped."
       - alert: QonnectComponentNotAsWished
-        expr: max by (application, component) (qonnect_component_not_as_wished)
+        # waves may take hours, and the other exceptions have alerts of their own
+        expr: >-
+          max by (application, component) (qonnect_component_not_as_wished)
+          unless on (application, component) qonnect_component_unhealthy{cause="CopiesMissing"}
+          unless on (application, component) (qonnect_component_copies and on (application) qonnect_rollout_wave{state!="Waiting"})
         for: 10m
         labels: {severity: warning}
         annotations:
@@ -110,7 +136,7 @@ groups:
       - alert: QonnectHubResourceNotInForce
         # the reasons that are left out belong to an application that is in force, or have an alert of their own
         expr: >-
-          max by (kind, resource, reason) (qonnect_hub_resource_not_ready{condition="Stalled", reason!~"Pending|NotAvailable|Disconnected|Stalled|DeletionHeld"}
+          max by (kind, resource, reason) (qonnect_hub_resource_not_ready{condition="Stalled", reason!~"Pending|Partial|CopiesFail|NotAvailable|Disconnected|Stalled|DeletionHeld"}
           and on (instance) qonnect_hub_leader == 1)
         for: 15m
         labels: {severity: warning}

@@ -1,4 +1,4 @@
-# Unit tests of the hub's alerts, for `promtool test rules`. HubAlertsTest runs them.
+# Unit tests of the hub's alerts, for `promtool test rules`. AlertRulesTest runs them.
 rule_files: [../../../../charts/qonnect-control/files/alerts.yaml]
 tests:
   - name: a federation without a hub

@@ -1,7 +1,5 @@
 package io.qonnect.cli.page;
 
-import java.util.Comparator;
-import java.util.Set;
 import io.qonnect.cli.render.Table;
 import io.qonnect.client.SuggestedCommandFormatter;
 import io.qonnect.client.pods.CopyContents;
@@ -28,9 +26,11 @@ import io.qonnect.kb.report.CopyCondition;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;

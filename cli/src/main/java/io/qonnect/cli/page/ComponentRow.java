@@ -1,19 +1,19 @@
 package io.qonnect.cli.page;
 
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import io.qonnect.client.text.DisplayFormatter;
-import io.qonnect.client.view.SlotStatus;
-import java.util.Optional;
 import io.qonnect.client.view.ComponentStatus;
-import io.qonnect.kb.report.ObjectNote;
-import io.qonnect.client.view.SpreadStatus;
+import io.qonnect.client.view.ComponentStatus.CopyStatus;
 import io.qonnect.client.view.SlotSentences;
+import io.qonnect.client.view.SlotStatus;
+import io.qonnect.client.view.SpreadStatus;
+import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.report.ObjectNote;
+import io.qonnect.planner.status.SlotState;
 import java.util.ArrayList;
 import java.util.List;
-import io.qonnect.kb.decision.CopyState;
-import io.qonnect.planner.status.SlotState;
-import io.qonnect.client.view.ComponentStatus.CopyStatus;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A line of a component in a table. A copy has one, and so has a slot that finds no cluster. All sites share one.

@@ -1,21 +1,21 @@
 package io.qonnect.cli.page;
 
-import java.util.stream.Collectors;
-import io.qonnect.kb.application.Spread;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import static io.qonnect.cli.page.ResourceListing.column;
 import static io.qonnect.cli.page.ResourceListing.wide;
 
 import io.qonnect.client.pods.CopyContents;
 import io.qonnect.client.pods.PodStatus;
 import io.qonnect.client.text.DisplayFormatter;
+import io.qonnect.kb.application.Spread;
 import io.qonnect.kb.reader.SafeText;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Defines the items and columns of {@code qonnect get pods}. */

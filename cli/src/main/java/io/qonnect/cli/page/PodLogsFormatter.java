@@ -1,16 +1,16 @@
 package io.qonnect.cli.page;
 
-import io.qonnect.client.text.DisplayFormatter;
-import java.util.Comparator;
-import java.util.Optional;
-import io.qonnect.client.view.ComponentStatus;
 import io.qonnect.client.pods.CopyContents;
 import io.qonnect.client.pods.PodStatus;
+import io.qonnect.client.text.DisplayFormatter;
+import io.qonnect.client.view.ComponentStatus;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.reader.SafeText;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 

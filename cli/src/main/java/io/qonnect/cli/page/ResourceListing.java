@@ -1,11 +1,11 @@
 package io.qonnect.cli.page;
 
-import java.util.function.Predicate;
 import io.qonnect.cli.render.Table;
 import io.qonnect.client.view.FederationView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;

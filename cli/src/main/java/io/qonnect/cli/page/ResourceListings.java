@@ -1,6 +1,5 @@
 package io.qonnect.cli.page;
 
-import io.qonnect.client.view.SpreadStatus;
 import static io.qonnect.cli.page.ResourceListing.column;
 import static io.qonnect.cli.page.ResourceListing.wide;
 
@@ -16,6 +15,7 @@ import io.qonnect.client.view.ComponentStatus;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.LeadStatus;
 import io.qonnect.client.view.QualifiedNames;
+import io.qonnect.client.view.SpreadStatus;
 import io.qonnect.client.view.TenantStatus;
 import io.qonnect.kb.cluster.ElasticCapacity;
 import io.qonnect.kb.cluster.Fact;

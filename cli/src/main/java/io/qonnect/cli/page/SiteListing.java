@@ -1,18 +1,19 @@
 package io.qonnect.cli.page;
 
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import io.qonnect.kb.name.AppKey;
-import io.qonnect.client.text.DisplayFormatter;
-import java.time.temporal.ChronoUnit;
-import io.qonnect.client.view.SlotStatus;
-import java.util.List;
-import java.util.Optional;
-import org.jspecify.annotations.Nullable;
-import io.qonnect.client.view.ComponentStatus;
-import java.util.function.UnaryOperator;
-import io.qonnect.planner.status.SlotState;
 import static io.qonnect.cli.page.ResourceListing.column;
 import static io.qonnect.cli.page.ResourceListing.wide;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.qonnect.client.text.DisplayFormatter;
+import io.qonnect.client.view.ComponentStatus;
+import io.qonnect.client.view.SlotStatus;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.planner.status.SlotState;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /** Defines the items and columns of {@code qonnect get sites}: the slots of spread components, those that need attention first. */
 public final class SiteListing {

@@ -1,22 +1,22 @@
 package io.qonnect.cli.page;
 
-import java.util.stream.Collectors;
-import io.qonnect.kb.application.Spread;
-import io.qonnect.kb.application.RolloutSpec;
-import io.qonnect.client.view.AppStatus;
-import io.qonnect.client.text.DisplayFormatter;
-import java.util.Optional;
-import io.qonnect.client.view.ComponentStatus;
 import io.qonnect.client.SuggestedCommandFormatter;
-import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.client.text.DisplayFormatter;
+import io.qonnect.client.view.AppStatus;
+import io.qonnect.client.view.ComponentStatus;
+import io.qonnect.client.view.RolloutStatus;
 import io.qonnect.client.view.SlotSentences;
 import io.qonnect.client.view.SpreadStatus;
-import java.util.ArrayList;
-import io.qonnect.kb.decision.Rollout;
-import java.util.List;
 import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.RolloutSpec;
+import io.qonnect.kb.application.Spread;
+import io.qonnect.kb.decision.Rollout;
 import io.qonnect.planner.status.SlotState;
-import io.qonnect.client.view.RolloutStatus;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Formats the sections of {@code describe app} on spread components and their roll-out. */
 final class SpreadSectionFormatter {

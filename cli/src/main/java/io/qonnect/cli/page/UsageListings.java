@@ -1,9 +1,8 @@
 package io.qonnect.cli.page;
 
-import com.fasterxml.jackson.annotation.JsonIgnore;
-import io.qonnect.planner.status.ClusterNameList;
 import static io.qonnect.cli.page.ResourceListing.column;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.ClusterStatus;
 import io.qonnect.client.view.QualifiedNames;
@@ -11,6 +10,7 @@ import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.name.AppKey;
+import io.qonnect.planner.status.ClusterNameList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

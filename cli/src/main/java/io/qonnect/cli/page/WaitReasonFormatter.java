@@ -1,9 +1,5 @@
 package io.qonnect.cli.page;
 
-import io.qonnect.client.view.SpreadStatus;
-import io.qonnect.client.view.SlotSentences;
-import io.qonnect.kb.decision.Rollout;
-import io.qonnect.kb.decision.CopyState;
 import io.qonnect.client.SuggestedCommandFormatter;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.AppState;
@@ -15,7 +11,11 @@ import io.qonnect.client.view.OperationProgress;
 import io.qonnect.client.view.PlacementBlockers;
 import io.qonnect.client.view.RolloutStatus;
 import io.qonnect.client.view.ServiceCallLister;
+import io.qonnect.client.view.SlotSentences;
+import io.qonnect.client.view.SpreadStatus;
+import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.decision.Rollout;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.qos.explain.RejectionSummary;

@@ -1,11 +1,11 @@
 package io.qonnect.client.change;
 
-import io.qonnect.client.view.MoveByHandExplainer;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.SuggestedCommandFormatter;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.DryRunResult;
 import io.qonnect.client.view.FederationView;
+import io.qonnect.client.view.MoveByHandExplainer;
 import io.qonnect.client.view.OperationProgress;
 import io.qonnect.client.view.PublishWarnings;
 import io.qonnect.client.view.TenantLimitPredictor;

@@ -1,6 +1,5 @@
 package io.qonnect.client.doctor;
 
-import io.qonnect.planner.status.SiteClusters;
 import io.qonnect.client.doctor.Finding.Area;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.ClusterStatus;
@@ -9,6 +8,7 @@ import io.qonnect.client.view.PlacementBlockers;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.event.Event;
 import io.qonnect.kb.event.EventReasons;
+import io.qonnect.planner.status.SiteClusters;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,9 +1,5 @@
 package io.qonnect.client.doctor;
 
-import io.qonnect.planner.status.SiteClusters;
-import java.util.Map;
-import io.qonnect.planner.status.ClusterNameList;
-import java.util.LinkedHashMap;
 import io.qonnect.client.doctor.Finding.Area;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.AppStatus;
@@ -22,11 +18,15 @@ import io.qonnect.kb.report.NetworkReport;
 import io.qonnect.planner.connectivity.ConnectivityDrivers;
 import io.qonnect.planner.connectivity.driver.ClusterNetwork;
 import io.qonnect.planner.connectivity.driver.NetworkPath;
+import io.qonnect.planner.status.ClusterNameList;
 import io.qonnect.planner.status.HealthCause;
+import io.qonnect.planner.status.SiteClusters;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -83,6 +83,7 @@ final class ConnectionChecks {
                 .toList();
         probed.forEach(to -> checkConnectionsOfSites(online, to));
         findings.addAll(failed);
+        findings.addAll(SpreadChecks.ofSwitchedCalls(snapshot));
         view.clusters().values().forEach(this::checkBalancers);
         view.wishes().keySet().forEach(this::checkCalls);
         findings.addAll(KeptLinkChecks.of(view));
@@ -246,12 +247,23 @@ final class ConnectionChecks {
                         .withSubjects(Subject.of(application))));
     }
 
+    /** Whether one of the clusters is chosen for a component that has several numbered slots. */
+    private boolean hasSpreadCopy(Set<String> clusters) {
+        return view.decisionState().decisions().values().stream()
+                .anyMatch(decision -> decision.choices().stream()
+                        .anyMatch(choice -> clusters.contains(choice.cluster())
+                                && decision.choicesOf(choice.component()).size() > 1));
+    }
+
     private void summarize() {
         if (!unchecked.isEmpty()) {
             findings.add(Finding.warning(
                             Area.connections,
                             "Connections to " + String.join(", ", unchecked)
-                                    + " are not checked: no address of the agent's probe port is known yet.",
+                                    + " are not checked: no address of the agent's probe port is known yet."
+                                    + (hasSpreadCopy(unchecked)
+                                            ? " Callers cannot switch to or from the spread components there by themselves."
+                                            : ""),
                             "Install the agent's chart with connectivity.driver and connectivity.expose as the cluster declares them.",
                             RunbookEntry.NOT_CONNECTED)
                     .withSubjects(Subject.clusters(unchecked)));

@@ -1,17 +1,22 @@
 package io.qonnect.client.doctor;
 
-import java.util.stream.Stream;
-import io.qonnect.client.view.AppStatus;
 import io.qonnect.client.health.Silence;
 import io.qonnect.client.text.DisplayFormatter;
-import java.util.Optional;
+import io.qonnect.client.view.AppStatus;
 import io.qonnect.client.view.ComponentStatus;
-import io.qonnect.planner.status.ClusterNameList;
+import io.qonnect.client.view.FederationView;
+import io.qonnect.client.view.RolloutStatus;
 import io.qonnect.client.view.SlotSentences;
+import io.qonnect.planner.status.ClusterNameList;
+import io.qonnect.planner.status.SlotState;
 import java.util.Comparator;
 import java.util.List;
-import io.qonnect.planner.status.SlotState;
-import io.qonnect.client.view.RolloutStatus;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** Checks spread components and roll-outs. However many sites share a fault, it is one finding. */
 final class SpreadChecks {
@@ -82,6 +87,33 @@ final class SpreadChecks {
                         .withRunbook(RunbookEntry.TOO_FEW_CLUSTERS);
             default -> degraded;
         };
+    }
+
+    /** Returns a finding for each cluster whose callers have switched to another copy, because the cluster does not answer them. */
+    static List<Finding> ofSwitchedCalls(DiagnosisInput snapshot) {
+        FederationView view = snapshot.view();
+        Map<String, Set<String>> callers = new TreeMap<>();
+        view.clusters().keySet().stream()
+                .filter(caller -> !view.isOffline(caller))
+                .forEach(caller -> view.network().links(caller).values().stream()
+                        .flatMap(report -> report.routes().stream())
+                        .flatMap(route -> Stream.ofNullable(route.insteadOf()))
+                        // the pods of the caller's own cluster, and a cluster that is offline, have findings of their
+                        // own
+                        .filter(avoided -> !avoided.equals(caller) && !view.isOffline(avoided))
+                        .forEach(avoided -> callers.computeIfAbsent(avoided, any -> new TreeSet<>())
+                                .add(caller)));
+        return callers.entrySet().stream()
+                .map(one -> Finding.warning(
+                                Finding.Area.connections,
+                                "Calls from " + ClusterNameList.of(List.copyOf(one.getValue()))
+                                        + " go to another cluster, because " + one.getKey() + " does not answer them.",
+                                "Check the network to " + one.getKey()
+                                        + ". The calls return by themselves when it answers again.",
+                                RunbookEntry.NOT_CONNECTED)
+                        .withHarm(Harm.atRisk)
+                        .withSubjects(Subject.cluster(one.getKey())))
+                .toList();
     }
 
     /** Returns the one finding about clusters that are nothing but sites, and are offline. */

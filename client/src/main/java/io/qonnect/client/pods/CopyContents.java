@@ -1,12 +1,9 @@
 package io.qonnect.client.pods;
 
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import io.qonnect.client.view.ComponentStatus;
-import java.util.Set;
 import io.qonnect.client.SuggestedCommandFormatter;
 import io.qonnect.client.health.Silence;
 import io.qonnect.client.text.DisplayFormatter;
+import io.qonnect.client.view.ComponentStatus;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
@@ -25,6 +22,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,6 +1,5 @@
 package io.qonnect.client.view;
 
-import io.qonnect.kb.decision.Rollout;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.qonnect.client.health.Activity;
 import io.qonnect.client.health.Health;
@@ -8,6 +7,7 @@ import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.decision.Pause;
+import io.qonnect.kb.decision.Rollout;
 import io.qonnect.kb.name.AppKey;
 import java.time.Instant;
 import java.util.ArrayList;

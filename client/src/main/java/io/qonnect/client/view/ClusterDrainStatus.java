@@ -1,8 +1,8 @@
 package io.qonnect.client.view;
 
-import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.ComponentStatus.CopyStatus;
+import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;

@@ -1,11 +1,12 @@
 package io.qonnect.client.view;
 
-import io.qonnect.kb.decision.Decision;
-import java.util.TreeMap;
-import java.util.Map;
-import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.name.AppKey;
 import java.util.HashMap;
+import java.util.Map;
+import java.util.TreeMap;
+
 /** Answers questions about an application's copies without searching them again for each of many callers. Not thread safe. */
 final class CopyIndex {
     private final FederationView view;

@@ -1,13 +1,11 @@
 package io.qonnect.client.view;
 
-import io.qonnect.kb.decision.Slot;
-import java.util.stream.Collectors;
-import io.qonnect.kb.decision.Copy;
-import java.util.Set;
 import io.qonnect.kb.decision.ClusterChoice;
+import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.Outage;
+import io.qonnect.kb.decision.Slot;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.qos.explain.PlacementExplainer;
 import java.time.Duration;
@@ -17,6 +15,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Collects the moves of components between clusters from the decision log. */

@@ -1,23 +1,23 @@
 package io.qonnect.client.view;
 
-import java.util.Map;
-import io.qonnect.planner.status.ClusterNameList;
-import java.util.stream.Stream;
-import io.qonnect.kb.decision.Rollout;
-import java.util.LinkedHashMap;
-import io.qonnect.kb.decision.Copy;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.ComponentStatus.CopyStatus;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.command.Command;
+import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.Rollout;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.reader.ErrorCodes;
 import io.qonnect.kb.record.DeadLetter;
+import io.qonnect.planner.status.ClusterNameList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,7 +1,5 @@
 package io.qonnect.client.view;
 
-import io.qonnect.planner.status.ClusterNameList;
-import java.util.stream.Stream;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.OperationProgress.Outcome;
 import io.qonnect.kb.decision.CopyState;
@@ -9,8 +7,10 @@ import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.Pause;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.record.AuthorNameSanitizer;
+import io.qonnect.planner.status.ClusterNameList;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Says how far an order to pause an application, or to end its pause, has come. */
 public final class PauseProgress {

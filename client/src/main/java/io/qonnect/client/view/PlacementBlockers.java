@@ -1,12 +1,12 @@
 package io.qonnect.client.view;
 
-import io.qonnect.planner.status.RolloutPhase;
-import io.qonnect.kb.decision.Rollout;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.decision.Rollout;
 import io.qonnect.kb.decision.UndeclaredCopy;
 import io.qonnect.kb.event.Event;
 import io.qonnect.kb.event.EventReasons;
+import io.qonnect.planner.status.RolloutPhase;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

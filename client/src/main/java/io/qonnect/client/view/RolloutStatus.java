@@ -1,6 +1,5 @@
 package io.qonnect.client.view;
 
-import io.qonnect.planner.status.RolloutPhase;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.kb.application.ApplicationSpec;
@@ -9,6 +8,7 @@ import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.Rollout;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.planner.status.RolloutCount;
+import io.qonnect.planner.status.RolloutPhase;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;

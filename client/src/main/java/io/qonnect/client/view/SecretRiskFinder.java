@@ -1,7 +1,5 @@
 package io.qonnect.client.view;
 
-import java.util.stream.Collectors;
-import java.util.Map;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSecrets;
@@ -10,7 +8,9 @@ import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.qos.filter.ClusterAttributes;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds the clusters that have or claim the Secrets of a component on their own word. */

@@ -1,9 +1,5 @@
 package io.qonnect.client.view;
 
-import java.util.Map;
-import io.qonnect.planner.status.ClusterNameList;
-import java.util.LinkedHashMap;
-import java.util.HashMap;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.CrossAppServiceRef;
@@ -17,9 +13,13 @@ import io.qonnect.kb.name.AppKey;
 import io.qonnect.planner.connectivity.AllowedCallers;
 import io.qonnect.planner.connectivity.CallGraph;
 import io.qonnect.planner.connectivity.driver.ProvidedService;
+import io.qonnect.planner.status.ClusterNameList;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -86,7 +86,7 @@ record ServiceReachabilityCheck(
         boolean foreign = !calling.key.equals(key);
         String name = service.name() + (foreign ? "." + key.namespace() : "");
         String to = route == null ? chosen : route.cluster();
-        String way = route != null ? route.way() : from.equals(chosen) ? ServiceRoute.LOCAL : null;
+        String way = route != null ? describe(route) : from.equals(chosen) ? ServiceRoute.LOCAL : null;
         boolean unanswered = copies.isDown(provider.name());
         if (provider.runsAtAllSites() && chosen == null) {
             boolean fails = caller.state() == CopyState.Serving
@@ -139,6 +139,10 @@ record ServiceReachabilityCheck(
             return route.cluster();
         }
         return chosen.contains(from) ? from : chosen.get(0);
+    }
+
+    private static String describe(ServiceRoute route) {
+        return route.way() + (route.insteadOf() == null ? "" : ", instead of " + route.insteadOf());
     }
 
     private Optional<String> dropped(

@@ -1,7 +1,7 @@
 package io.qonnect.client.view;
 
-import io.qonnect.planner.status.ClusterNameList;
 import io.qonnect.client.text.DisplayFormatter;
+import io.qonnect.planner.status.ClusterNameList;
 import io.qonnect.planner.status.SlotState;
 import java.util.ArrayList;
 import java.util.List;

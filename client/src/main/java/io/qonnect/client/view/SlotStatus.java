@@ -1,8 +1,8 @@
 package io.qonnect.client.view;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
-import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.health.Silence;
+import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.PendingComponent;

@@ -1,22 +1,22 @@
 package io.qonnect.gateway.api;
 
-import java.util.stream.Collectors;
-import io.qonnect.client.view.SlotSentences;
-import java.util.Set;
-import io.qonnect.planner.status.SlotState;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.qonnect.client.health.Health;
 import io.qonnect.client.view.ClusterStatus;
 import io.qonnect.client.view.ComponentStatus;
+import io.qonnect.client.view.SlotSentences;
 import io.qonnect.gateway.model.VisibleApplication;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.name.AppKey;
+import io.qonnect.planner.status.SlotState;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Builds the clusters of the overview's map, each with the applications that matter most in it. */

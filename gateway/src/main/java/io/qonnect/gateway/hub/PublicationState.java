@@ -1,12 +1,11 @@
 package io.qonnect.gateway.hub;
 
-import io.qonnect.client.view.SpreadStatus;
-import io.qonnect.kb.decision.Rollout;
 import io.qonnect.admission.change.OwnerRelease;
 import io.qonnect.client.health.Activity;
 import io.qonnect.client.view.AppStatus;
 import io.qonnect.client.view.ChangeVerdict;
 import io.qonnect.client.view.FederationView;
+import io.qonnect.client.view.SpreadStatus;
 import io.qonnect.client.view.TenantLimitPredictor;
 import io.qonnect.client.view.Visibility;
 import io.qonnect.gateway.model.CurrentFederationState;
@@ -14,6 +13,7 @@ import io.qonnect.gateway.model.VisibleApplication;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.decision.ClusterChoice;
 import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.Rollout;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.reader.Problem;
 import io.qonnect.kb.reader.SafeText;

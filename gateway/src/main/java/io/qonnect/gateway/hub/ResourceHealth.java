@@ -1,14 +1,15 @@
 package io.qonnect.gateway.hub;
 
-import io.qonnect.planner.status.HealthCause;
-import io.qonnect.kb.decision.Rollout;
-import java.util.Optional;
+import io.qonnect.client.view.AppState;
 import io.qonnect.client.view.AppStatus;
 import io.qonnect.client.view.RolloutStatus;
+import io.qonnect.kb.decision.Rollout;
 import io.qonnect.kb.reader.SafeText;
+import io.qonnect.planner.status.HealthCause;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 

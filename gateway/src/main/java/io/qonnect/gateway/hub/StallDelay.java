@@ -1,8 +1,8 @@
 package io.qonnect.gateway.hub;
 
-import io.qonnect.planner.status.HealthCause;
 import io.qonnect.client.view.AppState;
 import io.qonnect.kb.reader.ErrorCodes;
+import io.qonnect.planner.status.HealthCause;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;

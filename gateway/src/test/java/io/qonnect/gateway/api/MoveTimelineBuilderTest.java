@@ -7,7 +7,10 @@ import io.qonnect.client.health.Activity;
 import io.qonnect.client.health.Health;
 import io.qonnect.client.view.AppState;
 import io.qonnect.client.view.ComponentStatus;
+import io.qonnect.client.view.SlotStatus;
+import io.qonnect.client.view.SpreadStatus;
 import io.qonnect.kb.name.AppKey;
+import io.qonnect.planner.status.SlotState;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
@@ -103,5 +106,37 @@ class MoveTimelineBuilderTest {
 
     private static Instant at(int second) {
         return NIGHT.plusSeconds(second);
+    }
+
+    @Test
+    void givesEachSlotTheMovesThatLedToItsCluster() {
+        SpreadStatus spread =
+                new SpreadStatus(false, null, 2, 2, 0, 0, 0, 0, 0, List.of(), List.of("a", "c"), "2 of 2");
+        List<SlotStatus> slots = List.of(
+                new SlotStatus("2", SlotState.Serving, "c", 1L, "1/1", null, null, null, null),
+                new SlotStatus("1", SlotState.Serving, "a", 1L, "1/1", null, null, null, null));
+        ComponentStatus web = new ComponentStatus(
+                SHOP,
+                "web",
+                AppState.Serving,
+                "a",
+                1,
+                List.of(),
+                null,
+                Health.UP,
+                Activity.None,
+                null,
+                List.of("a", "c"),
+                spread,
+                slots);
+
+        assertThat(MoveTimelineBuilder.lanes(
+                        web, List.of(move(10, "a", "c", "BetterOffer", 5), move(60, "b", "a", "BetterOffer", 5))))
+                .extracting(
+                        MoveTimelineBuilder.Lane::slot,
+                        lane -> lane.stays().stream()
+                                .map(MoveTimelineBuilder.Stay::cluster)
+                                .toList())
+                .containsExactly(tuple("1", List.of("b", "a")), tuple("2", List.of("a", "c")));
     }
 }

@@ -34,7 +34,7 @@ class StallDelayTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"NotAvailable", "Disconnected"})
+    @ValueSource(strings = {"NotAvailable", "Disconnected", "CopiesFail"})
     void stallsOnlyWhenTheTroubleLastsAndThenAlsoUnderAnotherGateway(String reason) {
         assertThat(report(0, Stalled, reason)).isEqualTo(Reconciling);
         assertThat(report(2, Reconciling, "Placing")).isEqualTo(Reconciling);

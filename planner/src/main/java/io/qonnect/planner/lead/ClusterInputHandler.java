@@ -22,6 +22,7 @@ import io.qonnect.planner.lead.events.CopyEventFactory;
 import io.qonnect.planner.lead.events.DecisionEventFactory;
 import io.qonnect.planner.lead.events.LivenessEventFactory;
 import io.qonnect.planner.lead.events.ObjectEventFactory;
+import io.qonnect.planner.lead.events.ReportEventLimiter;
 import io.qonnect.planner.liveness.ClusterLivenessTracker;
 import io.qonnect.planner.liveness.LivenessChange;
 import io.qonnect.qos.filter.ClusterAttributes;
@@ -48,6 +49,7 @@ final class ClusterInputHandler {
     private final CopyEventFactory copyEvents;
     private final ObjectEventFactory objectEvents;
 
+    private final ReportEventLimiter eventLimiter = new ReportEventLimiter();
     private final HeartbeatHistory heartbeatHistory = new HeartbeatHistory();
 
     /** Unregistered clusters that run a managed component, or did at the last check. */
@@ -200,7 +202,7 @@ final class ClusterInputHandler {
             List<Event> events = new ArrayList<>(
                     read.old() ? List.of() : objectEvents.of(arrival.at(), read.cluster(), before, copy));
             copyEvents.of(arrival.at(), read.cluster(), before, copy).ifPresent(events::add);
-            return events;
+            return eventLimiter.filter(events);
         }
         return List.of();
     }
@@ -327,7 +329,7 @@ final class ClusterInputHandler {
             applications.markWaitingDirty(AwaitedChange.ROUND_TRIP_TIMES);
         }
         List<Event> events = new ArrayList<>(changes(arrival.at(), liveness.advance(arrival.nanos())));
-        events.addAll(unavailableCopies.advance(arrival));
+        events.addAll(eventLimiter.filter(unavailableCopies.advance(arrival)));
         return events;
     }
 

@@ -1,11 +1,7 @@
 package io.qonnect.planner.lead;
 
-import io.qonnect.kb.application.ComponentSpec;
-import java.util.Objects;
-import io.qonnect.planner.status.SpreadProgress;
-import java.util.List;
-import java.util.Optional;
 import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.name.AppKey;
@@ -15,9 +11,13 @@ import io.qonnect.planner.liveness.ClusterState;
 import io.qonnect.planner.status.ComponentHealth;
 import io.qonnect.planner.status.ComponentProgress;
 import io.qonnect.planner.status.HealthCause;
+import io.qonnect.planner.status.SpreadProgress;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;

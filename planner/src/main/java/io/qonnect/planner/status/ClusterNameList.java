@@ -1,6 +1,7 @@
 package io.qonnect.planner.status;
 
 import java.util.List;
+
 /** Names a few of many clusters in a sentence. */
 public final class ClusterNameList {
     /** The number of clusters that are named before the others are counted. */

@@ -1,10 +1,9 @@
 package io.qonnect.planner.status;
 
-import io.qonnect.kb.application.Spread;
-import io.qonnect.kb.application.EntrySpec;
-import java.util.Optional;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.EntrySpec;
+import io.qonnect.kb.application.Spread;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.decision.ClusterChoice;
 import io.qonnect.kb.decision.CopyState;
@@ -13,6 +12,7 @@ import io.qonnect.kb.decision.PendingComponent;
 import io.qonnect.kb.decision.Rollout;
 import io.qonnect.kb.report.ComponentReport;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,8 @@
 package io.qonnect.planner.status;
 
-import io.qonnect.kb.decision.Rollout;
 import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.Rollout;
+
 /** What a roll-out does now. Unlike the recorded {@link Rollout.State}, the phase tells why a wave does not pass. */
 public enum RolloutPhase {
     Progressing,

@@ -1,11 +1,12 @@
 package io.qonnect.planner.status;
 
+import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.Decision;
 import java.util.Collection;
-import java.util.stream.Stream;
-import io.qonnect.kb.decision.Copy;
-import java.util.Set;
 import java.util.HashSet;
+import java.util.Set;
+import java.util.stream.Stream;
+
 /** Finds the clusters that are nothing but sites. Such a cluster may be offline for days, and nothing has to be replaced. */
 public final class SiteClusters {
     private SiteClusters() {}

@@ -1,13 +1,14 @@
 package io.qonnect.planner.status;
 
-import io.qonnect.kb.decision.Decision;
-import java.util.stream.Collectors;
-import java.util.Map;
-import java.util.ArrayList;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 import io.qonnect.kb.decision.ClusterChoice;
 import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.decision.Decision;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
 /**
  * A slot got a cluster that its component did not have. A slot that is only renumbered has not moved.
  *

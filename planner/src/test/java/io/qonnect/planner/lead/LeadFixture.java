@@ -246,7 +246,7 @@ public final class LeadFixture {
     }
 
     /** Changes the registration of a cluster. */
-    void declare(String name, UnaryOperator<ClusterRegistration> change) {
+    public void declare(String name, UnaryOperator<ClusterRegistration> change) {
         ClusterRegistration open = ClusterRegistration.open(name, Tier.edge, null, null, Map.of(), Map.of());
         give(new LeadInput.RegistrationRead(name, change.apply(open)));
         drain();
@@ -446,7 +446,7 @@ public final class LeadFixture {
         now += time.toNanos();
     }
 
-    void silence(String... clusters) {
+    public void silence(String... clusters) {
         beating.removeAll(List.of(clusters));
         pass(Duration.ofSeconds(1));
     }

@@ -1,6 +1,5 @@
 package io.qonnect.routes.metrics;
 
-import io.qonnect.planner.status.SlotMove;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Metrics;
 import io.micrometer.core.instrument.Timer;
@@ -15,6 +14,7 @@ import io.qonnect.planner.lead.LeadCore;
 import io.qonnect.planner.lead.LeadInput;
 import io.qonnect.planner.lead.LeadView.ComponentState;
 import io.qonnect.planner.leadership.LeadershipStateMachine;
+import io.qonnect.planner.status.SlotMove;
 import io.qonnect.telemetry.Telemetry;
 import java.time.Duration;
 import java.util.Collection;

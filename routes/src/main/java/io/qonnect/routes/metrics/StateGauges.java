@@ -1,13 +1,10 @@
 package io.qonnect.routes.metrics;
 
-import io.qonnect.kb.decision.Decision;
-import io.qonnect.planner.status.SiteClusters;
-import io.qonnect.planner.status.RolloutPhase;
-import io.qonnect.kb.decision.Rollout;
-import io.qonnect.planner.status.SlotState;
 import io.micrometer.core.instrument.Metrics;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.Rollout;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.planner.lead.LeadCore;
 import io.qonnect.planner.lead.LeadView;
@@ -15,6 +12,9 @@ import io.qonnect.planner.lead.LeadView.ComponentState;
 import io.qonnect.planner.leadership.LeadershipStateMachine;
 import io.qonnect.planner.liveness.ClusterState;
 import io.qonnect.planner.status.HealthStatus;
+import io.qonnect.planner.status.RolloutPhase;
+import io.qonnect.planner.status.SiteClusters;
+import io.qonnect.planner.status.SlotState;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;

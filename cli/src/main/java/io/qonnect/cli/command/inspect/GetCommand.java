@@ -1,9 +1,7 @@
 package io.qonnect.cli.command.inspect;
 
-import picocli.CommandLine.Option;
-import io.qonnect.cli.page.SiteListing;
-import io.qonnect.cli.command.options.ClusterNameConverter;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.cli.command.options.ClusterNameConverter;
 import io.qonnect.cli.command.options.ConnectionOptions.ViewTopic;
 import io.qonnect.cli.command.options.EtcdOption;
 import io.qonnect.cli.command.options.KindConverter;
@@ -11,6 +9,7 @@ import io.qonnect.cli.command.options.RefusedVersionReader;
 import io.qonnect.cli.console.ExitCode;
 import io.qonnect.cli.page.PodListing;
 import io.qonnect.cli.page.ResourceListings;
+import io.qonnect.cli.page.SiteListing;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.SuggestedCommandFormatter;
 import io.qonnect.client.doctor.DiagnosisInput;
@@ -33,6 +32,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(

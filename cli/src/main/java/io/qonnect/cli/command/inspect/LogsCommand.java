@@ -1,10 +1,9 @@
 package io.qonnect.cli.command.inspect;
 
-import java.util.Optional;
-import io.qonnect.cli.command.options.ClusterNameConverter;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.cli.command.base.BaseCommand;
 import io.qonnect.cli.command.options.ApplicationName;
+import io.qonnect.cli.command.options.ClusterNameConverter;
 import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.command.options.NamespaceOption;
 import io.qonnect.cli.console.ExitCode;
@@ -27,6 +26,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;

@@ -1,10 +1,5 @@
 package io.qonnect.planner.lead.events;
 
-import io.qonnect.kb.decision.Slot;
-import io.qonnect.planner.status.SlotMove;
-import java.util.stream.Collectors;
-import java.util.Set;
-import java.util.HashMap;
 import io.qonnect.kb.decision.ClusterChoice;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
@@ -12,16 +7,21 @@ import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.Pause;
 import io.qonnect.kb.decision.PendingComponent;
 import io.qonnect.kb.decision.RetainedVolumeClaims;
+import io.qonnect.kb.decision.Slot;
 import io.qonnect.kb.decision.TrialMove;
 import io.qonnect.kb.event.Event;
 import io.qonnect.kb.event.Event.Severity;
 import io.qonnect.kb.event.EventReasons;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.record.AuthorNameSanitizer;
+import io.qonnect.planner.status.SlotMove;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 

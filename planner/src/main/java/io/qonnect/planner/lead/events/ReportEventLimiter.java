@@ -2,14 +2,15 @@ package io.qonnect.planner.lead.events;
 
 import io.qonnect.kb.event.Event;
 import java.time.Duration;
-import java.util.Map;
-import java.util.Iterator;
 import java.time.Instant;
-import java.util.List;
-import java.util.Optional;
-import java.util.LinkedHashMap;
-import java.util.Set;
 import java.util.HashSet;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
 /**
  * Limits the events that agents' reports cause for one component and reason, since a bad version fails at all sites at
  * once. Only a component with sites has enough copies to reach the limit.

@@ -1,14 +1,14 @@
 package io.qonnect.planner.lead.events;
 
-import io.qonnect.kb.event.Event;
 import io.qonnect.kb.decision.Decision;
-import io.qonnect.kb.name.AppKey;
-import io.qonnect.kb.event.EventReasons;
 import io.qonnect.kb.decision.Rollout;
-import io.qonnect.planner.status.RolloutCount;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
+import io.qonnect.kb.event.Event;
 import io.qonnect.kb.event.Event.Severity;
+import io.qonnect.kb.event.EventReasons;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.planner.status.RolloutCount;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Creates the event for a step of a roll-out. A version that goes to all copies at once has none. */
 final class RolloutEventFactory {

@@ -1,19 +1,20 @@
 package io.qonnect.planner.lead.events;
 
-import io.qonnect.kb.event.Event;
-import io.qonnect.kb.decision.Slot;
-import java.util.stream.Collectors;
-import java.util.Map;
-import java.util.stream.Stream;
-import io.qonnect.kb.decision.PendingComponent;
-import org.jspecify.annotations.Nullable;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.decision.Slot;
+import io.qonnect.kb.event.Event;
 import io.qonnect.planner.status.ClusterNameList;
 import java.util.ArrayList;
-import java.util.List;
 import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /** Merges the events that one decision has for many sites of a component into one event for each reason. */
 final class SiteEventMerger {
     /** Up to this many sites keep an event each, which the page of their cluster shows. */

@@ -5,13 +5,15 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-class HubAlertsTest {
-    @Test
-    void passTheirUnitTests() throws IOException, InterruptedException {
+class AlertRulesTest {
+    @ParameterizedTest
+    @ValueSource(strings = {"hub-alerts.yaml", "spread-alerts.yaml"})
+    void passTheirUnitTests(String file) throws IOException, InterruptedException {
         assumeTrue(Prometheus.isInstalled() || System.getenv("CI") != null, "prometheus is not installed");
-        Process promtool = new ProcessBuilder("promtool", "test", "rules", "src/test/prometheus/hub-alerts.yaml")
+        Process promtool = new ProcessBuilder("promtool", "test", "rules", "src/test/prometheus/" + file)
                 .redirectErrorStream(true)
                 .start();
         String output = new String(promtool.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

@@ -1,0 +1,95 @@
+package io.qonnect.client.doctor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import io.qonnect.client.view.AppStatus;
+import io.qonnect.client.view.FederationView;
+import io.qonnect.client.view.LedFleet;
+import io.qonnect.kb.application.RolloutSpec;
+import io.qonnect.kb.application.Spread;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class SpreadChecksTest {
+    private static final Spread ALL = Spread.all(List.of());
+
+    private static List<Finding> findings(LedFleet fleet) {
+        DiagnosisInput healthy = Fixture.healthy().input();
+        FederationView view = fleet.view();
+        DiagnosisInput input = new DiagnosisInput(
+                healthy.commands(),
+                false,
+                fleet.now(),
+                healthy.kafka(),
+                List.of(),
+                view,
+                view.highestReferencedStamp(),
+                List.of());
+        // the fleet has no profiles, which makes a finding of each cluster that is online
+        return FindingStandards.checked(Diagnosis.ofWorkloads(input, AppStatus.all(view), any -> true, true)).stream()
+                .filter(finding -> finding.level() != Finding.Level.ok && finding.runbook() != RunbookEntry.NOT_READY)
+                .toList();
+    }
+
+    @Test
+    void offlineSitesAreOneWarning() {
+        LedFleet fleet = new LedFleet(12)
+                .publish(ALL, 1, null)
+                .settle()
+                .silence("shop-2", "shop-3", "shop-4", "shop-5", "shop-6")
+                .run(20);
+
+        assertThat(findings(fleet))
+                .extracting(Finding::level, Finding::found)
+                .containsExactly(
+                        tuple(
+                                Finding.Level.warning,
+                                "5 sites are offline: shop-2, shop-3, shop-4 and 2 more. They keep what they run, and catch up when they return."));
+    }
+
+    @Test
+    void failingSitesAreOneFinding() {
+        LedFleet fleet = new LedFleet(12)
+                .publish(ALL, 1, null)
+                .settle()
+                .crash("shop-2", "shop-3")
+                .run(2);
+
+        assertThat(findings(fleet))
+                .extracting(Finding::runbook, Finding::harm, Finding::found)
+                .containsExactly(tuple(
+                        RunbookEntry.SITES_FAIL,
+                        Harm.degraded,
+                        "shop/till is degraded: it fails in shop-2, shop-3: till ended with exit code 1."));
+    }
+
+    @Test
+    void tooFewClustersAreOneFinding() {
+        LedFleet fleet = new LedFleet(2).publish(Spread.over(4, null), 1, null).settle();
+
+        assertThat(findings(fleet)).singleElement().satisfies(finding -> {
+            assertThat(finding.runbook()).isEqualTo(RunbookEntry.TOO_FEW_CLUSTERS);
+            assertThat(finding.found()).startsWith("shop/till is degraded: it serves in 2 of 4 clusters");
+        });
+    }
+
+    @Test
+    void aRollbackIsAProblemThatResumeRetries() {
+        RolloutSpec waves = new RolloutSpec(List.of(new RolloutSpec.Wave(1, false)), 5, RolloutSpec.OnFailure.Rollback);
+        LedFleet fleet = new LedFleet(4)
+                .publish(ALL, 1, waves)
+                .settle()
+                .publish(ALL, 2, waves)
+                .breakVersion()
+                .run(5);
+
+        assertThat(findings(fleet)).singleElement().satisfies(finding -> {
+            assertThat(finding.level()).isEqualTo(Finding.Level.problem);
+            assertThat(finding.found())
+                    .isEqualTo("The new version of shop failed in wave 1 of 2, and the version before it runs again.");
+            assertThat(finding.action()).contains("./qonnect resume shop");
+            assertThat(finding.detail()).contains("exit code 1");
+        });
+    }
+}

@@ -1,0 +1,252 @@
+package io.qonnect.client.view;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
+
+import io.qonnect.client.change.MoveByHand;
+import io.qonnect.client.health.Activity;
+import io.qonnect.client.incident.IncidentFinder;
+import io.qonnect.client.view.OperationProgress.Outcome;
+import io.qonnect.kb.application.RolloutSpec;
+import io.qonnect.kb.application.Spread;
+import io.qonnect.kb.cluster.ClusterRegistration;
+import io.qonnect.kb.event.EventReasons;
+import io.qonnect.planner.status.HealthCause;
+import io.qonnect.planner.status.HealthStatus;
+import io.qonnect.planner.status.SlotState;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class SpreadStatusTest {
+    private static final Spread ALL = Spread.all(List.of());
+
+    private static RolloutSpec waves(RolloutSpec.OnFailure onFailure) {
+        return new RolloutSpec(List.of(new RolloutSpec.Wave(1, false), new RolloutSpec.Wave(50, true)), 5, onFailure);
+    }
+
+    private static String text(LedFleet fleet) {
+        return Objects.requireNonNull(fleet.till().spread()).text();
+    }
+
+    @Test
+    void twoOfThreeIsPartialAndDegraded() {
+        LedFleet fleet = new LedFleet(2).publish(Spread.over(3, null), 1, null).settle();
+
+        assertThat(text(fleet)).isEqualTo("2 of 3");
+        assertThat(fleet.till())
+                .extracting(
+                        ComponentStatus::state,
+                        one -> one.health().cause(),
+                        ComponentStatus::pending,
+                        ComponentStatus::clusters)
+                .containsExactly(AppState.Partial, HealthCause.CopiesMissing, null, List.of("shop-1", "shop-2"));
+        assertThat(fleet.application().serving()).isEqualTo(1);
+        assertThat(fleet.progress().outcome()).isEqualTo(Outcome.Pending);
+        assertThat(fleet.progress().sentences())
+                .singleElement()
+                .asString()
+                .startsWith("till serves in 2 of 3 clusters; no cluster fits: 2 clusters");
+    }
+
+    @Test
+    void aLostSlotBesideAServingOneIsNoIncident() {
+        LedFleet fleet = new LedFleet(2)
+                .publish(Spread.over(2, null), 1, null)
+                .settle()
+                .silence("shop-1")
+                .run(20);
+
+        assertThat(fleet.till())
+                .extracting(ComponentStatus::state, one -> one.health().status(), ComponentStatus::cluster)
+                .containsExactly(AppState.Partial, HealthStatus.Degraded, "shop-2");
+        assertThat(IncidentFinder.find(fleet.view(), any -> true, fleet.now())).isEmpty();
+    }
+
+    @Test
+    void aFailoverOfOneSlotIsOneMove() {
+        LedFleet fleet = new LedFleet(4)
+                .publish(Spread.over(2, null), 1, null)
+                .settle()
+                .silence("shop-2")
+                .run(20);
+
+        assertThat(fleet.till().health().status()).isEqualTo(HealthStatus.Up);
+        assertThat(fleet.view().moves(LedFleet.APP))
+                .extracting(MoveCollector.Move::from, MoveCollector.Move::to)
+                .containsExactly(tuple(null, "shop-1"), tuple(null, "shop-2"), tuple("shop-2", "shop-3"));
+        assertThat(fleet.events(EventReasons.FAILOVER_STARTED)).containsExactly("till goes from shop-2 to shop-3");
+    }
+
+    @Test
+    void aRenumberedSlotHasNotMoved() {
+        LedFleet fleet = new LedFleet(3).publish(Spread.over(2, null), 1, null).settle();
+        fleet.publishRanked(Spread.over(1, null), "shop-2", "shop-1", "shop-3").run(30);
+        assertThat(fleet.till().clusters()).containsExactly("shop-2");
+        fleet.publishRanked(Spread.over(2, null), "shop-2", "shop-3", "shop-1").settle();
+
+        assertThat(fleet.view().moves(LedFleet.APP))
+                .extracting(MoveCollector.Move::from, MoveCollector.Move::to)
+                .containsExactly(tuple(null, "shop-1"), tuple(null, "shop-2"), tuple(null, "shop-3"));
+        assertThat(fleet.events(EventReasons.MOVE_STARTED)).isEmpty();
+    }
+
+    @Test
+    void aFurtherSlotStartsWithoutDegradingTheComponent() {
+        LedFleet fleet =
+                new LedFleet(2).publish(Spread.over(1, null), 1, null).settle().publish(Spread.over(2, null), 1, null);
+        for (int second = 0; second < 45; second++) {
+            assertThat(fleet.till().health().status()).isEqualTo(HealthStatus.Up);
+            assertThat(fleet.progress().outcome()).isIn(Outcome.Waiting, Outcome.Done);
+            fleet.run(1);
+        }
+        assertThat(fleet.progress())
+                .isEqualTo(new OperationProgress(Outcome.Done, List.of("till serves on shop-1, shop-2")));
+    }
+
+    @Test
+    void offlineSitesHoldNothingUp() {
+        LedFleet fleet = new LedFleet(12)
+                .publish(ALL, 1, null)
+                .settle()
+                .silence("shop-3", "shop-7")
+                .run(20)
+                .publish(ALL, 2, null)
+                .run(5);
+
+        assertThat(fleet.application())
+                .extracting(AppStatus::state, one -> one.health().status(), AppStatus::troubles)
+                .containsExactly(AppState.Serving, HealthStatus.Up, List.of());
+        assertThat(fleet.progress())
+                .isEqualTo(new OperationProgress(Outcome.Done, List.of("till serves in 10 of 12 sites, 2 offline")));
+        assertThat(fleet.till().slots().subList(0, 3))
+                .extracting(SlotStatus::state)
+                .containsExactly(SlotState.Offline, SlotState.Offline, SlotState.Serving);
+        assertThat(IncidentFinder.find(fleet.view(), any -> true, fleet.now())).isEmpty();
+        assertThat(fleet.view().moves(LedFleet.APP)).isEmpty();
+    }
+
+    @Test
+    void failingSitesAreNamedInOneSentence() {
+        LedFleet fleet = new LedFleet(12)
+                .publish(ALL, 1, null)
+                .settle()
+                .crash("shop-2", "shop-3", "shop-4", "shop-5", "shop-6")
+                .run(2);
+
+        assertThat(text(fleet)).isEqualTo("7 of 12, 5 failing");
+        assertThat(fleet.application())
+                .extracting(AppStatus::state, one -> one.health().cause(), AppStatus::troubles)
+                .containsExactly(
+                        AppState.Stalled,
+                        HealthCause.CopiesFail,
+                        List.of("till fails in shop-2, shop-3, shop-4 and 2 more: till ended with exit code 1"));
+    }
+
+    @Test
+    void aVersionThatFailsEverywhereIsDownAndCausesFewEvents() {
+        LedFleet fleet = new LedFleet(30)
+                .publish(ALL, 1, null)
+                .settle()
+                .publish(ALL, 2, null)
+                .breakVersion()
+                .run(5);
+
+        assertThat(fleet.till().health().cause()).isEqualTo(HealthCause.NoReadyPod);
+        assertThat(fleet.application().troubles()).hasSize(1);
+        assertThat(fleet.events(EventReasons.COPY_SERVING)).hasSizeLessThan(5);
+        assertThat(fleet.events(EventReasons.COPY_TROUBLE))
+                .hasSize(10)
+                .last()
+                .asString()
+                .contains("further sites");
+    }
+
+    @Test
+    void aWaitLastsUntilTheLastWaveHasSoaked() {
+        RolloutSpec waves = waves(RolloutSpec.OnFailure.Rollback);
+        LedFleet fleet = new LedFleet(6).publish(ALL, 1, waves).settle().publish(ALL, 2, waves);
+        Set<String> seen = new LinkedHashSet<>();
+        for (int second = 0; second < 60 && fleet.run(1).progress().outcome() == Outcome.Waiting; second++) {
+            assertThat(fleet.application())
+                    .extracting(AppStatus::activity, one -> one.health().status())
+                    .containsExactly(Activity.RollingOut, HealthStatus.Up);
+            seen.add(fleet.progress().sentences().get(0));
+        }
+
+        assertThat(seen)
+                .containsExactly(
+                        "roll-out: wave 1 of 3: 1 of 6 copies has generation 2",
+                        "roll-out: wave 2 of 3: 3 of 6 copies have generation 2",
+                        "roll-out: wave 3 of 3: 6 of 6 copies have generation 2");
+        assertThat(fleet.progress().outcome()).isEqualTo(Outcome.Done);
+        assertThat(fleet.events(EventReasons.WAVE_STARTED)).hasSize(3);
+        assertThat(fleet.events(EventReasons.ROLLOUT_COMPLETED))
+                .containsExactly("generation 2 of till is rolled out to 6 of 6 copies");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Rollback, RolledBack, Up", "Pause, RolloutHalted, Degraded"})
+    void aStoppedRolloutIsStalledAndEndsTheWait(RolloutSpec.OnFailure onFailure, String event, HealthStatus health) {
+        LedFleet fleet = new LedFleet(6)
+                .publish(ALL, 1, waves(onFailure))
+                .settle()
+                .publish(ALL, 2, waves(onFailure))
+                .breakVersion()
+                .run(5);
+
+        assertThat(fleet.application())
+                .extracting(AppStatus::state, one -> one.health().status())
+                .containsExactly(AppState.Stalled, health);
+        assertThat(fleet.application().troubles().get(0))
+                .startsWith("roll-out: ")
+                .contains("wave 1 of 3", "exit code 1");
+        assertThat(fleet.progress().outcome()).isEqualTo(Outcome.LeftAlone);
+        assertThat(PlacementBlockers.failureMessages(fleet.lead.decision())).hasSize(1);
+        assertThat(fleet.events(event)).hasSize(1);
+    }
+
+    @Test
+    void aListKeepsTheTroubledSitesAndTheOneThatIsAskedFor() {
+        ComponentStatus till = new LedFleet(30)
+                .publish(ALL, 1, null)
+                .settle()
+                .crash("shop-8")
+                .run(2)
+                .till();
+        ComponentStatus listed = till.abridged(Optional.of("shop-9"));
+
+        assertThat(listed.slots()).hasSize(10).extracting(SlotStatus::cluster).startsWith("shop-9", "shop-8");
+        assertThat(listed.copies()).hasSize(10);
+        assertThat(listed.spread()).isEqualTo(till.spread());
+    }
+
+    @Test
+    void aSiteIsStoppedByADrainAndCannotBeMoved() {
+        LedFleet fleet = new LedFleet(3).publish(ALL, 1, null).settle();
+        ClusterDrainStatus site = ClusterDrainStatus.of(fleet.view(), "shop-2");
+
+        assertThat(site.siteWarning()).get().asString().contains("stopped, not moved");
+        assertThat(site.canAllBeForgotten()).isTrue();
+        assertThatThrownBy(() -> new MoveByHand(LedFleet.APP, "till", "shop-1")
+                        .applyTo(PublishWarnings.currentSpec(
+                                        LedFleet.APP, fleet.view().wishes())
+                                .orElseThrow()))
+                .hasMessageContaining("cannot be moved");
+
+        fleet.lead.declare("shop-2", ClusterRegistration::asDraining);
+        fleet.run(5);
+        assertThat(ClusterDrainStatus.of(fleet.view(), "shop-2").drainProgress().outcome())
+                .isEqualTo(Outcome.Done);
+        assertThat(text(fleet)).isEqualTo("2 of 3, 1 pending");
+        assertThat(fleet.application())
+                .extracting(AppStatus::state, one -> one.health().status())
+                .containsExactly(AppState.Serving, HealthStatus.Up);
+    }
+}
