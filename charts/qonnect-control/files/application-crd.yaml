@@ -145,6 +145,27 @@ spec:
                       description: Why that cluster was chosen, or why none can take it.
                     health:
                       type: string
+                    copies:
+                      type: string
+                      description: How many copies of a spread component serve, such as 2 of 3.
+                    clusters:
+                      description: The clusters in which a component with a number of clusters serves. Sites are not listed.
+                      type: array
+                      items:
+                        type: string
+              rollout:
+                description: Set while a version is rolled out in waves, and after its roll-out has stopped.
+                type: object
+                properties:
+                  state:
+                    type: string
+                    description: Progressing, Halted or RolledBack.
+                  wave:
+                    type: integer
+                  waves:
+                    type: integer
+                  message:
+                    type: string
               published:
                 description: The last record that was sent to Kafka for this resource.
                 type: object

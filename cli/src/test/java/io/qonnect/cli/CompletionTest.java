@@ -24,7 +24,7 @@ class CompletionTest {
     @ParameterizedTest
     @CsvSource({
         "'./qonnect ge', get",
-        "'./qonnect get ', apps components pods claims clusters leads tenants sources",
+        "'./qonnect get ', apps components sites pods claims clusters leads tenants sources",
         "'./qonnect describe ', app cluster",
         "'./qonnect get clusters -o ', table wide json yaml name",
         "'/opt/qonnect/qonnect completion z', zsh",

@@ -124,7 +124,6 @@ class SpreadPagesTest {
     @Test
     void pagesAndListsStayShort() {
         String page = AppDescriptionFormatter.text(view, SHOPS, new SuggestedCommandFormatter("qonnect", ""));
-        System.out.println(page + String.join("\n", table(ResourceListings.APPS)));
 
         assertThat(page.lines()).hasSizeLessThan(60);
         assertThat(page)

@@ -32,7 +32,10 @@ public enum RejectionKind {
             PendingComponent.TOO_FAR,
             "is too far from a connected component",
             "are too far from a connected component"),
-    NOT_APART(PendingComponent.NOT_APART, "is not apart from its other copies", "are not apart from its other copies"),
+    NOT_APART(
+            PendingComponent.NOT_APART,
+            "runs it already or has no new value of across",
+            "run it already or have no new value of across"),
     VALUE_UNKNOWN(RejectionCode.VALUE_UNKNOWN.text(), "lacks a value that is needed", "lack a value that is needed"),
     CONSTRAINT_VIOLATED(RejectionCode.CONSTRAINT_VIOLATED.text(), "breaks a constraint", "break a constraint"),
     ALGORITHM_UNKNOWN(
