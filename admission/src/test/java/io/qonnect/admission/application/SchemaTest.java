@@ -147,4 +147,23 @@ class SchemaTest {
             throw new UncheckedIOException(e);
         }
     }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        {clusters: 8, across: zone}                                       | {waves: [1, 25%, 100%], soak: 0}
+        {clusters: All, overrides: [{matchLabels: {a: b}, replicas: 0}]}  | {soak: 1h30m, onFailure: Pause}
+        {clusters: 9}             | {}
+        {clusters: all}           | {}
+        {clusters: 2, standby: 1} | {}
+        {clusters: 2}             | {waves: [0%]}
+        {clusters: 2}             | {waves: [101%]}
+        {clusters: 2}             | {waves: ['2']}
+        {clusters: 2}             | {soak: 5}
+        """)
+    void agreesWithTheReaderOnSpread(String spread, String rollout) {
+        String text =
+                Texts.minimal().replace("#component", "spread: " + spread).replace("#spec", "rollout: " + rollout);
+        assertThat(errors("application", value(text)).isEmpty())
+                .isEqualTo(ApplicationReader.read(Texts.bytes(text)).isOk());
+    }
 }

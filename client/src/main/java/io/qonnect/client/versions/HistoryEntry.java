@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -98,6 +99,9 @@ public record HistoryEntry(
         }
         if (!before.qos().equals(after.qos())) {
             parts.add("changed qos");
+        }
+        if (!Objects.equals(before.rollout(), after.rollout())) {
+            parts.add("changed rollout");
         }
         return parts.isEmpty() ? "changed settings" : String.join("; ", parts);
     }

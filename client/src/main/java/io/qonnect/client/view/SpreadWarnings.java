@@ -82,11 +82,7 @@ final class SpreadWarnings {
                     || backends.stream()
                             .anyMatch(service ->
                                     ObjectIds.listedBy(provider).contains(ObjectIds.of("v1", "Service", service)));
-            if (leadsThere && provider.runsAtAllSites()) {
-                remarks.add("The entry in " + holder.name() + " leads to " + provider.name()
-                        + ", whose Services can be called only at their own site. List the entry in " + provider.name()
-                        + ", so that each site has one.");
-            } else if (leadsThere && copies(provider) > 1) {
+            if (leadsThere && copies(provider) > 1 && !provider.runsAtAllSites()) {
                 remarks.add(provider.name() + " runs in " + reach(provider)
                         + ", but its entry is in one, which is a single point of failure: when that cluster is lost, users reach no copy until the entry has failed over. For an entry beside each copy, "
                         + (ownEntry ? "write" : "list it in " + provider.name() + " with") + " `entry: Follows`.");

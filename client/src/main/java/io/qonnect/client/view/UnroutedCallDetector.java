@@ -123,7 +123,8 @@ public final class UnroutedCallDetector {
         for (ComponentSpec component : spec.components()) {
             String caller = component.name();
             for (ProvidedService service : services) {
-                Optional<String> never = CallGraph.whyNeverLinked(service);
+                Optional<String> never =
+                        CallGraph.whyNeverLinked(service).or(() -> whyLocal(graph, service, component));
                 Set<String> providers = providers(graph, service);
                 if ((never.isPresent() || !graph.calls(caller, service))
                         && !providers.contains(caller)
@@ -179,6 +180,9 @@ public final class UnroutedCallDetector {
                         ? mentions.mentions(service.manifest())
                         : mentions.mentionsWithNamespace(service.manifest());
                 whyNotLinked(application, foreign, service, named, spec.needsConsent(foreign))
+                        .or(() -> named && other.hasSpread()
+                                ? whyLocal(new CallGraph(other), service, caller)
+                                : Optional.empty())
                         .filter(why -> named || mentioned)
                         .ifPresent(why -> found.add(new UnlinkedCall(
                                 caller.name(), key, foreign.host(), providers(new CallGraph(other), service), why)));
@@ -209,6 +213,13 @@ public final class UnroutedCallDetector {
                         : Optional.of("it belongs to another application. Add {application: "
                                 + name(foreign.application()) + ", service: " + foreign.service()
                                 + "} to the caller's connectivity"));
+    }
+
+    /** Returns why a caller that may run anywhere cannot rely on a Service of sites; empty = the Service is linked, or the caller runs at sites too. */
+    private static Optional<String> whyLocal(CallGraph graph, ProvidedService service, ComponentSpec caller) {
+        return !caller.runsAtAllSites() && graph.isLocalToSites(service)
+                ? Optional.of("its pods have clusters: All, and a site's Services can be called only at that site")
+                : Optional.empty();
     }
 
     private static Set<String> providers(CallGraph graph, ProvidedService service) {

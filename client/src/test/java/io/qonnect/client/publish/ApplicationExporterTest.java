@@ -3,13 +3,18 @@ package io.qonnect.client.publish;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.admission.application.ApplicationReader;
+import io.qonnect.client.change.ApplicationChange;
 import io.qonnect.client.text.DisplayFormatter;
+import io.qonnect.client.whatif.PlacementChange;
 import io.qonnect.kb.application.Application;
+import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ApplicationSpecHasher;
 import io.qonnect.kb.application.Objective;
+import io.qonnect.kb.record.ChangeHeaders;
 import io.qonnect.kb.record.Json;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -117,6 +122,17 @@ class ApplicationExporterTest {
             """.formatted(rollout, spread).getBytes(StandardCharsets.UTF_8));
         assertThat(before.spec().hasSpread()).isTrue();
         assertThat(again(before)).isEqualTo(before);
+        ApplicationSpec placed = PlacementChange.ofTiers(before.key(), List.of(), List.of("edge"))
+                .applyTo(before.spec());
+        assertThat(ApplicationChange.republishing(before.key(), placed, Map.of(Objective.cost, 1.0), ChangeHeaders.NONE)
+                        .orElseThrow()
+                        .request()
+                        .spec())
+                .as("after set placement and set qos")
+                .returns(before.spec().rollout(), ApplicationSpec::rollout)
+                .returns(
+                        before.spec().components().get(0).spread(),
+                        spec -> spec.components().get(0).spread());
         assertThat(read(DisplayFormatter.yaml(ApplicationExporter.document(before.key(), before.spec()))
                         .getBytes(StandardCharsets.UTF_8)))
                 .isEqualTo(before);

@@ -6,6 +6,7 @@ import io.qonnect.admission.application.ApplicationReader;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.cluster.Tier;
+import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.reader.ReadResult;
 import io.qonnect.qos.filter.ClusterAttributes;
 import java.nio.charset.StandardCharsets;
@@ -84,10 +85,6 @@ class SpreadWarningsTest {
                 .asString()
                 .startsWith("Each copy of web has an entry");
         assertThat(remarks(component("web", ALL, SERVICE, INGRESS))).isEmpty();
-        assertThat(remarks(component("web", ALL, SERVICE), "{name: door, entry: Stays, manifests: [" + INGRESS + "]}"))
-                .singleElement()
-                .asString()
-                .contains("only at their own site");
     }
 
     @Test
@@ -193,5 +190,26 @@ class SpreadWarningsTest {
                 .singleElement()
                 .asString()
                 .startsWith("Calls of till to web lead nowhere in cloud-1,");
+    }
+
+    @Test
+    void callsIntoSitesWorkOnlyThere() {
+        AppKey shop = AppKey.parse("shop");
+        AppKey other = AppKey.parse("shop/other");
+        String sites = component("web", ALL, SERVICE);
+        String door = "{name: door, manifests: [" + INGRESS + "], %s}";
+        assertThat(UnroutedCallDetector.unlinked(shop, spec("", sites, door.formatted("")), Map.of()))
+                .singleElement()
+                .asString()
+                .contains("Calls of door to web", "only at that site");
+        assertThat(UnroutedCallDetector.unlinked(shop, spec("", sites, door.formatted(ALL)), Map.of()))
+                .isEmpty();
+        assertThat(UnroutedCallDetector.unlinked(
+                        other,
+                        spec("", component("api", "connectivity: [{application: shop, service: web}]")),
+                        Map.of(shop, new Application(shop, spec("", sites)).wish(1))))
+                .singleElement()
+                .asString()
+                .contains("Calls of api", "only at that site");
     }
 }
