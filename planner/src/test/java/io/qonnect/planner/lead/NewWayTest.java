@@ -3,9 +3,11 @@ package io.qonnect.planner.lead;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.kb.application.ClusterAffinity;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.CrossAppServiceRef;
 import io.qonnect.kb.application.Objective;
+import io.qonnect.kb.application.Spread;
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.fixture.Bookinfo;
@@ -381,5 +383,18 @@ class NewWayTest {
         assertThat(lead.the("back", "b").reason() + lead.the("back", "c").reason())
                 .contains("calls from another application")
                 .doesNotContain("island");
+    }
+
+    @Test
+    void aCopyLeavesASiteWhoseServiceItIsNotKnownToCall() {
+        back = back.withSpread(Spread.all(List.of()))
+                .withAffinity(new ClusterAffinity(List.of("a"), Map.of(), List.of()));
+        place("front a=0.9", "back");
+        lead.settle();
+        links("a", null, new ServiceRoute("back", "back", "a", ServiceRoute.LOCAL));
+
+        move("front c=0.9 a=0.5", "back");
+
+        assertThat(lead.state("front", "c")).isEqualTo(CopyState.Serving);
     }
 }

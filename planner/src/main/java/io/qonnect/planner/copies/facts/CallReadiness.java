@@ -245,6 +245,11 @@ public final class CallReadiness {
             return Optional.empty();
         }
         List<ServiceRoute> has = reachability.routes(successor.cluster, service.name());
+        if (has.isEmpty() && isOnlyAtOtherSites(service)) {
+            // no route will ever come, so wait only for calls that are known to be made
+            return Optional.of("only the sites of that Service can call it, and " + successor.cluster + " is none")
+                    .filter(why -> graph.isKnownToCall(successor.component, service));
+        }
         if (has.isEmpty()) {
             Optional<String> noWay = reachability.whyNoPath(
                     service, successor.cluster, previous.get(0).cluster());
@@ -263,6 +268,14 @@ public final class CallReadiness {
                                 .whyUnreachable(service, successor.cluster, route, serving(route.component()))
                                 .stream())
                 .findFirst();
+    }
+
+    /** Whether a Service belongs to components with {@code clusters: All}, of which none runs beside the new copy. */
+    private boolean isOnlyAtOtherSites(ProvidedService service) {
+        return graph.isLocalToSites(service)
+                && graph.providers(service).stream()
+                        .map(provider -> draft.copy(provider, successor.cluster))
+                        .noneMatch(local -> local != null && local.state().runs());
     }
 
     private boolean reachesAnyCopy(ProvidedService service) {
