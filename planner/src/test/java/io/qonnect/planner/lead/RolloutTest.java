@@ -188,6 +188,20 @@ class RolloutTest {
         assertThat(fleet.clustersAt("web", 2)).containsExactly("b", "s1");
     }
 
+    @Test
+    void aHaltedVersionDoesNotFollowItsSlotOutOfADrainedCluster() {
+        String sheet = "web a=0.9 b=0.8 s1=0.1";
+        String till = component("till", ALL, "till:1");
+        fleet.publish(PAUSE, List.of(till, component("web", "spread: {clusters: 2}", "web:1")), "till", sheet);
+        lead().settle();
+        fleet.publish(PAUSE, List.of(till, component("web", "spread: {clusters: 2}", "web:bad")), "till", sheet);
+        lead().says("web", "a", CopyCondition.Failed);
+
+        fleet.drain("a");
+
+        assertThat(fleet.clustersAt("web", 2)).containsExactly("b", "s1");
+    }
+
     private LeadFixture lead() {
         return fleet.lead();
     }

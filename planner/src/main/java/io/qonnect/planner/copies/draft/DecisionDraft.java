@@ -225,7 +225,17 @@ public final class DecisionDraft {
                         left -> reasons.add("It finds the data there that it left, in its claims: " + left.claims()));
         ClusterChoice next = new ClusterChoice(slot.component(), cluster, target(slot), total, reasons).forSlot(slot);
         choices.put(slot, before != null && before.cluster().equals(cluster) ? next.withDone(before.done()) : next);
-        Optional.ofNullable(copy(slot.component(), cluster)).ifPresent(copy -> copy.assignTo(slot));
+        CopyDraft there = copy(slot.component(), cluster);
+        if (there != null) {
+            there.assignTo(slot);
+        }
+        boolean hasNewest = there != null
+                && there.state().runs()
+                && there.generation() == input.wish().generation();
+        if (!hasNewest && !cluster.equals(next.previous())) {
+            // a version that is on trial stays with its copy, and is not tried in a further cluster
+            slots.revoke(slot);
+        }
     }
 
     public @Nullable ClusterChoice choice(Slot slot) {

@@ -132,6 +132,11 @@ public final class SlotPlan {
         }
     }
 
+    /** Lets a slot that changes its cluster start with the baseline there. */
+    void revoke(Slot slot) {
+        admitted.remove(slot);
+    }
+
     public boolean isAdmitted(Slot slot) {
         return admitted.contains(slot);
     }
