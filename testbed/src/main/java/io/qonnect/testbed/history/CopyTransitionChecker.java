@@ -9,6 +9,7 @@ import static io.qonnect.kb.decision.CopyState.Stranded;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.Rollout;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.report.ComponentReport;
@@ -193,15 +194,31 @@ public final class CopyTransitionChecker {
         } else if (!isAllowedTransition(old, now)) {
             reportViolation(Rule.Transition, after, now, "a copy went from " + old.state() + " to " + now.state());
         }
-        checkStamp(now, restarts || holdsOthers || needsCommand(old, now) ? after.stamp() : old.stamp(), after);
+        checkStamp(
+                now,
+                restarts || holdsOthers || isRetried(before, after, now) || needsCommand(old, now)
+                        ? after.stamp()
+                        : old.stamp(),
+                after);
         if (old.state() == Preparing
                 && (now.state() == Serving || now.state() == Draining)
                 && !mayKeepServing(old, after)) {
             checkReported(old, CopyCondition.Available, after, "it was to serve");
         }
-        if (!exclusive && stopsServing(old, now) && wishes.wants(after, old.component())) {
+        // A site has no successor.
+        if (!exclusive && !now.slot().isSite() && stopsServing(old, now) && wishes.wants(after, old.component())) {
             checkSuccessor(old, now, before, after);
         }
+    }
+
+    /** Whether a halted roll-out is resumed, and gives a copy of its version a new command for new deadlines. */
+    private static boolean isRetried(Decision before, Decision after, Copy copy) {
+        Rollout last = before.rollout();
+        return last != null
+                && last.state() == Rollout.State.Halted
+                && !last.equals(after.rollout())
+                && copy.generation() == last.generation()
+                && copy.stamp().equals(after.stamp());
     }
 
     private static boolean needsCommand(Copy old, Copy now) {
@@ -212,6 +229,7 @@ public final class CopyTransitionChecker {
                 || old.paused() != now.paused()
                 || old.unannounced() != now.unannounced()
                 || !old.bindings().equals(now.bindings())
+                || !old.clusterValues().equals(now.clusterValues())
                 || old.state().runs() != now.state().runs();
     }
 
@@ -249,11 +267,12 @@ public final class CopyTransitionChecker {
         return leaves && !highest(after, old, CopyCondition.Available).equals(Stamp.NONE);
     }
 
-    /** Whether the decision selects the cluster of this {@link Copy} as the place where the component should run. */
+    /** Whether the decision selects the cluster of this {@link Copy} as a place where the component should run. A running site is its own choice. */
     public static boolean isChosen(Decision decision, Copy copy) {
-        return decision.choices().stream()
-                .anyMatch(c ->
-                        c.component().equals(copy.component()) && c.cluster().equals(copy.cluster()));
+        return (copy.slot().isSite() && copy.state().runs())
+                || decision.choices().stream()
+                        .anyMatch(c -> c.component().equals(copy.component())
+                                && c.cluster().equals(copy.cluster()));
     }
 
     private static boolean stopsServing(Copy old, Copy now) {
@@ -269,7 +288,7 @@ public final class CopyTransitionChecker {
      */
     private void checkSuccessor(Copy old, Copy now, Decision before, Decision after) {
         List<Copy> serving = after.copies().stream()
-                .filter(c -> c.component().equals(old.component()) && c.state() == Serving)
+                .filter(c -> c.slot().equals(now.slot()) && c.state() == Serving)
                 .toList();
         if (serving.isEmpty()) {
             reportViolation(Rule.Succession, after, old, "a copy goes that is wanted, and no other serves");

@@ -3,6 +3,7 @@ package io.qonnect.testbed.mutant;
 /** The simulations that can look for a planted bug. */
 public enum Detector {
     faults("io.qonnect.testbed.simulation.SimulationSeeds"),
+    spread("io.qonnect.testbed.simulation.SpreadSeeds"),
     load("io.qonnect.testbed.simulation.load.LoadSeeds"),
     reports("io.qonnect.testbed.simulation.reports.FalseReportSeeds");
 

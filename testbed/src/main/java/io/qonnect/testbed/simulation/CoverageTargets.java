@@ -46,5 +46,29 @@ public final class CoverageTargets {
             "event LogTrimmed",
             "event LogTrimFailed");
 
+    /** The same for the scenario {@code spread}. */
+    public static final List<String> SPREAD = List.of(
+            "slot added",
+            "slot removed",
+            "slot found no cluster",
+            "slot moved for gain",
+            "slot failed over",
+            "slots became sites",
+            "sites became slots",
+            "site joined",
+            "site stopped",
+            "site resized",
+            "site offline",
+            "site skipped by a wave",
+            "wave passed",
+            "roll-out Halted",
+            "roll-out RolledBack",
+            "roll-out resumed",
+            "restored",
+            "calls switched",
+            "calls switched back",
+            "record compacted",
+            "event LogTrimmed");
+
     private CoverageTargets() {}
 }

@@ -14,5 +14,7 @@ public enum Feature {
     /** Services get an address for users, which may take a while. */
     Addresses,
     /** Operators pause applications, and change fields that a move would reset. */
-    Holds
+    Holds,
+    /** Components run in several clusters, and get their versions in waves. Only the scenario {@code spread} has it. */
+    Spread
 }

@@ -85,5 +85,15 @@ public enum Invariant {
     /** A cluster gets no Secret outside the declaration of its component, whatever it reports. */
     Secrets,
     /** After a restore, a copy with Secrets outside its declaration is neither stopped nor replaced before its user answers. */
-    Undeclared
+    Undeclared,
+    /** The numbered slots of a component share no cluster, and no value of the label that {@code across} names. */
+    Apart,
+    /** No voluntary step lowers the number of slots that serve, and only one slot at a time moves for gain. */
+    Count,
+    /** The copy at a site stops only for a drain, a label or a wish: never for silence, a restore or a new lead. */
+    Site,
+    /** A version passes no wave before it has soaked, and going back to the baseline deletes no claim. */
+    Waves,
+    /** Calls to a spread component are never left without endpoints while one of its copies answers. */
+    Switch
 }

@@ -20,11 +20,13 @@ import io.qonnect.testbed.simulation.model.ClusterFactory;
 import io.qonnect.testbed.simulation.model.SimClusterAdministrators;
 import io.qonnect.testbed.simulation.model.SimClusterProfileTask;
 import io.qonnect.testbed.simulation.model.SimEtcd;
+import io.qonnect.testbed.simulation.model.SimFleet;
 import io.qonnect.testbed.simulation.model.SimKafkaTopics;
 import io.qonnect.testbed.simulation.model.SimLead;
 import io.qonnect.testbed.simulation.model.SimMemberCluster;
 import io.qonnect.testbed.simulation.model.SimPauseOperators;
 import io.qonnect.testbed.simulation.model.SimReadingSources;
+import io.qonnect.testbed.simulation.model.SimResumeOperators;
 import io.qonnect.testbed.simulation.model.SimScoringTask;
 import io.qonnect.testbed.simulation.model.SimUsers;
 import java.time.Duration;
@@ -52,7 +54,7 @@ public final class SimulatedFederation {
      * How long the system must stay converged before the run stops watching it. Longer than {@link #START_DEADLINE} and
      * the cooldown between moves, so that a move that waits for either is noticed.
      */
-    private static final long CONVERGED_FOR = 8_000 * DiscreteEventEngine.MS;
+    static final long CONVERGED_FOR = 8_000 * DiscreteEventEngine.MS;
 
     public static final Duration DRAIN_GRACE = Duration.ofMillis(300);
 
@@ -71,7 +73,10 @@ public final class SimulatedFederation {
     public final DiscreteEventEngine engine;
     public final SimKafkaTopics log;
     public final SimEtcd etcd;
-    public final InvariantChecker checker;
+
+    /** The checks of the present decision log. A restore replaces both. */
+    public InvariantChecker checker;
+
     public final ForeignRecordWriter foreignRecordWriter;
     public final SimUsers users;
     public final SimClusterAdministrators operators;
@@ -114,6 +119,12 @@ public final class SimulatedFederation {
      */
     public final boolean hasReadings;
 
+    /** Whether this is a run of the scenario {@code spread}. */
+    public final boolean spread;
+
+    /** The changes to labels and sites that only that scenario has. */
+    public final SimFleet fleet;
+
     /** A cluster in which one component does not work; null = none. */
     public final @Nullable BrokenCluster brokenCluster;
 
@@ -126,19 +137,22 @@ public final class SimulatedFederation {
         this.options = options;
         engine = new DiscreteEventEngine(options.seed());
         log = new SimKafkaTopics(engine);
-        hasShadows = engine.chance("twins", 0.25);
-        hasWatchdogs = engine.chance("watched", 0.25);
-        crowded = engine.chance("crowded", 0.25);
-        stateful = engine.chance("stateful", 0.25);
-        linked = engine.chance("linked", 0.25);
-        regrouped = !crowded && engine.chance("regrouped", 0.33);
-        hasCronJobs = engine.chance("scheduled", 0.25);
-        hasReadings = engine.chance("fed", 0.25);
+
+        spread = options.has(Feature.Spread);
+        hasShadows = engine.chance("twins", spread ? 0.1 : 0.25);
+        hasWatchdogs = !spread && engine.chance("watched", 0.25);
+        crowded = !spread && engine.chance("crowded", 0.25);
+        stateful = !spread && engine.chance("stateful", 0.25);
+        linked = engine.chance("linked", spread ? 0.6 : 0.25);
+        regrouped = !spread && !crowded && engine.chance("regrouped", 0.33);
+        hasCronJobs = !spread && engine.chance("scheduled", 0.25);
+        hasReadings = engine.chance("fed", spread ? 0.15 : 0.25);
         etcd = new SimEtcd(engine, settings("lead-1").leaseTtl().toNanos());
         checker = new InvariantChecker(this);
         foreignRecordWriter = new ForeignRecordWriter(this);
         users = new SimUsers(this);
         operators = new SimClusterAdministrators(this);
+        fleet = new SimFleet(this);
         sources = new SimReadingSources(this);
         inputs.addAll(List.of(
                 SimKafkaTopics.DECISIONS,
@@ -152,10 +166,13 @@ public final class SimulatedFederation {
             operators.register(template);
         }
         clusters.keySet().forEach(c -> inputs.add(SimKafkaTopics.commands(c)));
-        brokenCluster = BrokenCluster.draw(this);
+        brokenCluster = spread ? null : BrokenCluster.draw(this);
         inputs.add(SimKafkaTopics.PLACEMENTS);
-        if (options.has(Feature.Holds)) {
+        if (options.has(Feature.Holds) || spread) {
             inputs.add(SimKafkaTopics.ORDERS);
+        }
+        if (spread) {
+            inputs.add(SimKafkaTopics.BASELINES);
         }
         assess = new SimClusterProfileTask(this);
         score = new SimScoringTask(this);
@@ -272,6 +289,10 @@ public final class SimulatedFederation {
         if (options.has(Feature.Holds)) {
             new SimPauseOperators(this).run();
         }
+        if (spread) {
+            fleet.start();
+            new SimResumeOperators(this).run();
+        }
         compact();
         users.runNextOperation();
         users.republishWishes();
@@ -280,24 +301,29 @@ public final class SimulatedFederation {
                 engine.now() + Duration.ofSeconds(options.faultySeconds()).toNanos());
         faults = false;
         engine.trace(() -> "the faults end");
-        clusters.values().forEach(SimMemberCluster::heal);
+        clusters.values().stream()
+                .filter(cluster -> !fleet.isOffline(cluster.name))
+                .forEach(SimMemberCluster::heal);
         operators.settle();
         engine.runUntil(engine.now() + SETTLING_TIME);
         users.publishFinalVersions();
-        converge();
+        if (spread) {
+            new SpreadEpilogue(this).run();
+        }
+        converge(CONVERGED_FOR);
         new ReplayChecker(this).run();
     }
 
     /**
-     * Runs the simulation until the federation has stayed converged for {@link #CONVERGED_FOR}. Throws if that period
+     * Runs the simulation until the federation has stayed converged for the given time. Throws if that period
      * has not begun by the time limit; it may end after the limit.
      */
-    private void converge() {
+    void converge(long nanos) {
         long faultsEndedAt = engine.now();
         long end = faultsEndedAt + Duration.ofSeconds(options.calmSeconds()).toNanos();
         long since = -1;
         List<String> missing = ConvergenceChecker.missing(this);
-        while (since < 0 ? engine.now() < end : engine.now() - since < CONVERGED_FOR) {
+        while (since < 0 ? engine.now() < end : engine.now() - since < nanos) {
             engine.runUntil(engine.now() + CHECK_EVERY);
             missing = ConvergenceChecker.missing(this);
             since = !missing.isEmpty() ? -1 : since < 0 ? engine.now() : since;

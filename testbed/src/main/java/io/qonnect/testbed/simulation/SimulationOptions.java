@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The parameters that determine a run completely.
@@ -64,8 +65,30 @@ public record SimulationOptions(
                 between(seed, "strikes", 500, 4_000),
                 faults,
                 Arrays.stream(Feature.values())
-                        .filter(feature -> random(seed, feature.name()).nextDouble() < FEATURE_SHARE)
+                        .filter(feature -> feature != Feature.Spread && isDrawn(seed, feature))
                         .toList());
+    }
+
+    /** Derives the options of the scenario {@code spread}, which has the same faults, and fewer but wider applications. */
+    public static SimulationOptions drawSpread(long seed) {
+        SimulationOptions usual = draw(seed, SimulationSizeLimits.small);
+        return new SimulationOptions(
+                seed,
+                between(seed, "leads", 1, 2),
+                between(seed, "clusters", 4, 8),
+                between(seed, "applications", 1, 10) == 1 ? 2 : 1,
+                between(seed, "seconds", 10, 22),
+                usual.calmSeconds(),
+                usual.strikeMillis(),
+                usual.faults(),
+                Stream.concat(
+                                Stream.of(Feature.Addresses, Feature.Holds).filter(feature -> isDrawn(seed, feature)),
+                                Stream.of(Feature.Spread))
+                        .toList());
+    }
+
+    private static boolean isDrawn(long seed, Feature feature) {
+        return random(seed, feature.name()).nextDouble() < FEATURE_SHARE;
     }
 
     private static int between(long seed, String what, int min, int max) {

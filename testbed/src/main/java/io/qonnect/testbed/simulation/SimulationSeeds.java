@@ -9,7 +9,10 @@ public final class SimulationSeeds implements SeedRunner {
 
     @Override
     public Optional<SimulationFinding> run(long seed) {
-        SimulationOutcome outcome = Simulation.run(seed);
+        return findingOf(Simulation.run(seed));
+    }
+
+    static Optional<SimulationFinding> findingOf(SimulationOutcome outcome) {
         return Optional.<RuntimeException>ofNullable(outcome.violation())
                 .or(() -> Optional.ofNullable(outcome.defect()))
                 .map(SimulationSeeds::findingOf);

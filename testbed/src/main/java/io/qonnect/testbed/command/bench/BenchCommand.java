@@ -28,6 +28,7 @@ import picocli.CommandLine.Option;
             ServiceCallsCommand.class,
             MoveBenchmarkCommand.class,
             CpuScalingCommand.class,
+            SiteScalingCommand.class,
             ServerLossCommand.class,
             WhatIfAccuracyCommand.class
         },

@@ -25,6 +25,7 @@ import picocli.CommandLine.Option;
             "  qonnect simulate --seeds random:1000",
             "  qonnect simulate --replay 26",
             "  qonnect simulate --mutants",
+            "  qonnect simulate --scenario spread --seeds random:1000",
             "  qonnect simulate --scenario load --seeds random:1000",
             "  qonnect simulate --scenario week"
         })
@@ -34,6 +35,7 @@ public final class SimulateCommand extends TestbedCommand.Simulate {
 
     enum Kind {
         faults,
+        spread,
         load,
         reports,
         week
@@ -43,10 +45,11 @@ public final class SimulateCommand extends TestbedCommand.Simulate {
             names = "--scenario",
             paramLabel = "NAME",
             defaultValue = "faults",
-            description =
-                    "What to simulate. faults (the default): processes and networks fail. load: power and prices respond to load."
-                            + " reports: an agent lies to attract Secrets."
-                            + " week: report is compared with an independent ledger, for the seeds 1..20 by default.")
+            description = "What to simulate. faults (the default): processes and networks fail."
+                    + " spread: the same faults, with components in several clusters and versions in waves."
+                    + " load: power and prices respond to load."
+                    + " reports: an agent lies to attract Secrets."
+                    + " week: report is compared with an independent ledger, for the seeds 1..20 by default.")
     Kind scenario = Kind.faults;
 
     @Option(
@@ -104,13 +107,20 @@ public final class SimulateCommand extends TestbedCommand.Simulate {
         Console console = console();
         SimulationRequest request = wanted();
         ReportFileWriter.check(report);
-        if (scenario != Kind.faults && (mutants != null || report != null || size != SimulationSize.small)) {
+        if (scenario == Kind.spread && (mutants != null || size != SimulationSize.small)) {
+            throw RequestFailed.usage(
+                    "--scenario spread takes no --mutants or --size. A planted bug names its own scenario.");
+        }
+        if (scenario != Kind.faults
+                && scenario != Kind.spread
+                && (mutants != null || report != null || size != SimulationSize.small)) {
             throw RequestFailed.usage("--scenario " + scenario
                     + " takes no --mutants, --report or --size. A planted bug names its own scenario.");
         }
         if (mutants == null) {
             return switch (scenario) {
                 case faults -> SimulationBatchRunner.simulate(request, console);
+                case spread -> SimulationBatchRunner.simulateSpread(request, console);
                 case load -> ScenarioBatchRunner.simulate(scenario.name(), LoadSimulation::run, request, console);
                 case reports ->
                     ScenarioBatchRunner.simulate(scenario.name(), FalseReportSimulation::run, request, console);

@@ -14,6 +14,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.LongFunction;
 
 /**
  * Implements {@code qonnect simulate}: runs the seeds, prints the progress on standard error and the results on
@@ -23,6 +24,14 @@ final class SimulationBatchRunner {
     private static final int TRACE_LINES = 300;
     private static final long PROGRESS_INTERVAL_NANOS = 10_000_000_000L;
 
+    /**
+     * A way to draw runs.
+     *
+     * @param flags the flags that a replay needs besides the seed
+     * @param paths the rare paths that the summary counts
+     */
+    private record Scenario(LongFunction<SimulationOptions> options, String flags, List<String> paths) {}
+
     private SimulationBatchRunner() {}
 
     /**
@@ -31,21 +40,39 @@ final class SimulationBatchRunner {
      * @return 0 if every invariant holds, 1 if one is violated, 5 if the simulation itself failed
      */
     static int simulate(SimulationRequest request, Console console) throws InterruptedException {
-        SimulationSizeLimits profile =
-                SimulationSizeLimits.valueOf(request.size().name());
+        SimulationSizeLimits size = SimulationSizeLimits.valueOf(request.size().name());
+        return simulate(
+                new Scenario(
+                        seed -> SimulationOptions.draw(seed, size),
+                        size == SimulationSizeLimits.small ? "" : " --size " + size,
+                        CoverageTargets.NAMES),
+                request,
+                console);
+    }
+
+    /** Runs the scenario {@code spread}, and returns the same exit codes. */
+    static int simulateSpread(SimulationRequest request, Console console) throws InterruptedException {
+        return simulate(
+                new Scenario(SimulationOptions::drawSpread, " --scenario spread", CoverageTargets.SPREAD),
+                request,
+                console);
+    }
+
+    private static int simulate(Scenario scenario, SimulationRequest request, Console console)
+            throws InterruptedException {
         try (SeedReportWriter report = new SeedReportWriter(request.report())) {
             if (request.replay()) {
-                SimulationOutcome outcome =
-                        Simulation.replay(SimulationOptions.draw(request.seeds().from(), profile), TRACE_LINES);
+                SimulationOutcome outcome = Simulation.replay(
+                        scenario.options().apply(request.seeds().from()), TRACE_LINES);
                 report.add(outcome);
                 return printReplay(outcome, console);
             }
             console.message("Running the seeds " + request.seeds() + ".");
-            SimulationBatchObserver run = new SimulationBatchObserver(request, profile, console, report);
+            SimulationBatchObserver run = new SimulationBatchObserver(request, scenario, console, report);
             new ParallelSeedRunner<>(
                             request.seeds().from(),
                             request.seeds().to(),
-                            seed -> Simulation.run(SimulationOptions.draw(seed, profile)),
+                            seed -> Simulation.run(scenario.options().apply(seed)),
                             run)
                     .run(request.threads());
             return run.summary();
@@ -91,7 +118,7 @@ final class SimulationBatchRunner {
     /** Observes a series of simulation runs: collects totals, prints progress and failures. */
     private static final class SimulationBatchObserver implements ParallelSeedRunner.Observer<SimulationOutcome> {
         private final SimulationRequest request;
-        private final SimulationSizeLimits profile;
+        private final Scenario scenario;
         private final Console console;
         private final SeedReportWriter report;
         private final SimulationBatchTotals totals = new SimulationBatchTotals();
@@ -99,9 +126,9 @@ final class SimulationBatchRunner {
         private long lastProgressNanos = startNanos;
 
         private SimulationBatchObserver(
-                SimulationRequest request, SimulationSizeLimits profile, Console console, SeedReportWriter report) {
+                SimulationRequest request, Scenario scenario, Console console, SeedReportWriter report) {
             this.request = request;
-            this.profile = profile;
+            this.scenario = scenario;
             this.console = console;
             this.report = report;
         }
@@ -115,7 +142,7 @@ final class SimulationBatchRunner {
                 console.data("seed " + seed + ": " + describeOutcome(outcome));
                 console.data("  " + outcome.options().text());
                 console.data("  replay: " + SuggestedCommandFormatter.PROGRAM + " simulate --replay " + seed
-                        + (profile == SimulationSizeLimits.small ? "" : " --size " + profile));
+                        + scenario.flags());
             }
             long now = System.nanoTime();
             if (now - lastProgressNanos >= PROGRESS_INTERVAL_NANOS) {
@@ -142,12 +169,12 @@ final class SimulationBatchRunner {
 
         private int summary() {
             Table table = new Table(List.of("PATH", "TIMES", "SEEDS"));
-            for (String path : CoverageTargets.NAMES) {
+            for (String path : scenario.paths()) {
                 SimulationBatchTotals.PathCoverage reached = totals.reached(path);
                 table.row(List.of(path, String.valueOf(reached.times()), String.valueOf(reached.seeds())));
             }
             console.raw(table.text());
-            List<String> never = totals.unreached(CoverageTargets.NAMES);
+            List<String> never = totals.unreached(scenario.paths());
             if (!never.isEmpty()) {
                 console.data(
                         "Never reached: " + String.join(", ", never) + ". These paths are untested; run more seeds.");

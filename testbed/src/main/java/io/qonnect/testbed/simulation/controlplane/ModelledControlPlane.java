@@ -21,6 +21,7 @@ import io.qonnect.planner.lead.LeadEffect;
 import io.qonnect.planner.lead.LeadInput;
 import io.qonnect.planner.liveness.LivenessTimeouts;
 import io.qonnect.planner.output.ComponentOutputRecord;
+import io.qonnect.planner.output.NetworkingOutputRecord;
 import io.qonnect.streams.assess.AssessSettings;
 import io.qonnect.streams.core.StreamEffect;
 import java.time.Duration;
@@ -44,6 +45,9 @@ public final class ModelledControlPlane {
 
         /** Takes the command as its agent reads it from the topic. */
         default void commandRecord(String cluster, byte[] value) {}
+
+        /** Takes links or peers to probe as an agent reads them from its topic. */
+        default void networking(NetworkingOutputRecord record) {}
 
         default void placement(Placement placement) {}
 
@@ -214,6 +218,7 @@ public final class ModelledControlPlane {
             deliver();
             sent = lead.decide();
             sent.forEach(this::send);
+            lead.sendLinks().forEach(listener::networking);
         } while (!sent.isEmpty() || !published.isEmpty());
     }
 

@@ -11,13 +11,19 @@ import io.qonnect.planner.lead.LeadCoreSettings;
 import io.qonnect.planner.lead.LeadEffect;
 import io.qonnect.planner.lead.LeadInput;
 import io.qonnect.planner.output.ComponentOutputRecord;
+import io.qonnect.planner.output.LinkInputForwarder;
+import io.qonnect.planner.output.LinkReconciler;
+import io.qonnect.planner.output.NetworkingOutputRecord;
 import io.qonnect.planner.output.OutputReconciler;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +35,8 @@ public final class ModelledLead {
     private final Supplier<InputArrival> clock;
     private final Consumer<LeadEffect> observer;
     private @Nullable List<LeadInput> records;
+    private @Nullable LinkReconciler links;
+    private @Nullable LongConsumer planningTimes;
 
     /** Creates a lead that passes each of its effects to {@code observer}, and answers those that concern Kafka by itself. */
     public ModelledLead(LeadCoreSettings settings, Supplier<InputArrival> clock, Consumer<LeadEffect> observer) {
@@ -41,6 +49,16 @@ public final class ModelledLead {
     /** Keeps every record that this lead reads from now on, so that {@link #successor} can read them again. */
     void keepRecords() {
         records = new ArrayList<>();
+    }
+
+    /** Makes this lead route calls between clusters too. Must be called before any record is read. */
+    public void routeCalls() {
+        links = new LinkReconciler();
+    }
+
+    /** Passes on the CPU time in ns of each batch in which this lead decides, without the writing of the decisions. */
+    public void measurePlanning(LongConsumer times) {
+        planningTimes = times;
     }
 
     /** Returns a new process that has read the kept records, and knows of no command that was sent. */
@@ -58,6 +76,7 @@ public final class ModelledLead {
 
     private static boolean isRecord(LeadInput input) {
         return input instanceof LeadInput.WishRead
+                || input instanceof LeadInput.BaselineRead
                 || input instanceof LeadInput.SheetRead
                 || input instanceof LeadInput.ProfileRead
                 || input instanceof LeadInput.RegistrationRead
@@ -81,13 +100,22 @@ public final class ModelledLead {
         if (records != null && isRecord(input)) {
             records.add(input);
         }
+        if (input instanceof LeadInput.BaselineRead read) {
+            output.onBaseline(read.application(), read.baseline());
+        }
         if (input instanceof LeadInput.WishRead read) {
             output.onWish(read.wish());
         }
         if (input instanceof LeadInput.DecisionRead read && read.decision().application() != null) {
             output.onDecision(read.decision(), null);
+            if (links != null) {
+                links.onDecision(read.decision());
+            }
         }
-        for (LeadEffect effect : core.handle(clock.get(), input)) {
+        if (links != null) {
+            LinkInputForwarder.forward(input, links);
+        }
+        for (LeadEffect effect : effectsOf(input)) {
             observer.accept(effect);
             if (effect instanceof LeadEffect.Append append) {
                 long offset = core.decisionLog().nextOffset();
@@ -98,10 +126,39 @@ public final class ModelledLead {
                                 .orElseThrow()));
             } else if (effect instanceof LeadEffect.ReadReports read) {
                 handle(new LeadInput.ReportsReadTo(read.cluster(), read.askedNanos()));
+            } else if (effect instanceof LeadEffect.WriteBaseline write) {
+                handle(new LeadInput.BaselineRead(write.application(), write.baseline()));
             } else if (effect instanceof LeadEffect.Trim trim) {
                 handle(new LeadInput.LogStart(trim.before()));
             }
         }
+    }
+
+    private List<LeadEffect> effectsOf(LeadInput input) {
+        if (planningTimes == null || !(input instanceof LeadInput.EndOfBatch)) {
+            return core.handle(clock.get(), input);
+        }
+        ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+        long start = threads.getCurrentThreadCpuTime();
+        List<LeadEffect> effects = core.handle(clock.get(), input);
+        if (effects.stream()
+                .anyMatch(effect -> effect instanceof LeadEffect.Append append
+                        && append.decision().application() != null)) {
+            planningTimes.accept(threads.getCurrentThreadCpuTime() - start);
+        }
+        return effects;
+    }
+
+    /** Returns the links and the peers to probe that the command topics lack; none without {@link #routeCalls}. */
+    List<NetworkingOutputRecord> sendLinks() {
+        List<NetworkingOutputRecord> sent = new ArrayList<>();
+        while (links != null && links.hasPendingWork()) {
+            for (NetworkingOutputRecord record : links.next(500)) {
+                links.onTail(record.cluster(), record.recordKey(), record.value());
+                sent.add(record);
+            }
+        }
+        return sent;
     }
 
     /** Lets the lead decide, and returns its records for the command topics and the {@code placements} topic. */

@@ -51,13 +51,20 @@ public final class ConvergenceChecker {
     /** Returns one message for each thing that has not converged yet. */
     public static List<String> missing(SimulatedFederation world) {
         ConvergenceChecker convergenceChecker = new ConvergenceChecker(world);
-        world.clusters.values().forEach(convergenceChecker::profile);
+        convergenceChecker.connected().forEach(convergenceChecker::profile);
         world.leads.stream().filter(SimLead::leads).forEach(convergenceChecker::checkAllClustersTrusted);
         world.users.apps().forEach(convergenceChecker::application);
         return convergenceChecker.missing;
     }
 
-    private void expect(boolean holds, String facts, Object... values) {
+    /** Returns all clusters but a site that stays offline. */
+    List<SimMemberCluster> connected() {
+        return world.clusters.values().stream()
+                .filter(cluster -> !world.fleet.isOffline(cluster.name))
+                .toList();
+    }
+
+    void expect(boolean holds, String facts, Object... values) {
         if (!holds) {
             missing.add(String.format(Locale.ROOT, facts, values));
         }
@@ -69,7 +76,7 @@ public final class ConvergenceChecker {
      * may still move when the time ends, or when a new lead takes over that does not know of the losses.
      */
     private void checkAllClustersTrusted(SimLead lead) {
-        world.clusters.keySet().forEach(c -> expect(lead.trusts(c), "the lead gives nothing new to %s yet", c));
+        connected().forEach(c -> expect(lead.trusts(c.name), "the lead gives nothing new to %s yet", c.name));
     }
 
     /** Checks that a cluster's {@link ClusterProfile} shows it as ready, with its actual cordon state and metrics. */
@@ -102,7 +109,11 @@ public final class ConvergenceChecker {
         var decision = world.checker.reducer.decision(app);
         if (world.linked) {
             List<Copy> copies = decision.map(Decision::copies).orElse(List.of());
-            world.clusters.values().forEach(cluster -> missing.addAll(cluster.links.differences(app, copies)));
+            connected().forEach(cluster -> missing.addAll(cluster.links.differences(app, copies)));
+        }
+        if (world.fleet.hasOfflineSite() && (wish == null || wish.deleted())) {
+            // The deletion ends when the site is back.
+            return;
         }
         if (wish == null || wish.spec() == null) {
             expect(decision.isEmpty(), "a decision is left of %s", app);
@@ -116,10 +127,15 @@ public final class ConvergenceChecker {
                             app));
             world.clusters.keySet().forEach(c -> tombstones(app, c));
             data(app, null);
+            expect(SpreadConvergenceChecker.storedBaseline(world, app) == null, "a baseline is left of %s", app);
         } else if (decision.isEmpty()) {
             missing.add("nothing is decided for " + app);
         } else {
-            placed(app, wish, decision.get());
+            if (world.spread) {
+                new SpreadConvergenceChecker(world, this, wish, decision.get()).check();
+            } else {
+                placed(app, wish, decision.get());
+            }
             data(app, decision.get());
         }
     }
@@ -136,7 +152,7 @@ public final class ConvergenceChecker {
             decision.copies().forEach(c -> known.add(c.component() + " in " + c.cluster()));
             decision.kept().forEach(k -> known.add(k.component() + " in " + k.cluster()));
         }
-        for (SimMemberCluster cluster : world.clusters.values()) {
+        for (SimMemberCluster cluster : connected()) {
             for (ComponentKey key : cluster.inventory.withData(app).stream().toList()) {
                 String place = key.component() + " in " + cluster.name;
                 expect(known.contains(place), "nobody knows of the data of %s, %s", app, place);
@@ -384,7 +400,7 @@ public final class ConvergenceChecker {
      * Checks that the last command in the topic is the command of the running {@link Copy}, because a new agent would
      * read only that command.
      */
-    private void checkLastCommand(ComponentKey key, Copy copy) {
+    void checkLastCommand(ComponentKey key, Copy copy) {
         SimKafkaTopics.Entry entry =
                 world.log.tail(SimKafkaTopics.commands(copy.cluster())).get(key.toString());
         Command command = entry != null && entry.value() instanceof byte[] value ? world.log.command(value) : null;

@@ -208,19 +208,16 @@ public final class CopyLifecycleRules implements CopyTransitionChecker.Applicati
      * improvement.
      */
     private void choice(AppKey app, @Nullable Decision before, Decision after, ClusterChoice now) {
-        String key = app + "/place/" + now.component();
-        ClusterChoice old = before == null
-                ? null
-                : before.choices().stream()
-                        .filter(c -> c.component().equals(now.component()))
-                        .findFirst()
-                        .orElse(null);
-        boolean moved = old == null || !old.cluster().equals(now.cluster());
-        if (!moved) {
+        String key = placeKey(app, now);
+        // A slot whose cluster a sibling had before was only renumbered.
+        if (before != null
+                && before.choicesOf(now.component()).stream()
+                        .anyMatch(c -> c.cluster().equals(now.cluster()))) {
             return;
         }
+        ClusterChoice old = before == null ? null : previousChoice(before, after, now);
         // a joint choice may move one component at a loss, for the gain of the whole application
-        boolean offer = after.lastMove(now.component()).cause() == MoveCause.Gain && !now.byDistance();
+        boolean offer = after.lastMove(now.slot()).cause() == MoveCause.Gain && !now.byDistance();
         boolean sameWish = before != null && before.generation() == after.generation();
         // A component may leave a cluster in which it failed, regardless of cooldown and gain. The copy's state does
         // not reveal the failure: it stays Serving while it has the only instance of an object. So look in the
@@ -240,8 +237,8 @@ public final class CopyLifecycleRules implements CopyTransitionChecker.Applicati
             if (to != null && from != null && CandidateCluster.RANK.compare(to, from) == 0) {
                 gains(key, to, from);
             }
-            Instant until =
-                    since.getOrDefault(key, Instant.EPOCH).plusSeconds(world.users.cooldown(after.generation()));
+            Instant until = since.getOrDefault(placeKey(app, old), Instant.EPOCH)
+                    .plusSeconds(world.users.cooldown(after.generation()));
             InvariantViolation.unless(
                     !after.at().isBefore(until),
                     Invariant.Choosing,
@@ -251,6 +248,21 @@ public final class CopyLifecycleRules implements CopyTransitionChecker.Applicati
                     until);
         }
         since.put(key, after.at());
+    }
+
+    private static String placeKey(AppKey app, ClusterChoice choice) {
+        return app + "/place/" + choice.component() + "/" + choice.cluster();
+    }
+
+    /** Returns the choice that a slot gives up; null = it had none. */
+    private static @Nullable ClusterChoice previousChoice(Decision before, Decision after, ClusterChoice now) {
+        return before.choicesOf(now.component()).stream()
+                .filter(old -> {
+                    Copy copy = after.copy(old.component(), old.cluster());
+                    return (copy == null ? old.slot() : copy.slot()).equals(now.slot());
+                })
+                .findFirst()
+                .orElse(null);
     }
 
     private void gains(String component, CandidateCluster to, CandidateCluster from) {
@@ -274,13 +286,13 @@ public final class CopyLifecycleRules implements CopyTransitionChecker.Applicati
                 gain);
     }
 
-    /** Whether a {@link Copy} of the application's newest version serves in the chosen cluster. */
+    /** Whether a {@link Copy} serves in the chosen cluster, with the newest version or with what a roll-out leaves it. */
     private static boolean serves(Decision decision, ClusterChoice place) {
         return decision.copies().stream()
                 .anyMatch(c -> c.component().equals(place.component())
                         && c.cluster().equals(place.cluster())
                         && c.state() == CopyState.Serving
-                        && c.generation() == decision.generation());
+                        && (c.generation() == decision.generation() || decision.rollout() != null));
     }
 
     private static @Nullable Copy find(Decision decision, Copy like) {

@@ -4,6 +4,7 @@ import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.kb.report.ObjectNote;
 import io.qonnect.testbed.history.CopyTransitionChecker;
 import io.qonnect.testbed.simulation.Invariant;
@@ -23,8 +24,10 @@ final class HeldMoveRules {
                         after.pause() == null, Invariant.Held, "%s, which is paused", move.text(after));
                 InvariantViolation.unless(
                         !move.view()
-                                .says(report -> report.notes().stream()
-                                        .anyMatch(note -> note.kind() == ObjectNote.Kind.FieldChanged)),
+                                // A copy that has failed has nothing in force.
+                                .says(report -> report.condition() != CopyCondition.Failed
+                                        && report.notes().stream()
+                                                .anyMatch(note -> note.kind() == ObjectNote.Kind.FieldChanged)),
                         move.view().blame(Invariant.Held),
                         "%s, which resets a changed field",
                         move.text(after));
@@ -35,7 +38,7 @@ final class HeldMoveRules {
     /** Checks that no component waits in a lost cluster for a pause or a changed field. An exclusive one waits for its fence instead. */
     static void checkFailovers(Decision after) {
         for (Copy copy : after.copies()) {
-            PendingComponent pending = after.pending(copy.component());
+            PendingComponent pending = after.pending(copy.slot());
             InvariantViolation.unless(
                     pending == null
                             || copy.state() != CopyState.Stranded

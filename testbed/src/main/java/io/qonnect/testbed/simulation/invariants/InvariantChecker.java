@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -52,6 +53,8 @@ public final class InvariantChecker {
     public final CronJobRules cronJobRules;
     public final JobRules jobRules;
     public final LeadKnowledge knowledge;
+    public final LabelKnowledge labels = new LabelKnowledge();
+    public final WaveRules waves;
     private final ClaimInUseRules claimRules;
     private long effective;
 
@@ -97,6 +100,20 @@ public final class InvariantChecker {
         jobRules = new JobRules(world);
         knowledge = new LeadKnowledge(world);
         claimRules = new ClaimInUseRules(world);
+        waves = new WaveRules(world);
+    }
+
+    /**
+     * Checks the invariants of spread components when a lead decides, even if readers of the log will ignore the decision.
+     *
+     * @param isHeard tests whether the lead receives a cluster's heartbeats
+     */
+    public void checkSpread(Optional<Decision> before, Decision after, Predicate<String> isHeard) {
+        if (world.spread && !after.deleted()) {
+            new SlotRules(world, before.orElse(null), after).check();
+            new SiteRules(world, before.orElse(null), after).check();
+            waves.check(before.orElse(null), after, isHeard);
+        }
     }
 
     /**
@@ -207,7 +224,12 @@ public final class InvariantChecker {
         world.count("decided by " + (trigger == null ? decision.kind().name() : trigger.type()));
         copies.effective(before.orElse(null), decision);
         sheets.effective(before.orElse(null), decision);
-        ProviderBindingRules.effective(decision);
+        ProviderBindingRules.effective(
+                decision,
+                copy -> copy.slot().isSite()
+                        && before.map(last -> last.copy(copy.component(), copy.cluster()))
+                                .isPresent()
+                        && !knowledge.of(decision, copy).heard());
         handovers.effective(decision);
         cronJobRules.effective(before.orElse(null), decision);
         claimRules.effective(before.orElse(null), decision);
@@ -228,11 +250,17 @@ public final class InvariantChecker {
         return decision.application() + " generation " + decision.generation() + (decision.deleted() ? " deleted" : "")
                 + decision.copies().stream()
                         .map(c -> " " + c.component() + "@" + c.cluster() + "=" + c.state() + "/"
-                                + c.stamp().text() + (c.suspended().isEmpty() ? "" : " suspended")
+                                + c.stamp().text()
+                                + (decision.rollout() == null
+                                        ? ""
+                                        : " v" + c.generation() + " #"
+                                                + (c.slot().isSite() ? "site" : Objects.toString(c.slotId(), "1")))
+                                + (c.suspended().isEmpty() ? "" : " suspended")
                                 + decision.objectsOf(c.component(), c.cluster()).held().stream()
                                         .map(id -> " holds " + id)
                                         .collect(Collectors.joining()))
                         .collect(Collectors.joining())
+                + (decision.rollout() == null ? "" : " " + decision.rollout())
                 + (decision.pause() == null ? "" : " paused")
                 + (decision.homes().isEmpty() ? "" : " data " + decision.homes())
                 + (decision.pending().isEmpty() ? "" : " pending " + decision.pending());

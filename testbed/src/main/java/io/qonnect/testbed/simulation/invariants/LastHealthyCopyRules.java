@@ -3,6 +3,7 @@ package io.qonnect.testbed.simulation.invariants;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.Slot;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.report.ComponentReport;
@@ -92,7 +93,7 @@ public final class LastHealthyCopyRules {
         if (old.state() == CopyState.Draining && now.state() == CopyState.Retired) {
             InvariantViolation.unless(
                     before.copies().stream()
-                            .filter(c -> c.component().equals(old.component()) && isServing(after, c))
+                            .filter(c -> PlannedMove.isInSlot(c, after, now.slot()) && isServing(after, c))
                             .anyMatch(c -> isAvailableFor(after.lead(), key, c, SimulatedFederation.DRAIN_GRACE)),
                     world.checker.knowledge.of(after, old).blame(Invariant.S6),
                     "%s retires %s in %s, and no other has been Available for its grace",
@@ -106,7 +107,7 @@ public final class LastHealthyCopyRules {
                 && !world.users.hasData(key, old.generation())
                 && !world.users.hasData(key, after.generation())) {
             before.copiesOf(old.component()).stream()
-                    .filter(c -> works(after, key, c))
+                    .filter(c -> PlannedMove.isInSlot(c, after, now.slot()) && works(after, key, c))
                     .forEach(replaced -> checkTakeover(key, replaced, old, after));
         }
         String failure =
@@ -175,6 +176,7 @@ public final class LastHealthyCopyRules {
         ComponentKey key = app.component(old.component());
         CopyState now =
                 find(after, old.component(), old.cluster()).map(Copy::state).orElse(CopyState.Retired);
+        Slot slot = find(after, old.component(), old.cluster()).orElse(old).slot();
         boolean served = old.state() == CopyState.Serving || old.state() == CopyState.Draining;
         if (served
                 && now == CopyState.Retired
@@ -184,7 +186,7 @@ public final class LastHealthyCopyRules {
             InvariantViolation.unless(
                     !isReportedAvailable(after.lead(), key, old)
                             || before.copies().stream()
-                                    .filter(c -> c.component().equals(old.component())
+                                    .filter(c -> PlannedMove.isInSlot(c, after, slot)
                                             && !c.cluster().equals(old.cluster()))
                                     .filter(c -> isServing(after, c))
                                     .anyMatch(c -> isReportedAvailable(after.lead(), key, c)),

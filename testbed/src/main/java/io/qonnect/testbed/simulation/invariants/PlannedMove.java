@@ -3,10 +3,12 @@ package io.qonnect.testbed.simulation.invariants;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.Slot;
 import io.qonnect.testbed.history.CopyTransitionChecker;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * The start of a move that nothing forces: a decision starts a new copy, although the chosen copy still runs, its
@@ -21,7 +23,9 @@ record PlannedMove(Copy from, Copy to, LeadKnowledge.CopyView view) {
     static List<PlannedMove> startedBy(Decision before, Decision after, LeadKnowledge knowledge) {
         List<PlannedMove> moves = new ArrayList<>();
         for (Copy to : newCopies(before, after)) {
-            for (Copy from : before.copiesOf(to.component())) {
+            for (Copy from : before.copiesOf(to.component()).stream()
+                    .filter(copy -> isInSlot(copy, after, to.slot()))
+                    .toList()) {
                 LeadKnowledge.CopyView view = knowledge.of(after, from);
                 boolean runs = from.state() == CopyState.Serving || from.state() == CopyState.Preparing;
                 if (runs
@@ -33,6 +37,13 @@ record PlannedMove(Copy from, Copy to, LeadKnowledge.CopyView view) {
             }
         }
         return moves;
+    }
+
+    /** Whether a copy of the previous decision is in a slot of {@code after}, which may have renumbered it. */
+    static boolean isInSlot(Copy old, Decision after, Slot slot) {
+        return Objects.requireNonNullElse(after.copy(old.component(), old.cluster()), old)
+                .slot()
+                .equals(slot);
     }
 
     /** Returns the copies that a decision starts in a cluster where the component did not run. */

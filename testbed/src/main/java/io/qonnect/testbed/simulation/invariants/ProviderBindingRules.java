@@ -6,6 +6,7 @@ import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.ProviderBinding;
 import io.qonnect.testbed.simulation.Invariant;
 import io.qonnect.testbed.simulation.InvariantViolation;
+import java.util.function.Predicate;
 
 /**
  * Checks that a decision points each caller at a cluster in which the called component (the provider) runs or is
@@ -17,9 +18,10 @@ import io.qonnect.testbed.simulation.InvariantViolation;
 final class ProviderBindingRules {
     private ProviderBindingRules() {}
 
-    static void effective(Decision after) {
+    static void effective(Decision after, Predicate<Copy> isSilentSite) {
         for (Copy consumer : after.copies()) {
-            if (isUp(consumer) && consumer.stamp().equals(after.stamp())) {
+            // A silent site keeps its addresses until it returns.
+            if (isUp(consumer) && consumer.stamp().equals(after.stamp()) && !isSilentSite.test(consumer)) {
                 consumer.bindings().forEach(binding -> check(after, consumer, binding));
             }
         }

@@ -134,6 +134,8 @@ public final class ScoreSheetRules {
                 now,
                 old);
         after.copies().stream()
+                // No sheet lists the sites of a component.
+                .filter(c -> !c.slot().isSite())
                 .filter(c -> c.state() == CopyState.Preparing && (before == null || !ran(before, c)))
                 .filter(c -> before == null
                         ? !adopted.contains(key(after, c))

@@ -1,8 +1,10 @@
 package io.qonnect.testbed.simulation.invariants;
 
+import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.Slot;
 import io.qonnect.kb.link.Links;
 import io.qonnect.kb.link.ServiceEndpoints;
 import io.qonnect.kb.link.ServiceRoute;
@@ -82,7 +84,7 @@ public final class ServiceReachabilityRules {
                     && CopyTransitionChecker.isChosen(after, now)
                     && !now.claims()) {
                 before.copies().stream()
-                        .filter(other -> other.component().equals(old.component())
+                        .filter(other -> PlannedMove.isInSlot(other, after, now.slot())
                                 && world.checker.lastCopyRules.works(after, app.component(other.component()), other))
                         .forEach(replaced -> {
                             checkProviders(app, replaced, now, after);
@@ -133,6 +135,10 @@ public final class ServiceReachabilityRules {
                     && world.users.versions.listsThroughout(
                             app, "Service/" + previousRoute.service(), after.generation(), Long.MAX_VALUE)
                     && !provider.equals(successor.component())
+                    && world.users
+                            .component(app.component(provider), after.generation())
+                            .filter(ComponentSpec::runsAtAllSites)
+                            .isEmpty()
                     && (blips || exports(app, previousRoute.cluster(), previousRoute.service()))) {
                 // While the provider blips, no route to it has endpoints.
                 InvariantViolation.unless(
@@ -221,6 +227,10 @@ public final class ServiceReachabilityRules {
             return;
         }
         Decision decision = decisions.apply(app).orElseThrow();
+        if (world.spread) {
+            checkSlotRoutes(
+                    decision, record.cluster(), Json.tryRead(value, Links.class).orElseThrow());
+        }
         for (Copy stranded : running.stream()
                 .filter(copy -> copy.state() == CopyState.Stranded)
                 .toList()) {
@@ -243,6 +253,31 @@ public final class ServiceReachabilityRules {
                             stranded.cluster());
                 }
             }
+        }
+    }
+
+    /** Checks that a route to a component with several slots has endpoints if one slot has, and a runner-up if two have. */
+    private void checkSlotRoutes(Decision decision, String caller, Links links) {
+        AppKey app = links.application();
+        for (ServiceRoute route : links.routes()) {
+            List<Slot> answering = decision.copiesOf(route.component()).stream()
+                    .filter(copy -> !copy.slot().isSite()
+                            && copy.state() == CopyState.Serving
+                            && exports(app, copy.cluster(), route.service()))
+                    .map(Copy::slot)
+                    .distinct()
+                    .toList();
+            boolean hasRunnerUp = links.runnersUp().stream()
+                    .anyMatch(runnerUp -> runnerUp.service().equals(route.service()));
+            InvariantViolation.unless(
+                    answering.isEmpty() || (!route.empty() && (answering.size() == 1 || hasRunnerUp)),
+                    Invariant.Switch,
+                    "%s gets the route %s of %s%s, and %s answer",
+                    caller,
+                    route,
+                    app,
+                    hasRunnerUp ? "" : " without a runner-up",
+                    answering);
         }
     }
 

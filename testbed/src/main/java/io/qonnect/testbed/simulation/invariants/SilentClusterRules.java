@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,6 +49,7 @@ public final class SilentClusterRules {
     private final double massShare;
     private final Map<String, ObservedCluster> views = new TreeMap<>();
     private long lastTickAt = NEVER;
+    private Predicate<String> isSite = cluster -> false;
     private long awakeSince;
     private long leadsSince = NEVER;
 
@@ -69,6 +71,9 @@ public final class SilentClusterRules {
         boolean awaitsAgent;
 
         boolean lost;
+
+        /** Whether the lead is known not to have read a registration of the cluster yet. */
+        boolean unregistered;
 
         /**
          * Whether the cluster was ever silent long enough to count as lost. Tracked separately from {@code lost},
@@ -133,6 +138,16 @@ public final class SilentClusterRules {
         }
     }
 
+    /** Records whether the lead has read the registration of a cluster that joins late. It watches no cluster before that. */
+    public void setRegistered(String cluster, boolean registered) {
+        view(cluster).unregistered = !registered;
+    }
+
+    /** Sets the test for sites that have nothing but {@code All} copies, which the count of mass failures leaves out. */
+    public void setSiteTest(Predicate<String> isSite) {
+        this.isSite = isSite;
+    }
+
     private static void returns(ObservedCluster view, long now) {
         view.lost = false;
         view.returnedAt = now;
@@ -165,11 +180,13 @@ public final class SilentClusterRules {
                     cluster,
                     silent(cluster, now) / DiscreteEventEngine.MS);
             long silent = views.entrySet().stream()
-                    .filter(e -> isCertainlyAlive(e.getValue()) && silent(e.getKey(), now) >= lostAfter)
+                    .filter(e -> !isSite.test(e.getKey())
+                            && isCertainlyAlive(e.getValue())
+                            && silent(e.getKey(), now) >= lostAfter)
                     .count();
             long all = views.values().stream().filter(e -> !e.lost).count();
             InvariantViolation.unless(
-                    silent < 2 || silent <= massShare * all,
+                    isSite.test(cluster) || silent < 2 || silent <= massShare * all,
                     Invariant.Silence,
                     "%s counts %s as lost, though %d of %d are silent at once",
                     lead,
@@ -186,12 +203,12 @@ public final class SilentClusterRules {
      * the cluster is neither lost nor possibly returning.
      */
     private boolean isCertainlyAlive(ObservedCluster view) {
-        return view.lastHeartbeatAt >= leadsSince && !view.lost && !view.doubtful;
+        return view.lastHeartbeatAt >= leadsSince && !view.lost && !view.doubtful && !view.unregistered;
     }
 
     private void checkLossIsDetected(long now) {
         List<String> silent = views.keySet().stream()
-                .filter(c -> !view(c).lost && silent(c, now) >= suspectedAfter)
+                .filter(c -> !view(c).lost && !view(c).unregistered && silent(c, now) >= suspectedAfter)
                 .toList();
         String one = silent.size() == 1 ? silent.get(0) : null;
         if (!Objects.equals(one, onlySilent)) {
@@ -225,6 +242,7 @@ public final class SilentClusterRules {
             // check only copies that start new workloads; a copy that takes over running objects starts nothing in its
             // cluster
             if (copy.state() != CopyState.Preparing
+                    || copy.slot().isSite()
                     || before.filter(b ->
                                     runs(b, copy) || CopyTransitionChecker.takesOver(b, after, copy, CopyState::runs))
                             .isPresent()) {

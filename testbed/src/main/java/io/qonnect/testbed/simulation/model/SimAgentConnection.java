@@ -146,6 +146,7 @@ final class SimAgentConnection {
         ComponentReport component = report.component();
         if (component != null) {
             world.checker.copies.reported(cluster, component);
+            world.checker.waves.reported(cluster, component);
         }
         world.log.append(SimKafkaTopics.reports(cluster), key, report);
         if (world.injects(cluster, Fault.ReportTwice)) {

@@ -23,8 +23,14 @@ public final class SimClusterAdministrators {
     }
 
     public void register(ClusterProfile template) {
-        publish(ClusterFactory.registration(template)
-                .withConnectivity(world.linked ? new Connectivity(null, "flat", null, Map.of()) : Connectivity.NONE));
+        ClusterRegistration plain = ClusterFactory.registration(template)
+                .withConnectivity(world.linked ? new Connectivity(null, "flat", null, Map.of()) : Connectivity.NONE);
+        ClusterRegistration registration = world.spread ? world.fleet.labelled(plain) : plain;
+        if (world.spread && world.fleet.postpones(registration)) {
+            registrations.put(registration.name(), registration);
+        } else {
+            publish(registration);
+        }
     }
 
     public ClusterRegistration registration(String cluster) {
@@ -71,9 +77,10 @@ public final class SimClusterAdministrators {
         return drainedCluster;
     }
 
-    private void publish(ClusterRegistration registration) {
+    public void publish(ClusterRegistration registration) {
         world.engine.trace(() -> "registration of " + registration.name()
-                + (registration.draining() ? ": drain" : registration.cordoned() ? ": cordon" : ": open"));
+                + (registration.draining() ? ": drain" : registration.cordoned() ? ": cordon" : ": open")
+                + (world.spread ? " " + registration.labels() : ""));
         registrations.put(registration.name(), registration);
         world.log.append(SimKafkaTopics.CLUSTERS, registration.name(), registration);
     }

@@ -24,7 +24,7 @@ public final class SimCopyDetails {
     static final String DATABASE = "db";
 
     private static final String DATABASE_KIND = "Database";
-    private static final Set<String> WITH_ADDRESS = Set.of("productpage", "reviews");
+    private static final Set<String> WITH_ADDRESS = Set.of("productpage", "reviews", SpreadVersionFactory.WEB);
 
     private static final class Details {
         boolean hasClaim;

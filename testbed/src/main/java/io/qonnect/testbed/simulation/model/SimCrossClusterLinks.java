@@ -7,6 +7,7 @@ import io.qonnect.kb.link.Endpoint;
 import io.qonnect.kb.link.Links;
 import io.qonnect.kb.link.ProbePeers;
 import io.qonnect.kb.link.ServiceEndpoints;
+import io.qonnect.kb.link.ServiceRoute;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.record.Json;
@@ -16,6 +17,7 @@ import io.qonnect.testbed.simulation.faults.Fault;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +39,8 @@ public final class SimCrossClusterLinks {
     private final Map<AppKey, Set<String>> exported = new TreeMap<>();
     private final Map<AppKey, LinkReport> reported = new TreeMap<>();
 
+    private SimCallSwitch callSwitch;
+
     /** The time until which the agent cannot apply cross-cluster Service routes. */
     private long refusedUntil;
 
@@ -46,6 +50,11 @@ public final class SimCrossClusterLinks {
     SimCrossClusterLinks(SimulatedFederation world, SimMemberCluster cluster) {
         this.world = world;
         this.cluster = cluster;
+        this.callSwitch = newSwitch();
+    }
+
+    private SimCallSwitch newSwitch() {
+        return new SimCallSwitch(world, cluster, links -> pending.put(links.application(), links));
     }
 
     /**
@@ -61,6 +70,8 @@ public final class SimCrossClusterLinks {
     }
 
     void agentStarts() {
+        callSwitch.end();
+        callSwitch = newSwitch();
         reported.clear();
         pending.clear();
     }
@@ -70,8 +81,7 @@ public final class SimCrossClusterLinks {
             AppKey app = AppKey.parse(key.substring(Links.KEY.length()));
             world.engine.trace(
                     () -> cluster.name + " reads " + (value == null ? "the end of the" : "new") + " links of " + app);
-            pending.put(
-                    app,
+            callSwitch.accept(
                     value == null
                             ? Links.none(app)
                             : Json.tryRead(value, Links.class).orElseThrow());
@@ -112,6 +122,15 @@ public final class SimCrossClusterLinks {
             }
         });
         pending.clear();
+    }
+
+    /** Whether a Service has a ready pod in this cluster. */
+    boolean hasReadyPod(AppKey app, String service) {
+        return cluster.inventory.serves(app, "Service/" + service)
+                && cluster.inventory
+                        .holder(app, "Service/" + service)
+                        .filter(cluster.disturbances::isBlipping)
+                        .isEmpty();
     }
 
     void report(AppKey app) {
@@ -163,6 +182,12 @@ public final class SimCrossClusterLinks {
         }
         List<String> differences = new ArrayList<>();
         for (Copy provider : copies) {
+            if (provider.slot().isSite()) {
+                continue;
+            }
+            if (provider.slotId() != null) {
+                differences.addAll(differencesOfSlots(app, links, provider, copies));
+            }
             boolean remote = copies.stream()
                             .noneMatch(copy -> copy.component().equals(provider.component()) && !copy.equals(provider))
                     && !provider.cluster().equals(cluster.name)
@@ -178,6 +203,34 @@ public final class SimCrossClusterLinks {
             }
         }
         return differences;
+    }
+
+    /** Checks that the calls to a component with several slots go to one copy that serves, and to the local one if that is planned. */
+    private List<String> differencesOfSlots(AppKey app, Links links, Copy provider, List<Copy> copies) {
+        List<String> serving = copies.stream()
+                .filter(copy -> copy.component().equals(provider.component()) && copy.state() == CopyState.Serving)
+                .map(Copy::cluster)
+                .toList();
+        List<ServiceRoute> routes = links.routes().stream()
+                .filter(route -> route.component().equals(provider.component()))
+                .toList();
+        boolean calls = copies.stream()
+                .anyMatch(copy ->
+                        copy.cluster().equals(cluster.name) && !copy.component().equals(provider.component()));
+        boolean right = serving.isEmpty()
+                || !calls
+                || (routes.isEmpty()
+                        ? serving.contains(cluster.name)
+                        : routes.stream()
+                                .allMatch(route -> !route.empty()
+                                        && serving.contains(route.cluster())
+                                        && (!serving.contains(cluster.name)
+                                                || cluster.name.equals(Objects.requireNonNullElse(
+                                                        route.insteadOf(), route.cluster())))));
+        return right
+                ? List.of()
+                : List.of("%s calls %s of %s by %s, and it serves in %s"
+                        .formatted(cluster.name, provider.component(), app, routes, serving));
     }
 
     /** Returns the address in each EndpointSlice that the given {@link Links} contain for a Service. */

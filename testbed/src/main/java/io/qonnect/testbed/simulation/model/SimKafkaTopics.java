@@ -4,6 +4,7 @@ import io.qonnect.kb.command.Command;
 import io.qonnect.kb.record.Json;
 import io.qonnect.testbed.simulation.DiscreteEventEngine;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -12,6 +13,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SimKafkaTopics {
     public static final String APPLICATIONS = "applications";
+    public static final String BASELINES = "baselines";
     public static final String CLUSTERS = "clusters";
     public static final String PROFILES = "cluster-profiles";
     public static final String SHEETS = "score-sheets";
@@ -110,6 +114,27 @@ public final class SimKafkaTopics {
             }
         }
         return dropped;
+    }
+
+    /**
+     * Empties the topics that a restore writes anew or does not bring back. The reports of connected agents and their
+     * profiles stay, because those would be written again at once.
+     */
+    public void loseDerivedTopics(Set<String> clusters, Predicate<String> isOffline) {
+        topic(DECISIONS).clear();
+        starts.remove(DECISIONS);
+        Stream.of(
+                        Stream.of(APPLICATIONS, BASELINES, SHEETS, PLACEMENTS, RESCORE, ORDERS),
+                        clusters.stream().map(SimKafkaTopics::commands),
+                        clusters.stream().filter(isOffline).map(SimKafkaTopics::reports))
+                .flatMap(names -> names)
+                .forEach(name -> Collections.fill(topic(name), null));
+    }
+
+    /** Drops every superseded record of a topic, however young. */
+    public void keepOnlyNewest(String topic) {
+        Map<String, Entry> newest = tail(topic);
+        topic(topic).replaceAll(entry -> entry != null && entry.equals(newest.get(entry.key())) ? entry : null);
     }
 
     /** Returns the newest record of each key. */

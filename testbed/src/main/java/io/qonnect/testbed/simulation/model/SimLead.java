@@ -3,6 +3,7 @@ package io.qonnect.testbed.simulation.model;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.ClusterRegistration;
+import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.Stamp;
@@ -52,7 +53,24 @@ public final class SimLead {
     private final SimDecisionProducer producer;
     private final SimLeadOutputSender output;
     private LeadCore core;
+
     private SilentClusterRules silence;
+
+    private SilentClusterRules silence() {
+        SilentClusterRules rules = new SilentClusterRules(name, settings, world.clusters.keySet());
+        world.clusters.keySet().forEach(cluster -> rules.setRegistered(cluster, !world.fleet.joinsLate(cluster)));
+        rules.setSiteTest(this::hasOnlySites);
+        return rules;
+    }
+
+    private boolean hasOnlySites(String cluster) {
+        List<Copy> copies = core.decisionLog().decisions().values().stream()
+                .flatMap(decision -> decision.copies().stream())
+                .filter(copy -> copy.cluster().equals(cluster))
+                .toList();
+        return !copies.isEmpty() && copies.stream().allMatch(copy -> copy.slot().isSite());
+    }
+
     private @Nullable ShadowLead shadow;
     private boolean inTopicRead;
     private final Map<String, Integer> positions = new HashMap<>();
@@ -86,10 +104,6 @@ public final class SimLead {
         core = new LeadCore(settings);
         silence = silence();
         start();
-    }
-
-    private SilentClusterRules silence() {
-        return new SilentClusterRules(name, settings, world.clusters.keySet());
     }
 
     private void start() {
@@ -228,12 +242,18 @@ public final class SimLead {
         if (output.tail(topic, entry.key(), value)) {
             return;
         }
-        if (value instanceof Wish wish) {
+        if (topic.equals(SimKafkaTopics.BASELINES)) {
+            handle(new LeadInput.BaselineRead(AppKey.parse(entry.key()), (Wish) value));
+            output.baseline(AppKey.parse(entry.key()), (Wish) value);
+        } else if (value instanceof Wish wish) {
             handle(new LeadInput.WishRead(0, wish));
             output.wish(wish);
         } else if (value instanceof ClusterRegistration registration) {
+            silence.setRegistered(registration.name(), true);
+            world.checker.labels.read(name, registration);
             handle(new LeadInput.RegistrationRead(registration.name(), registration));
         } else if (value instanceof ClusterProfile profile) {
+            world.checker.labels.read(name, profile);
             handle(new LeadInput.ProfileRead(profile));
         } else if (value instanceof ScoreSheet sheet) {
             world.checker.sheets.read(name, sheet);
@@ -303,6 +323,7 @@ public final class SimLead {
                                     name, app.component(copy.component()), copy.cluster()));
                 }
                 silence.checkDecision(before, decision, engine.now());
+                world.checker.checkSpread(before, decision, this::receivesHeartbeats);
                 before.ifPresent(last -> calls.checkDecision(last, decision, this::receivesHeartbeats));
                 world.checker.cronJobRules.onDecision(
                         before, decision, cluster -> core.state(cluster).reachable());
@@ -320,6 +341,8 @@ public final class SimLead {
                     SimKafkaTopics.RESCORE,
                     rescoreRequest.rescore().application().toString(),
                     rescoreRequest.rescore());
+        } else if (effect instanceof LeadEffect.WriteBaseline write) {
+            output.write(write);
         } else if (effect instanceof LeadEffect.ReadReports read) {
             catchUp.requestCatchUp(new LeadInput.ReportsReadTo(read.cluster(), read.askedNanos()));
         } else if (effect instanceof LeadEffect.EmitEvent emit) {

@@ -2,8 +2,10 @@ package io.qonnect.testbed.simulation.model;
 
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
+import io.qonnect.planner.lead.LeadEffect;
 import io.qonnect.planner.lead.LeadInput;
 import io.qonnect.planner.output.ComponentOutputRecord;
 import io.qonnect.planner.output.LeadOutputRecord;
@@ -57,6 +59,17 @@ final class SimLeadOutputSender {
 
     void wish(Wish wish) {
         reconciler.onWish(wish);
+    }
+
+    void baseline(AppKey app, @Nullable Wish baseline) {
+        reconciler.onBaseline(app, baseline);
+    }
+
+    /** Writes to the topic {@code baselines}, with the same errors and delays as a command has. */
+    void write(LeadEffect.WriteBaseline write) {
+        if (!world.injects("carry", Fault.CarryFailed)) {
+            send(SimKafkaTopics.BASELINES, write.application().toString(), write.baseline());
+        }
     }
 
     void input(LeadInput input) {
@@ -138,13 +151,19 @@ final class SimLeadOutputSender {
     }
 
     private void send(LeadOutputRecord outgoing) {
+        String cluster = outgoing.cluster();
+        send(
+                cluster == null ? SimKafkaTopics.PLACEMENTS : SimKafkaTopics.commands(cluster),
+                outgoing.recordKey(),
+                outgoing.value());
+    }
+
+    private void send(String topic, String key, @Nullable Object value) {
         long delay = engine.span("carry", 1, 10);
         if (world.injects("carry", Fault.CarryLate)) {
             delay += engine.span("carry", 500, 5_000);
         }
-        String cluster = outgoing.cluster();
-        String topic = cluster == null ? SimKafkaTopics.PLACEMENTS : SimKafkaTopics.commands(cluster);
-        engine.after(
-                delay, name + " sends " + topic, () -> world.log.append(topic, outgoing.recordKey(), outgoing.value()));
+
+        engine.after(delay, name + " sends " + topic, () -> world.log.append(topic, key, value));
     }
 }

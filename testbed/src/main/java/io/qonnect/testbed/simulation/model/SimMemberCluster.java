@@ -175,6 +175,11 @@ public final class SimMemberCluster {
         nodeReport(incarnation);
     }
 
+    /** Whether the agents of other clusters reach this one, which they do unless it is cut off in both directions. */
+    boolean answersProbes() {
+        return !uplink.isCut() || engine.now() < mutedUntil;
+    }
+
     /** Whether there may be newer commands that the agent cannot read yet. */
     public boolean areCommandsStalled() {
         return engine.now() < stalledUntil;
@@ -209,6 +214,9 @@ public final class SimMemberCluster {
         }
         if (!uplink.isCut() || engine.now() < mutedUntil) {
             unread().forEach(command -> executeCommand(ownIncarnation, command));
+        } else if (world.spread) {
+            // The switch to a runner-up needs no Kafka.
+            links.applyPending();
         }
         engine.after(engine.span(name, 5, 30), name + " polls", () -> poll(ownIncarnation));
     }

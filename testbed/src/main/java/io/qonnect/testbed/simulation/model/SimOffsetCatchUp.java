@@ -15,6 +15,9 @@ import java.util.TreeSet;
  * offsets are reached.
  */
 final class SimOffsetCatchUp {
+    private static final List<String> SHARED =
+            List.of(SimKafkaTopics.CLUSTERS, SimKafkaTopics.PROFILES, SimKafkaTopics.BASELINES);
+
     private final SimulatedFederation world;
     private final SimLead lead;
 
@@ -97,8 +100,8 @@ final class SimOffsetCatchUp {
         caughtUp.add(topic);
         if (topic.startsWith("reports.")) {
             lead.handle(new LeadInput.ReportsCaughtUp(topic.substring("reports.".length())));
-        } else if (topic.equals(SimKafkaTopics.CLUSTERS) || topic.equals(SimKafkaTopics.PROFILES)) {
-            if (caughtUp.containsAll(List.of(SimKafkaTopics.CLUSTERS, SimKafkaTopics.PROFILES))) {
+        } else if (SHARED.contains(topic)) {
+            if (SHARED.stream().filter(world.inputs()::contains).allMatch(caughtUp::contains)) {
                 lead.handle(new LeadInput.SharedCaughtUp());
             }
         } else if (topic.equals(SimKafkaTopics.APPLICATIONS) || topic.equals(SimKafkaTopics.SHEETS)) {

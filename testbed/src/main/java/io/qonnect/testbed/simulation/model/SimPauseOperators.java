@@ -39,13 +39,14 @@ public final class SimPauseOperators {
                     .reducer
                     .decision(app)
                     .filter(decision -> !decision.deleted() && wanted != (decision.pause() != null))
-                    .ifPresent(decision ->
-                            order(wanted ? OperatorOrder.Kind.Pause : OperatorOrder.Kind.Unpause, app, decision));
+                    .ifPresent(decision -> order(
+                            world, wanted ? OperatorOrder.Kind.Pause : OperatorOrder.Kind.Unpause, app, decision));
         }
         engine.after(engine.span(RANDOM, 200, 1_000), RANDOM, this::run);
     }
 
-    private void order(OperatorOrder.Kind kind, AppKey app, Decision seen) {
+    static void order(SimulatedFederation world, OperatorOrder.Kind kind, AppKey app, Decision seen) {
+        DiscreteEventEngine engine = world.engine;
         engine.trace(
                 () -> "order " + kind + " of " + app + " at " + seen.stamp().text());
         world.log.append(
@@ -56,6 +57,9 @@ public final class SimPauseOperators {
 
     /** Returns the input that a lead makes of an order. */
     static LeadInput input(OperatorOrder order) {
+        if (order.kind() == OperatorOrder.Kind.Resume) {
+            return new LeadInput.ResumeRequested(order.application(), order.seen());
+        }
         return new LeadInput.PauseRequested(
                 Objects.requireNonNull(order.application()),
                 Objects.requireNonNull(order.seen()),

@@ -88,6 +88,12 @@ public abstract class SimStreamsTask {
         start();
     }
 
+    /** Restarts the task without its state store, as after a restore. */
+    public void startEmpty() {
+        store.clear();
+        replay();
+    }
+
     private void runIteration(int ownIncarnation) {
         if (ownIncarnation != incarnation) {
             return;

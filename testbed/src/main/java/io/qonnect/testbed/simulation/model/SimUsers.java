@@ -9,6 +9,7 @@ import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.ObjectIds;
 import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.application.RankingAlgorithm;
+import io.qonnect.kb.application.Spread;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.fixture.Bookinfo;
@@ -73,6 +74,8 @@ public final class SimUsers {
     /** The editors that give the versions of each application the features of the run. */
     private final Map<AppKey, List<VersionEditor>> editors = new TreeMap<>();
 
+    private final Map<AppKey, SpreadVersionFactory> spreadVersions = new TreeMap<>();
+
     private long generation;
 
     public SimUsers(SimulatedFederation world) {
@@ -81,6 +84,9 @@ public final class SimUsers {
         for (int i = 1; i <= world.options.applications(); i++) {
             AppKey app = AppKey.parse("app-" + i);
             apps.add(app);
+            if (world.spread) {
+                spreadVersions.put(app, new SpreadVersionFactory(engine.random("spread"), world.linked));
+            }
             if (world.hasWatchdogs && engine.chance("exclusive", 0.5)) {
                 exclusive.add(app);
             }
@@ -136,12 +142,12 @@ public final class SimUsers {
     public void runNextOperation() {
         if (world.faults()) {
             AppKey app = apps.get(engine.random("users").nextInt(apps.size()));
-            if (engine.random("users").nextInt(7) == 0) {
+            if (engine.random("users").nextInt(world.spread ? 14 : 7) == 0) {
                 delete(app);
             } else {
                 wish(app);
             }
-            engine.after(engine.span("users", 50, 3_000), "users", this::runNextOperation);
+            engine.after(engine.span("users", 50, world.spread ? 6_000 : 3_000), "users", this::runNextOperation);
         }
     }
 
@@ -155,7 +161,7 @@ public final class SimUsers {
     /** Publishes the final version of each application, or deletes the application. */
     public void publishFinalVersions() {
         for (AppKey app : apps) {
-            if (engine.chance("last", 0.2)) {
+            if (engine.chance("last", world.spread ? 0.1 : 0.2)) {
                 delete(app);
             } else {
                 wish(app);
@@ -173,6 +179,10 @@ public final class SimUsers {
             spec.only(engine.chance("fed", 0.6) ? SimReadingSources.WATER : SimReadingSources.PRICE)
                     .algorithm(engine.chance("fed", 0.7) ? RankingAlgorithm.Proportional : RankingAlgorithm.Borda);
         }
+        if (world.spread) {
+            publish(app, Objects.requireNonNull(spreadVersions.get(app)).next(spec, generation, !world.faults()));
+            return;
+        }
         if (isExclusive(app)) {
             spec.exclusive();
         }
@@ -189,7 +199,43 @@ public final class SimUsers {
                 editors.computeIfAbsent(app, key -> VersionEditors.draw(world, key, stateful.contains(key)))) {
             version = editor.edit(version, previous, generation);
         }
+        publish(app, version);
+    }
+
+    /** Publishes a version that a test has written, and returns its generation. */
+    public long publishNext(AppKey app, ApplicationSpec version) {
+        generation++;
+        publish(app, version);
+        return generation;
+    }
+
+    private void publish(AppKey app, ApplicationSpec version) {
         publish(new Wish(app, generation, ApplicationSpecHasher.of(version), false, version));
+    }
+
+    /** Publishes a version that fails in every cluster, for each application that has waves. */
+    public void publishBadVersions() {
+        spreadVersions.forEach((app, factory) -> Objects.requireNonNull(wishes.get(app))
+                .wanted()
+                .flatMap(spec -> factory.bad(spec, ++generation))
+                .ifPresent(version -> publish(app, version)));
+    }
+
+    /** Publishes the baselines and wishes of a backup under new generations, as {@code qonnect restore} does. */
+    public void restore(Map<String, SimKafkaTopics.Entry> baselines) {
+        for (AppKey app : apps) {
+            Wish wish = Objects.requireNonNull(wishes.get(app));
+            SimKafkaTopics.Entry entry = baselines.get(app.toString());
+            if (entry != null
+                    && entry.value() instanceof Wish baseline
+                    && !wish.deleted()
+                    && baseline.generation() != wish.generation()) {
+                Wish restored = baseline.withGeneration(++generation);
+                remember(restored);
+                world.log.append(SimKafkaTopics.BASELINES, app.toString(), restored);
+            }
+            publish(wish.withGeneration(++generation));
+        }
     }
 
     private ComponentSpec withCronJob(AppKey app, ComponentSpec component) {
@@ -322,9 +368,24 @@ public final class SimUsers {
     private void publish(Wish wish) {
         engine.trace(() -> "wish " + wish.generation() + " of " + wish.application() + ": " + text(wish));
         wishes.put(wish.application(), wish);
+        remember(wish);
+        world.log.append(SimKafkaTopics.APPLICATIONS, wish.application().toString(), wish);
+    }
+
+    private void remember(Wish wish) {
         byGeneration.put(wish.generation(), wish);
         versions.add(wish);
-        world.log.append(SimKafkaTopics.APPLICATIONS, wish.application().toString(), wish);
+    }
+
+    private static String spreadText(ComponentSpec component) {
+        Spread spread = component.spread();
+        return spread == null
+                ? ""
+                : " in " + (spread.isAll() ? "all" : spread.clusters())
+                        + (spread.across() == null ? "" : " across " + spread.across()) + " "
+                        + component.manifests().stream()
+                                .flatMap(manifest -> manifest.findValuesAsText("image").stream())
+                                .toList();
     }
 
     private static String text(Wish wish) {
@@ -336,11 +397,13 @@ public final class SimUsers {
                                                 .filter(id -> id.startsWith("Service/"))
                                                 .map(ObjectIds::name)
                                                 .toList()
+                                        + spreadText(c)
                                         + c.affinity().exclude().stream()
                                                 .map(cluster -> " not in " + cluster)
                                                 .collect(Collectors.joining()))
                                 .collect(Collectors.joining(", "))
                         + (spec.claims().isEmpty() ? "" : "; " + spec.claims())
+                        + (spec.rollout() == null ? "" : "; " + spec.rollout())
                         + (spec.followsUse() ? "" : "; of an earlier release"))
                 .orElse("delete");
     }

@@ -13,8 +13,10 @@ import io.qonnect.testbed.simulation.faults.Fault;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -166,10 +168,13 @@ public final class SimWorkloads {
             world.count("does not work there: " + way);
         }
         boolean fails = way == BrokenCluster.FailureMode.Fails
+                || SpreadVersionFactory.fails(command.objects())
                 || (world.faults()
                         && new SplittableRandom((name + key + command.generation()).hashCode()).nextDouble()
                                 < world.options.rate(Fault.RolloutFails));
-        if (way == BrokenCluster.FailureMode.NeverReady || RenameVersionEditor.isStuck(command)) {
+        if (way == BrokenCluster.FailureMode.NeverReady
+                || RenameVersionEditor.isStuck(command)
+                || SpreadVersionFactory.hangs(command.objects())) {
             return;
         }
         engine.after(pull(key, command) + engine.span(name, 20, 400), name + " rolls out", () -> {
@@ -365,5 +370,16 @@ public final class SimWorkloads {
     boolean serves(ComponentKey key) {
         WorkloadState now = running.get(key);
         return now != null && !now.stopping && now.everAvailable;
+    }
+
+    /** Returns the value of an environment variable in the newest command that a component's workload got. */
+    public Optional<String> environment(ComponentKey key, String variable) {
+        return Stream.ofNullable(running.get(key))
+                .flatMap(one -> one.command.objects().stream())
+                .flatMap(object ->
+                        object.at("/spec/template/spec/containers/0/env").valueStream())
+                .filter(entry -> entry.path("name").asText().equals(variable))
+                .map(entry -> entry.path("value").asText())
+                .findFirst();
     }
 }

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class ProviderBindingRulesTest {
     @Test
     void rejectsBindingToStrandedCopy() {
-        assertThatThrownBy(() -> ProviderBindingRules.effective(decision(CopyState.Stranded, Map.of())))
+        assertThatThrownBy(() -> ProviderBindingRules.effective(decision(CopyState.Stranded, Map.of()), copy -> false))
                 .hasMessageContaining("binds front in cloud to store in home, which does not serve");
     }
 
@@ -24,9 +24,11 @@ class ProviderBindingRulesTest {
      */
     @Test
     void ignoresCopyWithoutData() {
-        assertThatCode(() -> ProviderBindingRules.effective(decision(CopyState.Stranded, Map.of("store", "home"))))
+        assertThatCode(() -> ProviderBindingRules.effective(
+                        decision(CopyState.Stranded, Map.of("store", "home")), copy -> false))
                 .doesNotThrowAnyException();
-        assertThatThrownBy(() -> ProviderBindingRules.effective(decision(CopyState.Stranded, Map.of("store", "away"))))
+        assertThatThrownBy(() -> ProviderBindingRules.effective(
+                        decision(CopyState.Stranded, Map.of("store", "away")), copy -> false))
                 .isInstanceOf(InvariantViolation.class);
     }
 
@@ -36,7 +38,8 @@ class ProviderBindingRulesTest {
      */
     @Test
     void allowsBindingToServingCopyWithoutData() {
-        assertThatCode(() -> ProviderBindingRules.effective(decision(CopyState.Serving, Map.of("store", "away"))))
+        assertThatCode(() -> ProviderBindingRules.effective(
+                        decision(CopyState.Serving, Map.of("store", "away")), copy -> false))
                 .doesNotThrowAnyException();
     }
 
