@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The running copies that have the manifest or the pods of one Service. Each copy is evaluated against the application
@@ -85,28 +85,22 @@ record ServiceBackends(List<Copy> listers, List<Copy> holders, List<Copy> provid
                 .toList();
     }
 
-    /** Returns these backends without the copies of sites. */
-    ServiceBackends withoutSites() {
-        UnaryOperator<List<Copy>> numbered = copies ->
-                copies.stream().filter(copy -> !copy.slot().isSite()).collect(Collectors.toCollection(ArrayList::new));
-        return new ServiceBackends(
-                numbered.apply(listers), numbered.apply(holders), numbered.apply(providers), components);
+    /** Returns a function that gives, for a cluster, the copies in numbered slots together with those of its own site. */
+    Function<String, ServiceBackends> byCluster() {
+        Function<String, List<Copy>> listersOf = seenByCluster(listers);
+        Function<String, List<Copy>> holdersOf = seenByCluster(holders);
+        Function<String, List<Copy>> providersOf = seenByCluster(providers);
+        return cluster -> new ServiceBackends(
+                listersOf.apply(cluster), holdersOf.apply(cluster), providersOf.apply(cluster), components);
     }
 
-    /** Returns, for the cluster of each site, the copies of that site together with those in numbered slots. */
-    Map<String, ServiceBackends> bySite() {
-        ServiceBackends numbered = withoutSites();
-        Map<String, ServiceBackends> sites = new HashMap<>();
-        for (Function<ServiceBackends, List<Copy>> role : List.<Function<ServiceBackends, List<Copy>>>of(
-                ServiceBackends::listers, ServiceBackends::holders, ServiceBackends::providers)) {
-            for (Copy copy : role.apply(this)) {
-                if (copy.slot().isSite()) {
-                    role.apply(sites.computeIfAbsent(copy.cluster(), site -> numbered.withoutSites()))
-                            .add(copy);
-                }
-            }
-        }
-        return sites;
+    private static Function<String, List<Copy>> seenByCluster(List<Copy> copies) {
+        List<Copy> numbered =
+                copies.stream().filter(copy -> !copy.slot().isSite()).toList();
+        Map<String, List<Copy>> sites =
+                copies.stream().filter(copy -> copy.slot().isSite()).collect(Collectors.groupingBy(Copy::cluster));
+        return cluster -> Stream.concat(numbered.stream(), sites.getOrDefault(cluster, List.of()).stream())
+                .toList();
     }
 
     /** Whether calls may have to switch between copies, so that the lead must know the endpoints of each, even of a local one. */

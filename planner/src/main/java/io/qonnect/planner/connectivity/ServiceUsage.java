@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 
 /**
  * The copies that have or call one Service, in all clusters. They are found once for a decision, so that the links of
@@ -21,8 +22,8 @@ final class ServiceUsage {
     private static final int MAX_PROBE_SECONDS = 10;
 
     private final ProvidedService service;
-    private final ServiceBackends inNumberedSlots;
-    private final Map<String, ServiceBackends> atSites;
+    private final Function<String, ServiceBackends> backends;
+    private final boolean hasProviders;
     private final boolean localToSites;
     private final Set<String> callers = new HashSet<>();
     private final Set<String> callersWithEntry = new HashSet<>();
@@ -31,9 +32,10 @@ final class ServiceUsage {
     ServiceUsage(Decision decision, ProvidedService service, LinkPlanningContext context) {
         this.service = service;
         ServiceBackends all = ServiceBackends.of(decision, service, context);
-        this.inNumberedSlots = all.withoutSites();
-        this.atSites = all.bySite();
-        this.localToSites = context.calls(decision.generation()).isLocalToSites(service);
+        this.backends = all.byCluster();
+        this.hasProviders = !all.providers().isEmpty();
+        this.localToSites = context.calls(decision.generation()).isLocalToSites(service)
+                && all.providers().stream().allMatch(copy -> copy.slot().isSite());
         // a Retired caller counts, too: its pods still make calls while they terminate
         for (Copy copy : decision.copies()) {
             CallGraph graph = context.calls(copy.generation());
@@ -72,17 +74,14 @@ final class ServiceUsage {
 
     /** Returns the copies that a cluster can use: all in numbered slots, and those of its own site. */
     ServiceBackends seenFrom(String cluster) {
-        return atSites.getOrDefault(cluster, inNumberedSlots);
+        return backends.apply(cluster);
     }
 
-    boolean hasProviders() {
-        return !inNumberedSlots.providers().isEmpty()
-                || atSites.values().stream().anyMatch(site -> !site.providers().isEmpty());
-    }
+    boolean hasProviders() { return hasProviders; }
 
-    /** Whether only the pods of sites answer, which no other cluster can call. */
+/** Whether only the pods of sites answer, which no other cluster can call. */
     boolean isLocalToSites() {
-        return localToSites && inNumberedSlots.providers().isEmpty();
+        return localToSites;
     }
 
     /** Returns the clusters with callers, in no order. */
