@@ -69,15 +69,18 @@ class SpreadCallsIT {
         String drained = except(shop.providers(), first).get(0);
         List<String> others = except(clusters, drained);
         shop.startUsers(others);
-        real.run("drain", drained);
-        shop.awaitSettled(2, others, others);
+        try {
+            real.run("drain", drained, "--wait", "--timeout", RealFederation.PATIENCE.toSeconds() + "s");
+            shop.awaitSettled(2, others, others);
+        } finally {
+            real.run("uncordon", drained);
+        }
         assertThat(shop.takeFailures("one slot moves")).isEmpty();
         assertThat(shop.providerPods(first)).isEqualTo(pods);
 
         List<String> podsOfBoth = others.stream()
                 .flatMap(cluster -> shop.providerPods(cluster).stream())
                 .toList();
-        real.run("uncordon", drained);
         shop.publish(1, clusters);
         assertThat(shop.takeFailures("2 to 1")).isEmpty();
         assertThat(shop.providerPods(shop.providers().get(0))).isNotEmpty().isSubsetOf(podsOfBoth);
