@@ -77,9 +77,11 @@ final class ServiceUsage {
         return backends.apply(cluster);
     }
 
-    boolean hasProviders() { return hasProviders; }
+    boolean hasProviders() {
+        return hasProviders;
+    }
 
-/** Whether only the pods of sites answer, which no other cluster can call. */
+    /** Whether only the pods of sites answer, which no other cluster can call. */
     boolean isLocalToSites() {
         return localToSites;
     }
