@@ -10,6 +10,7 @@ import io.qonnect.client.view.ServiceCallLister;
 import io.qonnect.client.view.TopicRecord;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.CrossAppServiceRef;
+import io.qonnect.kb.application.Spread;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.cluster.Tier;
@@ -19,6 +20,7 @@ import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.DecisionInputs;
 import io.qonnect.kb.decision.DecisionTrigger;
+import io.qonnect.kb.decision.Slot;
 import io.qonnect.kb.fixture.Bookinfo;
 import io.qonnect.kb.fixture.SpecBuilder;
 import io.qonnect.kb.link.Connectivity;
@@ -38,6 +40,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -219,5 +222,92 @@ class CallsTest {
                 .last()
                 .asString()
                 .startsWith("shop/front");
+    }
+
+    /** Adds an application in which front and api have a Serving copy in each of the given slots. */
+    private void serveSpread(ComponentSpec front, ComponentSpec api, Map<Slot, String> slots) {
+        put(
+                Topics.APPLICATIONS,
+                Bookinfo.KEY.toString(),
+                new SpecBuilder().component(front).component(api).wish(Bookinfo.KEY, 1));
+        Stamp stamp = new Stamp(5, ++seq);
+        List<Copy> copies = new ArrayList<>();
+        new TreeMap<>(slots).forEach((slot, cluster) -> {
+            copies.add(Copy.builder(slot.component(), cluster, CopyState.Serving, stamp)
+                    .slotId(slot.id())
+                    .generation(1)
+                    .replicas(1)
+                    .build());
+            ComponentReport report = new ComponentReport(
+                    Bookinfo.KEY.component(slot.component()),
+                    stamp,
+                    1,
+                    CopyCondition.Available,
+                    true,
+                    1,
+                    1,
+                    null,
+                    null);
+            put(Topics.reports(cluster), Report.COMPONENT_KEY + report.component(), Report.of("i", offset, report));
+        });
+        List<ClusterChoice> choices = copies.stream()
+                .filter(copy -> !copy.slot().isSite())
+                .map(copy ->
+                        new ClusterChoice(copy.component(), copy.cluster(), null, 1, List.of()).forSlot(copy.slot()))
+                .toList();
+        put(
+                Topics.DECISIONS,
+                Bookinfo.KEY.toString(),
+                Decision.change(stamp, "t", "s", Instant.EPOCH, "lead-1")
+                        .application(Bookinfo.KEY)
+                        .generation(1)
+                        .copies(copies)
+                        .choices(choices)
+                        .build());
+    }
+
+    @Test
+    void judgesTheSlotThatARouteUses() {
+        declare("c", null);
+        serveSpread(
+                caller("http://api"),
+                API.withSpread(Spread.over(2, null)),
+                Map.of(Slot.first("front"), "a", Slot.numbered("api", 1), "c", Slot.numbered("api", 2), "b"));
+        links("b", List.of(), Map.of("api", new ServiceEndpoints(SOME, SOME)), null);
+        links("a", List.of(new ServiceRoute("api", "api", "b", "load balancer", false, false, "c")), Map.of(), null);
+
+        assertThat(ServiceCallLister.obstacles(view, Bookinfo.KEY)).isEmpty();
+        assertThat(ServiceCallsFormatter.lines(view, Bookinfo.KEY))
+                .last()
+                .asString()
+                .containsSubsequence("front", "b", "load balancer, instead of c");
+    }
+
+    @Test
+    void sitesCallTheirOwnCopyAndFailWithoutOne() {
+        Spread all = Spread.all(List.of());
+        declare("c", ServiceExposureMode.LOAD_BALANCER);
+        serveSpread(
+                caller("http://api").withSpread(all),
+                API.withSpread(all),
+                Map.of(
+                        Slot.site("front", "a"),
+                        "a",
+                        Slot.site("front", "b"),
+                        "b",
+                        Slot.site("front", "c"),
+                        "c",
+                        Slot.site("api", "a"),
+                        "a",
+                        Slot.site("api", "b"),
+                        "b"));
+
+        assertThat(ServiceCallsFormatter.lines(view, Bookinfo.KEY))
+                .hasSize(3)
+                .element(1)
+                .asString()
+                .containsSubsequence("2 sites", "each site");
+        assertThat(AppStatus.of(view, Bookinfo.KEY).troubles())
+                .containsExactly("Calls from c to api do not arrive: api answers only at its own sites.");
     }
 }

@@ -16,7 +16,6 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -139,13 +138,14 @@ public final class LeadView {
         Wish wish = state == null ? null : state.wish;
         Map<String, SpreadProgress> spread = new HashMap<>();
         if (state != null && wish != null) {
-            for (ComponentSpec component :
-                    wish.wanted().map(ApplicationSpec::components).orElse(List.of())) {
-                if (component.spread() != null) {
-                    spread.put(
-                            component.name(),
-                            Objects.requireNonNull(progress(wish, state.decision, component.name())
-                                    .spread()));
+            for (ComponentSpec component : wish.wanted()
+                    .filter(ApplicationSpec::hasSpread)
+                    .map(ApplicationSpec::components)
+                    .orElse(List.of())) {
+                SpreadProgress slots =
+                        progress(wish, state.decision, component.name()).spread();
+                if (slots != null) {
+                    spread.put(component.name(), slots);
                 }
             }
         }

@@ -3,6 +3,7 @@ package io.qonnect.planner.lead;
 import static io.qonnect.planner.lead.SpreadLead.component;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.qonnect.planner.status.SlotState;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -86,5 +87,15 @@ class SpreadEntryTest {
                 .at("/metadata/annotations")
                 .path(TARGET)
                 .asText();
+    }
+
+    @Test
+    void anEntryThatFollowsIsAsWishedInAllItsSlots() {
+        serve(FOLLOWS + ", spread: {clusters: 2}", "web a=0.9 b=0.8 c=0.1");
+
+        assertThat(fleet.lead().core.view().spread(LeadFixture.APP))
+                .hasSize(2)
+                .allSatisfy((component, spread) ->
+                        assertThat(spread.count(SlotState.Serving)).isEqualTo(2));
     }
 }
