@@ -1960,7 +1960,7 @@ components:
       required: [before, after, exceptions]
       properties:
         before: {type: integer, description: the sites that have a copy without the change}
-        after: {type: integer, description: the sites that would have one and be online}
+        after: {type: integer, description: "the sites that would have one, without those that the change takes offline"}
         exceptions: {type: array, items: {$ref: "#/components/schemas/SiteGroup"}}
     SiteGroup:
       description: The sites that a change affects in the same way.

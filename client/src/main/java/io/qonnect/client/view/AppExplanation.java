@@ -2,6 +2,7 @@ package io.qonnect.client.view;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.qonnect.client.dryrun.simulation.ClusterRecords;
+import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.FormatConversion;
 import io.qonnect.kb.application.Wish;
@@ -10,6 +11,7 @@ import io.qonnect.kb.decision.RetainedVolumeClaims;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.kb.score.ScoreSheet;
+import io.qonnect.planner.status.SlotState;
 import io.qonnect.qos.traffic.TrafficExplainer;
 import java.time.Instant;
 import java.util.List;
@@ -149,7 +151,20 @@ public record AppExplanation(
         Optional<String> job = sheet.flatMap(s -> s.component(component.component()))
                 .flatMap(scores -> scores.candidates().stream().findFirst())
                 .flatMap(best -> holdingJob(view, application, component, best.cluster()));
-        return Stream.concat(problems, job.stream()).toList();
+        return Stream.of(offlineSites(component).stream(), problems, job.stream())
+                .flatMap(sentences -> sentences)
+                .toList();
+    }
+
+    private static Optional<String> offlineSites(ComponentStatus component) {
+        List<String> offline = component.slots().stream()
+                .filter(slot -> slot.isSite() && slot.state() == SlotState.Offline)
+                .flatMap(slot -> Stream.ofNullable(slot.cluster()))
+                .toList();
+        return offline.isEmpty()
+                ? Optional.empty()
+                : Optional.of(DisplayFormatter.count(offline.size(), "site is", "sites are") + " offline: "
+                        + DisplayFormatter.some(offline) + ".");
     }
 
     /**

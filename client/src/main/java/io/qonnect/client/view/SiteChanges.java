@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * How a change affects a component that runs at all sites: the counts, and the sites that are exceptions.
  *
  * @param before the sites that have a copy without the change
- * @param after the sites that would have one and be online
+ * @param after the sites that would have one, without those that the change takes offline
  * @param exceptions one entry for each kind that has a site
  */
 public record SiteChanges(int before, int after, List<Group> exceptions) {
@@ -68,6 +68,11 @@ public record SiteChanges(int before, int after, List<Group> exceptions) {
                 .filter(group -> !group.clusters().isEmpty())
                 .toList();
         return new SiteChanges(before.size(), after.size() - offline.size(), groups);
+    }
+
+    /** Returns the change of a component that is deleted at these sites. */
+    public static SiteChanges ending(List<String> sites) {
+        return new SiteChanges(sites.size(), 0, sites.isEmpty() ? List.of() : List.of(group(Kind.Stops, sites)));
     }
 
     private static Group group(Kind kind, List<String> clusters) {

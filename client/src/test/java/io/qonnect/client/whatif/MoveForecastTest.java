@@ -12,6 +12,7 @@ import io.qonnect.kb.cluster.FactState;
 import io.qonnect.kb.cluster.Metric;
 import io.qonnect.kb.cluster.ValueTrend;
 import io.qonnect.kb.decision.Pause;
+import io.qonnect.kb.decision.Slot;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.qos.reading.ReadingSeries;
 import java.time.Duration;
@@ -54,6 +55,18 @@ class MoveForecastTest {
         assertThat(moves(forecast(ValueTrend.Outlook.Calendar, 0.9, 0.8))).isEmpty();
         assertThat(moves(forecast(ValueTrend.Outlook.Calendar, 0.8, 1.5, 0.6)))
                 .containsExactly("north>south after 3 h");
+    }
+
+    @Test
+    void foreseesTheMoveOfTheWorstSlotOnly() {
+        federation.cluster("west", 10, "price=1.5 EUR/h");
+        SpreadFederation.publish(federation, "spread: {clusters: 2}", "").settle();
+
+        MoveForecast forecast = forecast(ValueTrend.Outlook.Calendar, 2, 2, 0.5, 0.5, 0.5, 3);
+
+        assertThat(moves(forecast)).containsExactly("west>south after 3 h", "south>west after 6 h");
+        assertThat(forecast.of(Slot.numbered("web", 2))).hasSize(2);
+        assertThat(forecast.of(Slot.first("web"))).isEmpty();
     }
 
     @Test

@@ -8,9 +8,11 @@ import io.qonnect.client.advice.AdviceReport;
 import io.qonnect.client.advice.Advisor;
 import io.qonnect.client.view.SiteChanges;
 import io.qonnect.kb.cluster.Tier;
+import io.qonnect.kb.decision.Rollout;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SpreadWhatIfTest {
@@ -105,6 +107,38 @@ class SpreadWhatIfTest {
         assertThat(answer.blocked()).isEmpty();
         assertThat(answer.before().money()).containsEntry("EUR", 0.6);
         assertThat(answer.change().money()).containsEntry("EUR", 0.2);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"Progressing", "Halted", "RolledBack"})
+    void answersInTheMiddleOfARollout(Rollout.State state) {
+        SpreadFederation.publish(federation, ALL_SITES, "rollout: {}").settle();
+        SpreadFederation.publish(federation, ALL_SITES + ", replicas: 2", "rollout: {}")
+                .decided(
+                        "shop",
+                        decision ->
+                                decision.generation(2).rollout(new Rollout(state, 1L, 2, 1, 3, List.of("web"), null)));
+
+        WhatIfAnswer answer = ask(WhatIfQuestion.of(new WhatIfQuestion.AddedCluster("shop-9", "shop-1")));
+
+        assertThat(answer.sites())
+                .singleElement()
+                .satisfies(one -> assertThat(one.sites().after()).isEqualTo(5));
+    }
+
+    @Test
+    void anEntryFollowsEachSlot() {
+        String ingress =
+                "{apiVersion: v1, kind: Service, metadata: {name: web}, spec: {type: LoadBalancer, selector: {app: shop-web}, ports: [{port: 80}]}},";
+        String web = SettledFederation.component("shop", "web", 1000, ingress)
+                .replaceFirst("manifests", TWO_ZONES + ", entry: Follows, manifests");
+        federation
+                .application("shop", "qos: {weights: {cost: 1}}", List.of(web))
+                .settle();
+
+        assertThat(ask(WhatIfQuestion.ofLostClusters("b1")).moves())
+                .extracting(WhatIfAnswer.Move::component, WhatIfAnswer.Move::to)
+                .containsExactly(tuple("web", "b2"), tuple("web-entry", "b2"));
     }
 
     @Test

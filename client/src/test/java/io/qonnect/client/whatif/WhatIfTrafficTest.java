@@ -2,6 +2,8 @@ package io.qonnect.client.whatif;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.Spread;
 import io.qonnect.kb.decision.CopyBuilder;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.MeasuredTraffic;
@@ -50,6 +52,26 @@ class WhatIfTrafficTest {
         assertThat(answer.remarks())
                 .containsExactly(
                         "The money includes traffic between clusters: none before, and 1.10 GB/h for 0.029 EUR/h after.");
+    }
+
+    @Test
+    void theCopiesOfASpreadCallerShareItsTraffic() {
+        shop(", traffic: {requests: 2 GB/h}");
+        AppKey shop = AppKey.parse("shop");
+        ApplicationSpec spec = Objects.requireNonNull(
+                        federation.state().situation().wishes().get(shop))
+                .wanted()
+                .orElseThrow();
+        federation
+                .publish(
+                        shop,
+                        spec.withComponents(spec.components().stream()
+                                .map(one -> one.name().equals("web") ? one.withSpread(Spread.over(2, null)) : one)
+                                .toList()))
+                .settle();
+
+        // three cores, and the half of the requests that comes from west
+        assertThat(ask(WhatIfQuestion.cordoning("west")).before().money()).isEqualTo(Map.of("EUR", 0.44));
     }
 
     @Test

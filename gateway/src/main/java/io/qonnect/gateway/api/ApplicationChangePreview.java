@@ -13,6 +13,8 @@ import io.qonnect.client.view.ComponentStatus;
 import io.qonnect.client.view.DryRunResult;
 import io.qonnect.client.view.IgnoredInput;
 import io.qonnect.client.view.PublishWarnings;
+import io.qonnect.client.view.SiteChanges;
+import io.qonnect.client.view.SlotStatus;
 import io.qonnect.client.view.UnroutedCallDetector;
 import io.qonnect.client.view.WavePlan;
 import io.qonnect.client.whatif.ConsumptionEstimator;
@@ -24,9 +26,11 @@ import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.name.AppKey;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -98,7 +102,7 @@ record ApplicationChangePreview(
                 key,
                 inForce.generation(),
                 components.stream()
-                        .map(one -> new DryRunResult.Place(one.component(), one.cluster(), null))
+                        .flatMap(ApplicationChangePreview::endingPlaces)
                         .toList(),
                 null,
                 orphan ? List.of() : ObjectDeletion.of(inForce.wanted().orElseThrow(), null),
@@ -109,6 +113,23 @@ record ApplicationChangePreview(
                 diff(key, Optional.of(inForce), null),
                 null,
                 List.of());
+    }
+
+    private static Stream<DryRunResult.Place> endingPlaces(ComponentStatus component) {
+        String name = component.component();
+        if (component.hasSites()) {
+            List<String> sites = component.copies().stream()
+                    .filter(copy -> copy.state().runs())
+                    .map(ComponentStatus.CopyStatus::cluster)
+                    .sorted()
+                    .toList();
+            return Stream.of(new DryRunResult.Place(name, null, null, null, SiteChanges.ending(sites)));
+        }
+        return component.slots().size() < 2
+                ? Stream.of(new DryRunResult.Place(name, component.cluster(), null))
+                : component.slots().stream()
+                        .sorted(Comparator.comparing(SlotStatus::slot))
+                        .map(slot -> new DryRunResult.Place(name, slot.cluster(), null, slot.slot(), null));
     }
 
     private static String diff(AppKey key, Optional<Wish> inForce, @Nullable ApplicationSpec wanted) {

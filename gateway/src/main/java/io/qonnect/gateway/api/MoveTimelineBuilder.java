@@ -222,13 +222,6 @@ final class MoveTimelineBuilder {
                 moves.stream().limit(MOVES_PER_GROUP).toList());
     }
 
-    /** Returns the first of {@link #lanes}, or a lane without stays. */
-    static Lane lane(ComponentStatus component, List<Move> ofApplication) {
-        return lanes(component, ofApplication).stream()
-                .findFirst()
-                .orElse(new Lane(component.component(), List.of(), null));
-    }
-
     /** Returns the clusters of each numbered slot over time, given the moves of the application. Sites never move, and have no lane. */
     static List<Lane> lanes(ComponentStatus component, List<Move> ofApplication) {
         List<Move> moves = ofApplication.stream()

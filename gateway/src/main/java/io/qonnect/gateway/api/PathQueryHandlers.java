@@ -58,11 +58,16 @@ final class PathQueryHandlers {
                     .filter(one -> isWanted(state, one))
                     .findFirst()
                     .orElseThrow(() -> new ApiError(404, "There is no component " + key + "."));
-            MoveTimelineBuilder.Lane lane = MoveTimelineBuilder.lane(
+            List<MoveTimelineBuilder.Lane> lanes = MoveTimelineBuilder.lanes(
                     component, MoveTimelineBuilder.of(state.view(), models.past(), application));
             return new Sources(
                     DryRunSnapshot.of(state.view()),
-                    lane.stays().stream().map(PathQueryHandlers::visit).toList());
+                    lanes.stream()
+                            .skip(slot - 1L)
+                            .limit(1)
+                            .flatMap(lane -> lane.stays().stream())
+                            .map(PathQueryHandlers::visit)
+                            .toList());
         });
         Instant now = request.now();
         return ApiReply.json(new ComponentPathBuilder(

@@ -70,22 +70,23 @@ class MoveTimelineBuilderTest {
     }
 
     private static MoveTimelineBuilder.Lane lane(MoveTimelineBuilder.Move... moves) {
-        return MoveTimelineBuilder.lane(
-                new ComponentStatus(
-                        SHOP,
-                        "web",
-                        AppState.Serving,
-                        "c",
-                        1,
-                        List.of(),
-                        null,
-                        Health.UP,
-                        Activity.None,
-                        null,
-                        List.of(),
-                        null,
-                        List.of()),
-                List.of(moves));
+        return MoveTimelineBuilder.lanes(
+                        new ComponentStatus(
+                                SHOP,
+                                "web",
+                                AppState.Serving,
+                                "c",
+                                1,
+                                List.of(),
+                                null,
+                                Health.UP,
+                                Activity.None,
+                                null,
+                                List.of(),
+                                null,
+                                List.of()),
+                        List.of(moves))
+                .get(0);
     }
 
     private static MoveTimelineBuilder.Move move(

@@ -2,7 +2,11 @@ package io.qonnect.streams.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.Dependency;
 import io.qonnect.kb.application.Spread;
+import io.qonnect.kb.application.StatedTraffic;
+import io.qonnect.kb.cluster.Metric;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.MoveCause;
 import io.qonnect.kb.fixture.SpecBuilder;
@@ -143,6 +147,25 @@ class SpreadUsageTest extends UsageEstimatorFixture {
         pass(60);
 
         assertThat(euros(used())).isCloseTo(0.20 + 2 * 0.10, ROUNDING);
+        assertThat(euros(saved())).isZero();
+    }
+
+    @Test
+    void sitesShareTheTrafficToAProviderAndCallItsLocalCopyForFree() {
+        set("coal", Metric.EGRESS, 0.02);
+        ComponentSpec till = component("till")
+                .withSpread(Spread.all(List.of()))
+                .withConnectivity(List.of(new Dependency("web", "web", 80)
+                        .withTraffic(new StatedTraffic(null, new StatedTraffic.Rate(10e9 / 3600, "10 GB/h"), null))));
+        wish(APP, new SpecBuilder().component(till).component(component("web").withSpread(Spread.over(2, null))));
+        slots(null, "gas", "sun#2");
+        put(
+                "till",
+                null,
+                List.of(copy("coal", "@coal", CopyState.Serving, 1), copy("sun", "@sun", CopyState.Serving, 1)));
+        pass(60);
+
+        assertThat(euros(used())).isCloseTo(0.30 + 0.40 + 5 * 0.02, ROUNDING);
         assertThat(euros(saved())).isZero();
     }
 
