@@ -8,12 +8,14 @@ import io.qonnect.kb.event.EventReasons;
 import io.qonnect.testbed.ProgressListener;
 import io.qonnect.testbed.federation.Distribution;
 import io.qonnect.testbed.federation.Federation;
+import io.qonnect.testbed.federation.ProductProcess;
 import io.qonnect.testbed.process.ChildProcess;
 import io.qonnect.testbed.process.ChildProcessSpec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -69,12 +71,8 @@ class SpreadUpgradeIT {
 
             List<String> pods = Operator.pods(federation, null);
             earlierCommandLineDropsNothing(old, operator);
-            for (String name : federation.productNames()) {
-                if (!name.startsWith("lead-")) {
-                    UpgradeIT.replace(federation, name, old);
-                }
-            }
-            earlierLeadDoesNotLead(federation, old, operator);
+            replaceAll(federation, old);
+            earlierLeadDoesNotLead(federation, operator);
             assertThat(Operator.pods(federation, null)).isEqualTo(pods);
 
             newLeadReplacesLostCopy(federation, operator);
@@ -86,7 +84,7 @@ class SpreadUpgradeIT {
         operator.run("set", "qos", TILLS, "energy=1", "--wait", "--timeout", "2m");
 
         assertThat(runEarlier(old, operator, "get", "apps")).contains(BACKEND, TILLS);
-        assertThat(runEarlier(old, operator, "doctor")).contains("cannot read");
+        assertThat(runEarlier(old, operator, "doctor")).contains("cannot be read by this version");
         runEarlier(old, operator, "set", "qos", BACKEND, "cost=1");
         runEarlier(old, operator, "rollback", TILLS);
 
@@ -97,9 +95,16 @@ class SpreadUpgradeIT {
                 .allMatch(app -> app.at("/spec/components/0").has("spread"));
     }
 
-    /** Leaves the earlier lead as the only one, so that it wins the election. */
-    private static void earlierLeadDoesNotLead(Federation federation, Distribution old, Operator operator) {
-        UpgradeIT.replace(federation, "lead-1", old);
+    /** Replaces the lead, Streams and all agents. The earlier lead is then the only one, and wins the election. */
+    private static void replaceAll(Federation federation, Distribution old) {
+        List<String> names = federation.productNames();
+        List<ProductProcess> before = names.stream().map(federation::product).toList();
+        names.forEach(name -> federation.startSuccessor(name, old, Map.of()));
+        names.forEach(name -> federation.product(name).awaitReady());
+        before.forEach(ProductProcess::terminate);
+    }
+
+    private static void earlierLeadDoesNotLead(Federation federation, Operator operator) {
         String earlier = federation.product("lead-1").name();
 
         eventually(() -> assertThat(events(operator, EventReasons.TERM_ENDED))
@@ -173,7 +178,7 @@ class SpreadUpgradeIT {
             assertThat(cli.waitExit(PATIENCE)).isTrue();
         }
         String output = Files.readString(log);
-        System.out.println(List.of(arguments) + System.lineSeparator() + output);
+        System.out.println(Instant.now() + " " + List.of(arguments) + System.lineSeparator() + output);
         assertThat(output).doesNotContain("Exception");
         return output;
     }
