@@ -96,6 +96,23 @@ class SpreadAfterUpgradeTest {
                 .anyMatch(decision -> decision.copies().size() == 1);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"2", "All"})
+    void letsEarlierLeadsBackWhileClusterWithFurtherCopyIsOffline(String clusters) {
+        publish("spread: {clusters: " + clusters + "}");
+        lead().settle();
+        fleet.lose("b");
+
+        publish("");
+        fleet.allAvailable();
+        lead().pass(Duration.ofSeconds(5));
+
+        assertThat(lead().states()).contains("web@a:Serving").doesNotContain("web@b:Serving");
+        assertThat(lead().decision().kind())
+                .as("%s", lead().decision().copies())
+                .isEqualTo(Decision.Kind.Change);
+    }
+
     private void readRecordOfEarlierRelease() {
         Decision late = Decision.barrier(new Stamp(1, 0), "earlier", "qonnect", Instant.EPOCH, "lead-0");
         lead().log.add(late);
