@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.qonnect.kb.link.ProbePeers;
 import io.qonnect.kb.report.NetworkReport;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -70,6 +72,27 @@ class PeerProberTest {
 
             assertThat(prober.round(named).get(0).failure())
                     .isEqualTo("loopback and link-local addresses are not measured");
+        }
+    }
+
+    @Test
+    void providerAnswersOnlyWithItsOwnName() throws IOException {
+        try (ProbeServer fog = new ProbeServer(ANY_PORT, "fog")) {
+            assertThat(PeerProber.answers(new ProbePeers.Peer("fog", "way", "127.0.0.1", fog.port()), 30_000))
+                    .isTrue();
+            assertThat(PeerProber.answers(new ProbePeers.Peer("edge", "way", "127.0.0.1", fog.port()), 30_000))
+                    .isFalse();
+        }
+    }
+
+    @Test
+    void frozenAgentDoesNotAnswerButAGatewayNeedNotSpeak() throws IOException {
+        try (ServerSocket silent = new ServerSocket(0, 2, InetAddress.getByName("127.0.0.1"))) {
+            assertThat(PeerProber.answers(new ProbePeers.Peer("fog", "way", "127.0.0.1", silent.getLocalPort()), 50))
+                    .isFalse();
+            assertThat(PeerProber.answers(
+                            new ProbePeers.Peer("fog", "way", "127.0.0.1", silent.getLocalPort(), true), 30_000))
+                    .isTrue();
         }
     }
 }
