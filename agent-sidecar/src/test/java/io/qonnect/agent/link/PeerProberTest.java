@@ -87,7 +87,7 @@ class PeerProberTest {
 
     @Test
     void frozenAgentDoesNotAnswerButAGatewayNeedNotSpeak() throws IOException {
-        try (ServerSocket silent = new ServerSocket(0, 2, InetAddress.getByName("127.0.0.1"))) {
+        try (ServerSocket silent = new ServerSocket(0, 2, InetAddress.getLoopbackAddress())) {
             assertThat(PeerProber.answers(new ProbePeers.Peer("fog", "way", "127.0.0.1", silent.getLocalPort()), 50))
                     .isFalse();
             assertThat(PeerProber.answers(
