@@ -9,12 +9,16 @@ import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.PendingComponent;
 import io.qonnect.kb.decision.RetainedVolumeClaims;
 import io.qonnect.kb.decision.Slot;
+import io.qonnect.kb.report.BatchJobStatus;
 import io.qonnect.kb.report.CopyCondition;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests a component with {@code clusters: All}. The clusters s1 to s3 are its sites, and its sheet lists no cluster. */
 class SiteTest {
@@ -23,6 +27,9 @@ class SiteTest {
             SHOPS + ", spread: {clusters: All, overrides: [{matchLabels: {size: large}, replicas: 4}]}";
     private static final String CONFIG =
             "{apiVersion: v1, kind: ConfigMap, metadata: {name: site}, data: {id: \"${cluster.name} ${cluster.label.size}\"}}";
+
+    private static final String CRON_JOB =
+            "{apiVersion: batch/v1, kind: CronJob, metadata: {name: bill}, spec: {schedule: '0 * * * *', jobTemplate: {spec: {template: {spec: {restartPolicy: Never, containers: [{name: main, image: 'bill:1'}]}}}}}}";
 
     private final SpreadLead fleet = new SpreadLead();
 
@@ -188,6 +195,71 @@ class SiteTest {
         lead().pass(lead().progressDeadline().plusSeconds(5));
 
         assertThat(lead().states()).contains("back@a:Retired", "back@b:Serving");
+    }
+
+    @Test
+    void aPauseHoldsSitesThatNoLongerMatchOrAreRemoved() {
+        serve();
+        fleet.setPaused(true);
+
+        fleet.join("s2", "kind=depot");
+        lead().remove("s3");
+        assertThat(lead().states()).containsExactly("till@s1:Serving", "till@s2:Serving", "till@s3:Serving");
+
+        fleet.setPaused(false);
+        assertThat(lead().states()).containsExactly("till@s1:Serving", "till@s2:Retired", "till@s3:Retired");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theCopyFromBeforeTheSitesStaysUntilOneServes(boolean drained) {
+        fleet.publish("", List.of(component("till", "", "till:1")), "till a=0.9");
+        lead().settle();
+        fleet.join("a", "changed=lately");
+
+        fleet.publish("", List.of(component("till", ALL, "till:1")), "till");
+        if (drained) {
+            fleet.drain("a");
+        }
+        lead().pass(lead().blip());
+        assertThat(lead().state("till", "a")).isEqualTo(CopyState.Serving);
+
+        fleet.allAvailable();
+        assertThat(lead().state("till", "a")).isEqualTo(CopyState.Retired);
+    }
+
+    @Test
+    void aCronJobThatAMoveHasSuspendedRunsOnceItsClusterIsASite() {
+        fleet.publish("", List.of(component("till", SHOPS, "till:1", CRON_JOB)), "till s1=0.9 s2=0.1");
+        lead().settle();
+        lead().sheet("till s2=0.9 s1=0.1");
+        assertThat(lead().the("till", "s2").suspended()).containsExactly("bill");
+
+        serve(CRON_JOB);
+
+        assertThat(lead().decision().copies()).flatExtracting(Copy::suspended).isEmpty();
+    }
+
+    @Test
+    void aSuspensionByHandThatAFailoverBroughtAlongCanBeEndedAtTheSite() {
+        fleet.publish("", List.of(component("till", SHOPS, "till:1", CRON_JOB)), "till s1=0.9 s2=0.1");
+        lead().settle();
+        reportsCronJob("s1", true);
+        fleet.lose("s1");
+        serve(CRON_JOB);
+        assertThat(lead().the("till", "s2").suspendedByHand()).containsExactly("bill");
+        assertThat(lead().the("till", "s3").suspendedByHand()).isEmpty();
+
+        reportsCronJob("s2", false);
+
+        assertThat(lead().the("till", "s2").suspendedByHand()).isEmpty();
+    }
+
+    private void reportsCronJob(String cluster, boolean suspendedByHand) {
+        BatchJobStatus.Schedule schedule =
+                new BatchJobStatus.Schedule("bill", suspendedByHand, null, Instant.EPOCH, suspendedByHand);
+        fleet.shop.reports(
+                "till", cluster, report -> report.withWork(new BatchJobStatus(List.of(schedule), List.of())));
     }
 
     private LeadFixture lead() {

@@ -20,9 +20,8 @@ public final class ManualSuspensionRule {
 
     public static void apply(DecisionDraft draft) {
         for (CopyDraft copy : draft.all()) {
-            if (copy.state().runs()
-                    && !copy.slot().isSite()
-                    && copy.generation() == draft.input.wish().generation()) {
+            if (copy.state().runs() && copy.generation() == draft.input.wish().generation()) {
+
                 List<String> suspended = draft.objects.wantedBy(copy.component).stream()
                         .filter(id -> ObjectIds.kind(id).equals("CronJob"))
                         .map(ObjectIds::name)
@@ -40,7 +39,8 @@ public final class ManualSuspensionRule {
 
     private static boolean staysSuspended(DecisionDraft draft, CopyDraft copy, String cronJob) {
         boolean marked = copy.suspendedByHand().contains(cronJob);
-        if (!awaits(copy, cronJob)) {
+        // a site takes no CronJob over, but may have a mark from before it was a site
+        if (copy.slot().isSite() || !awaits(copy, cronJob)) {
             return marked && !isResumed(draft, copy, cronJob);
         }
         List<CopyDraft> holders = draft.all().stream()

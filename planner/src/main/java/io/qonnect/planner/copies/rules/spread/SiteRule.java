@@ -12,7 +12,6 @@ import io.qonnect.planner.copies.input.AwaitedChange;
 import io.qonnect.planner.copies.input.PlanningContext;
 import io.qonnect.planner.copies.input.StrayCopy;
 import io.qonnect.planner.selection.ExclusionReason;
-import io.qonnect.planner.selection.LeaveReason;
 import io.qonnect.qos.filter.RejectionCode;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,6 +45,7 @@ public final class SiteRule {
 
     private void assignSites() {
         draft.triggers.await(AwaitedChange.CLUSTER_ATTRIBUTES);
+        // sites have no choices, and their reasons to be pending are derived anew
         draft.forgetComponents(name::equals);
         List<String> matching = facts.registered().stream()
                 .filter(cluster -> Sites.matches(draft, component, cluster))
@@ -71,7 +71,8 @@ public final class SiteRule {
         Slot site = Slot.site(name, cluster);
         CopyDraft copy = draft.copy(name, cluster);
         if (copy != null && copy.state().runs()) {
-            keepOrDrain(copy);
+            takeAsSite(copy, site);
+            stopIfDrained(copy);
         } else if (copy != null) {
             copy.assignTo(site);
         }
@@ -85,16 +86,23 @@ public final class SiteRule {
             sites.add(site);
             if (copy == null) {
                 draft.addCause(DecisionCause.CapacityFreed, cluster + " is a site of " + name);
+            } else {
+                // each site runs its own CronJobs, also those that an unfinished move has suspended
+                List.copyOf(copy.suspended()).forEach(cronJob -> copy.resume(cronJob, null));
             }
         }
     }
 
-    /** Makes a running copy that of its site, and stops the copy if the site is being drained. A pause holds all but a forced drain. */
-    private void keepOrDrain(CopyDraft copy) {
-        copy.assignTo(Slot.site(name, copy.cluster));
+    /** Makes a running copy that of its site, whatever part it had in a move. */
+    private static void takeAsSite(CopyDraft copy, Slot site) {
+        copy.assignTo(site);
         if (copy.is(CopyState.Stranded) || copy.is(CopyState.Draining)) {
             copy.transitionTo(CopyState.Serving, copy.cluster + " is one of its sites");
         }
+    }
+
+    /** Stops a copy whose cluster is being drained or is no longer registered. A pause holds all but a forced drain. */
+    private void stopIfDrained(CopyDraft copy) {
         facts.leaving(copy.cluster)
                 .filter(reason -> draft.input.pause() == null || facts.forced(copy.cluster))
                 .ifPresent(reason -> stop(copy, DecisionCause.ClusterDrained, reason.text()));
@@ -122,22 +130,26 @@ public final class SiteRule {
     }
 
     /**
-     * Handles a copy in a cluster that does not match. A copy from before the component had sites stays until a site serves.
+     * Handles a running copy in a cluster that does not match. A former site keeps its slot until it is certain to be none, and
+     * during a pause. A copy from before the component had sites stays until a site serves.
      *
      * @param hasSites whether any cluster matches
+     * @param served whether a site serves
      */
     private void considerOther(CopyDraft copy, boolean hasSites, boolean served) {
-        Optional<LeaveReason> leaving = facts.leaving(copy.cluster);
-        if (leaving.isPresent() || facts.forgotten(copy.cluster)) {
-            stop(
-                    copy,
-                    DecisionCause.ClusterDrained,
-                    leaving.map(LeaveReason::text).orElse(copy.cluster + " is gone for good"));
-        } else if (hasSites && !Sites.isRuledOut(draft, component, copy.cluster)) {
-            keepOrDrain(copy);
-            sites.add(copy.slot());
-        } else if (hasSites && (served || copy.slot().isSite())) {
+        boolean wasSite = copy.slot().isSite();
+        if (facts.forgotten(copy.cluster)) {
+            stop(copy, DecisionCause.ClusterDrained, copy.cluster + " is gone for good");
+        } else if (wasSite || served) {
+            stopIfDrained(copy);
+        }
+        if (!copy.state().runs() || !hasSites) {
+            return;
+        }
+        if ((wasSite || served) && draft.input.pause() == null && Sites.isRuledOut(draft, component, copy.cluster)) {
             stop(copy, DecisionCause.ConstraintBroken, copy.cluster + " is no site of " + name);
+        } else if (wasSite) {
+            sites.add(copy.slot());
         }
     }
 
