@@ -3,6 +3,7 @@ package io.qonnect.planner.lead;
 import static io.qonnect.planner.lead.SpreadLead.component;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.planner.status.SlotState;
 import java.time.Duration;
 import java.util.List;
@@ -68,6 +69,37 @@ class SpreadEntryTest {
 
         assertThat(fleet.lead().states()).containsExactly("web@b:Serving", "web-entry@b:Serving");
         assertThat(target("b")).isEmpty();
+    }
+
+    @Test
+    void anAddressThatOneReportLacksIsWithdrawnOnlyAfterABlip() {
+        serve(FOLLOWS + ", spread: {clusters: 2}", "web a=0.9 b=0.8 c=0.1");
+        hasAddress("a", "192.0.2.1");
+        hasAddress("b", "192.0.2.2");
+
+        fleet.lead().says("web-entry", "a", CopyCondition.Available);
+        assertThat(target("b")).isEqualTo("192.0.2.1,192.0.2.2");
+
+        fleet.lead().pass(fleet.lead().blip().plusSeconds(1));
+        assertThat(target("b")).isEqualTo("192.0.2.2");
+    }
+
+    @Test
+    void aNewAddressTakesNoSecretToAClusterThatIsRuledOut() {
+        serve(FOLLOWS + ", spread: {clusters: 2}", "web a=0.9 b=0.8 c=0.1");
+        String fields = FOLLOWS + ", spread: {clusters: 2}, placement: {clusterAffinity: {clusterNames: [a, c]}}";
+        String ingress = INGRESS.replace("spec: {", "spec: {tls: [{secretName: tls}], ");
+        String secret = "{apiVersion: v1, kind: Secret, metadata: {name: tls}, stringData: {tls.key: example}}";
+        fleet.publish(
+                "",
+                List.of(component("web", fields, "web:1", ingress, secret)),
+                "web a=0.9 c=0.1 b=NotInAffinity",
+                "web-entry c=0.9");
+
+        hasAddress("a", "192.0.2.1");
+
+        assertThat(fleet.clustersAt("web-entry", 1)).containsExactly("b");
+        assertThat(fleet.lead().the("web-entry", "a").dnsTargets()).containsValue("192.0.2.1");
     }
 
     private void serve(String fields, String sheet) {

@@ -69,6 +69,16 @@ public final class RecentState {
                 .map(object -> object.replace('/', ' ') + " has no address in " + successor.cluster);
     }
 
+    /** Whether the last report of a copy lacks an address that the copy had a moment ago, so that the address may still work. */
+    public static boolean hasJustLostAddress(DecisionDraft draft, CopyDraft copy) {
+        ObservedCopy last = lastReport(draft, copy.before);
+        return last != null
+                && shown(draft, copy, RecentReports.Address.class).stream()
+                        .anyMatch(address -> last.entries()
+                                .getOrDefault(address.object(), List.of())
+                                .isEmpty());
+    }
+
     /** Returns the first object that has an address in the old copy, and none in another copy's report. */
     static Optional<String> addressMissingIn(DecisionDraft draft, CopyDraft old, @Nullable ObservedCopy observed) {
         return shown(draft, old, RecentReports.Address.class).stream()

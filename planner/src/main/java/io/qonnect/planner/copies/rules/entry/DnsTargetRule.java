@@ -8,6 +8,7 @@ import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionCause;
 import io.qonnect.planner.copies.draft.DecisionDraft;
 import io.qonnect.planner.copies.facts.RecentState;
+import io.qonnect.planner.copies.facts.WithheldSecrets;
 import io.qonnect.planner.copies.input.ObservedCopy;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,21 +26,33 @@ public final class DnsTargetRule {
     public static void apply(DecisionDraft draft) {
         for (ComponentSpec component : draft.input.spec().components()) {
             if (component.entry() != null) {
-                List<Slot> slots = draft.slots.of(component.name());
-                List<CopyDraft> announced = slots.stream()
-                        .flatMap(slot -> draft.copiesOf(slot).stream())
-                        .filter(copy ->
-                                !copy.unannounced() && (copy.is(CopyState.Serving) || copy.is(CopyState.Preparing)))
-                        .toList();
-                Map<String, String> targets = slots.size() == 1 ? Map.of() : targets(draft, announced);
-                // while no copy has an address, the last list is the best that is known
-                if (slots.size() == 1 || !targets.isEmpty()) {
-                    announced.stream()
-                            .filter(copy -> !copy.dnsTargets().equals(targets))
-                            .forEach(copy -> publish(draft, copy, targets));
-                }
+                updateTargets(draft, draft.slots.of(component.name()));
             }
         }
+    }
+
+    private static void updateTargets(DecisionDraft draft, List<Slot> slots) {
+        List<CopyDraft> announced = slots.stream()
+                .flatMap(slot -> draft.copiesOf(slot).stream())
+                .filter(copy -> !copy.unannounced() && (copy.is(CopyState.Serving) || copy.is(CopyState.Preparing)))
+                .toList();
+        boolean merges = slots.size() > 1;
+        Map<String, String> targets = merges ? targets(draft, announced) : Map.of();
+        if (merges
+                && (targets.isEmpty() || announced.stream().anyMatch(copy -> mayHaveUnreportedAddress(draft, copy)))) {
+            return; // the last list is the best that is known
+        }
+        announced.stream()
+                .filter(copy -> !copy.dnsTargets().equals(targets))
+                .filter(copy ->
+                        WithheldSecrets.from(draft, copy.slot(), copy.cluster).isEmpty())
+                .forEach(copy -> publish(draft, copy, targets));
+    }
+
+    /** Whether a copy serves, and its report has a passing gap or is yet to be read by a new lead. */
+    private static boolean mayHaveUnreportedAddress(DecisionDraft draft, CopyDraft copy) {
+        return copy.is(CopyState.Serving)
+                && (!draft.input.facts().isCaughtUp(copy.cluster) || RecentState.hasJustLostAddress(draft, copy));
     }
 
     /** Returns the addresses of the serving copies, by object. A name can have only one alias, so host names are not merged. */
