@@ -7,6 +7,7 @@ import io.qonnect.kb.application.ObjectIds;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.link.Connectivity;
 import io.qonnect.kb.link.ConnectivityDriverType;
+import io.qonnect.kb.name.Stamp;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -65,6 +66,24 @@ class SpreadObjectPassingTest {
                         assertThat(fleet.shop.command("web", cluster).objects()).contains(shared);
                     });
         }
+    }
+
+    @Test
+    void aCopyThatWaitsForItsWaveGetsNoCommandWhenItsIngressPassesOn() {
+        serve(component("web", TWO, "web:1", INGRESS));
+        Stamp waiting = fleet.lead().the("web", "b").stamp();
+
+        fleet.publish(
+                "rollout: {}",
+                List.of(component("web", TWO + ", entry: Follows", "web:1", INGRESS)),
+                "web a=0.9 b=0.8",
+                "web-entry a=0.9 b=0.8");
+        fleet.allAvailable();
+
+        assertThat(fleet.clustersAt("web", 1)).containsExactly("b");
+        assertThat(fleet.lead().the("web", "b").stamp())
+                .as("a command would take the Ingress back")
+                .isEqualTo(waiting);
     }
 
     private void serve(String... components) {

@@ -6,7 +6,7 @@ import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Slot;
 
 /**
- * Brings an existing copy in the chosen cluster to the newest wish. Ordinary and exclusive components start
+ * Brings an existing copy in the chosen cluster to the version of its slot. Ordinary and exclusive components start
  * differently, but are renewed alike.
  */
 public final class CopyRenewer {
@@ -51,7 +51,8 @@ public final class CopyRenewer {
             case Preparing, Serving, UNKNOWN -> {}
         }
         boolean fitsNowhere = draft.isPending(slot) && !draft.staysForNow(slot);
-        boolean kept = copy.is(CopyState.Serving) && fitsNowhere;
+        // a copy keeps a version that works while another fits nowhere, but never a version that has failed
+        boolean kept = copy.is(CopyState.Serving) && fitsNowhere && !draft.slots.isRolledBack(slot);
         boolean bump = renderable && !kept && !draft.slots.waitsForWave(slot);
         if (bump && draft.isOutdated(copy) && (copy.is(CopyState.Preparing) || copy.is(CopyState.Serving))) {
             draft.update(copy);

@@ -147,11 +147,14 @@ public final class SlotPlan {
         rolledBack = true;
     }
 
+    /** Whether a slot must go back to its baseline, because the newest wish has failed. */
+    public boolean isRolledBack(Slot slot) {
+        return rolledBack && baseline(slot).isPresent();
+    }
+
     /** Whether the copies that run in a slot keep their version, because its wave has not come. */
     public boolean waitsForWave(Slot slot) {
-        return isStaged(slot.component())
-                && !isAdmitted(slot)
-                && !(rolledBack && baseline(slot).isPresent());
+        return isStaged(slot.component()) && !isAdmitted(slot) && !isRolledBack(slot);
     }
 
     /** Whether a running copy may be brought to the version of its slot without getting ahead of its wave. */

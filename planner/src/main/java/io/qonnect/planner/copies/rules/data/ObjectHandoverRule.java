@@ -41,7 +41,7 @@ public final class ObjectHandoverRule {
         for (CopyDraft copy : draft.all()) {
             List<String> handedOver = draft.objects.objectsToHandOver(draft.objects.of(copy));
             held.put(copy, handedOver);
-            heldForOthers.put(copy, heldForOthers(draft, draft.objects.of(copy)));
+            heldForOthers.put(copy, heldForOthers(draft, copy));
             if (copy.before != null && copy.before.state().runs()) {
                 handedOver.stream()
                         .filter(id -> !ObjectIds.isShareable(id))
@@ -68,10 +68,21 @@ public final class ObjectHandoverRule {
         }
     }
 
-    /** Returns the objects that no component lists any more, but that pods mount or another application awaits. */
-    private static List<String> heldForOthers(DecisionDraft draft, CopyObjects entry) {
-        return Stream.concat(
-                        draft.objects.claimsStillMounted(entry).stream(), ObjectTakers.awaited(draft, entry).stream())
+    /**
+     * Returns the objects that a copy must keep although its version does not list them: claims that pods mount, objects that another
+     * application awaits, and claims that the copy gets again in its wave.
+     */
+    private static List<String> heldForOthers(DecisionDraft draft, CopyDraft copy) {
+        CopyObjects entry = draft.objects.of(copy);
+        Stream<String> awaitWave = entry.all().stream()
+                .filter(id -> ObjectIds.isClaim(id)
+                        && draft.objects.wantedBy(copy.component).contains(id)
+                        && !draft.slots.objects(copy.slot()).contains(id));
+        return Stream.of(
+                        draft.objects.claimsStillMounted(entry).stream(),
+                        ObjectTakers.awaited(draft, entry).stream(),
+                        awaitWave)
+                .flatMap(ids -> ids)
                 .toList();
     }
 
@@ -123,7 +134,9 @@ public final class ObjectHandoverRule {
 
     private static void hold(DecisionDraft draft, CopyDraft copy, List<String> handedOver, List<String> forOthers) {
         CopyObjects entry = draft.objects.of(copy);
+        // a copy that runs a baseline still lists what the newest wish passes on, and needs no command to keep that
         Stream<String> awaited = handedOver.stream()
+                .filter(id -> !entry.listed().contains(id))
                 .filter(id -> ObjectIds.isClaim(id)
                         ? !ObjectHandovers.isTaken(draft, entry, id)
                         : ObjectHandovers.isAwaited(draft, entry, id));

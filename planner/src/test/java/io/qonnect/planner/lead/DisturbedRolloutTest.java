@@ -1,0 +1,76 @@
+package io.qonnect.planner.lead;
+
+import static io.qonnect.planner.lead.SpreadLead.component;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.qonnect.kb.decision.Rollout;
+import io.qonnect.kb.report.CopyCondition;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Tests roll-outs during which clusters are lost or ruled out. The component till has the sites s1 and s2, and calls web. */
+class DisturbedRolloutTest {
+    private static final String WAVES = "rollout: {waves: [1], soak: 20s, onFailure: Rollback}";
+    private static final String TILL =
+            "placement: {clusterAffinity: {clusterNames: [s1, s2]}}, spread: {clusters: All}, connectivity: [{target: web}]";
+    private static final String WEB = "web a=0.9 b=0.8";
+    private static final String CLAIM =
+            "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}";
+
+    private final SpreadLead fleet = new SpreadLead();
+
+    @BeforeEach
+    void serve() {
+        fleet.join("s1");
+        fleet.join("s2");
+        publish(component("till", TILL, "till:1"), "web:1");
+        lead().settle();
+    }
+
+    @Test
+    void aSlotThatFitsNowhereStillGoesBack() {
+        publish(component("till", TILL, "till:1"), "web:bad");
+        lead().sheet("till", "web b=0.8 a=ConstraintViolated");
+
+        lead().says("web", "a", CopyCondition.Failed);
+
+        assertThat(rollout().state()).isEqualTo(Rollout.State.RolledBack);
+        assertThat(fleet.clustersAt("web", 1)).containsExactly("a", "b");
+    }
+
+    @Test
+    void aSiteThatGoesBackToTheBaselineForANewAddressKeepsTheClaimOfALaterVersion() {
+        publish(component("till", TILL, "till:2", CLAIM), "web:1");
+        soak();
+        publish(component("till", TILL, "till:3", CLAIM), "web:1");
+        assertThat(fleet.clustersAt("till", 2)).containsExactly("s2");
+
+        fleet.lose(lead().the("till", "s2").bindings().get(0).cluster());
+
+        assertThat(fleet.clustersAt("till", 1)).containsExactly("s2");
+        assertThat(fleet.shop.command("till", "s2").keep()).containsExactly("PersistentVolumeClaim/data");
+
+        soak();
+        assertThat(fleet.clustersAt("till", 3)).containsExactly("s1", "s2");
+        assertThat(fleet.shop.command("till", "s2").keep()).isEmpty();
+    }
+
+    private LeadFixture lead() {
+        return fleet.lead();
+    }
+
+    private Rollout rollout() {
+        return Objects.requireNonNull(lead().decision().rollout());
+    }
+
+    private void publish(String till, String webImage) {
+        fleet.publish(WAVES, List.of(till, component("web", "spread: {clusters: 2}", webImage)), "till", WEB);
+    }
+
+    private void soak() {
+        fleet.allAvailable();
+        lead().pass(SpreadLead.SOAK);
+    }
+}
