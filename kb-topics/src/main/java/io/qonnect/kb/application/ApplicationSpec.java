@@ -2,6 +2,7 @@ package io.qonnect.kb.application;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.kb.builder.RecordStyle;
 import java.util.Collections;
 import java.util.Comparator;
@@ -231,5 +232,15 @@ public record ApplicationSpec(
     /** Returns the components that run in one cluster. Only these can be tied to data, or take over objects. */
     public List<ComponentSpec> singleComponents() {
         return components.stream().filter(ComponentSpec::runsInOneCluster).toList();
+    }
+
+    /** Returns the manifests that a component uses and other components list. */
+    public List<JsonNode> sharedManifests(ComponentSpec component) {
+        return component.shared().isEmpty()
+                ? List.of()
+                : components.stream()
+                        .flatMap(other -> other.manifests().stream())
+                        .filter(manifest -> component.shared().contains(ObjectIds.of(manifest)))
+                        .toList();
     }
 }

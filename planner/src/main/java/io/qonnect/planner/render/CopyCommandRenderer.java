@@ -44,13 +44,7 @@ public final class CopyCommandRenderer {
             ComponentSpec component,
             CopyObjects objects,
             Function<ComponentSpec, Command> render) {
-        List<JsonNode> manifests = new ArrayList<>();
-        if (!component.shared().isEmpty()) {
-            spec.components().stream()
-                    .flatMap(other -> other.manifests().stream())
-                    .filter(manifest -> component.shared().contains(ObjectIds.of(manifest)))
-                    .forEach(manifests::add);
-        }
+        List<JsonNode> manifests = new ArrayList<>(spec.sharedManifests(component));
         int shared = manifests.size();
         component.manifests().stream()
                 .filter(manifest -> belongsHere(spec, component, manifest))

@@ -11,6 +11,7 @@ import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionDraft;
 import io.qonnect.planner.copies.input.PlanningContext;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /** Says how entries are placed, and when an old copy is still needed for an entry. */
 public final class Entries {
@@ -53,15 +54,12 @@ public final class Entries {
      * backend pods serve in the copy's cluster.
      */
     public static boolean mayTakeOver(DecisionDraft draft, CopyDraft copy) {
-        EntrySpec entry = draft.input
+        String pods = draft.input
                 .spec()
                 .component(copy.component)
-                .map(ComponentSpec::entry)
+                .map(Entries::followedBy)
                 .orElse(null);
-        if (entry == null || entry.policy() != EntrySpec.Policy.Follows || entry.of() == null) {
-            return true;
-        }
-        return draft.hasCopy(entry.of(), copy.cluster, CopyState.Serving);
+        return pods == null || draft.hasCopy(pods, copy.cluster, CopyState.Serving);
     }
 
     /**
@@ -101,5 +99,11 @@ public final class Entries {
                 && entry.state().runs()
                 && draft.isReachable(entry)
                 && !EntryReachabilityCheck.reaches(draft, entry.component, pods.cluster, pods.component, successor);
+    }
+
+    /** Returns the component whose pods an entry follows; null = the component is no such entry. */
+    public static @Nullable String followedBy(ComponentSpec component) {
+        EntrySpec entry = component.entry();
+        return entry != null && entry.policy() == EntrySpec.Policy.Follows ? entry.of() : null;
     }
 }

@@ -1,7 +1,5 @@
 package io.qonnect.planner.copies.facts;
 
-import io.qonnect.kb.application.ComponentSpec;
-import io.qonnect.kb.application.EntrySpec;
 import io.qonnect.kb.decision.ClusterChoice;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
@@ -15,7 +13,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Tells why components change their clusters in a planning step, so that reports can keep forced moves apart from moves for gain. */
 public final class MoveCauses {
@@ -55,7 +52,8 @@ public final class MoveCauses {
         if (draft.hasAcceptedOffer(choice.slot())) {
             return MoveCause.Gain;
         }
-        String followed = followedBy(draft, component);
+        String followed =
+                draft.input.spec().component(component).map(Entries::followedBy).orElse(null);
         ClusterChoice leader =
                 followed == null ? null : draft.choice(choice.slot().of(followed));
         if (leader != null && leader.cluster().equals(choice.cluster())) {
@@ -76,16 +74,5 @@ public final class MoveCauses {
                                 .map(Copy::cluster))
                 .filter(cluster -> !cluster.equals(choice.cluster()))
                 .collect(Collectors.toSet());
-    }
-
-    /** Returns the component whose pods an entry follows; null = the component is no such entry. */
-    private static @Nullable String followedBy(DecisionDraft draft, String component) {
-        return draft.input
-                .spec()
-                .component(component)
-                .map(ComponentSpec::entry)
-                .filter(entry -> entry.policy() == EntrySpec.Policy.Follows)
-                .map(EntrySpec::of)
-                .orElse(null);
     }
 }

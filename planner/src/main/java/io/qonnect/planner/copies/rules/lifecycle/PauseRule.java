@@ -7,8 +7,7 @@ import io.qonnect.planner.copies.draft.DecisionCause;
 import io.qonnect.planner.copies.draft.DecisionDraft;
 
 /**
- * Tells the agents whether an application is paused. A copy of an earlier wish is left out, because its command cannot
- * be rendered again. It learns of the pause with its next wish.
+ * Tells the agents whether an application is paused. An outdated copy is left out, because its command cannot be rendered again. It learns of the pause with its next wish.
  */
 public final class PauseRule {
     private PauseRule() {}

@@ -28,8 +28,7 @@ import org.jspecify.annotations.Nullable;
  * that it calls, a provider. The provider's copies are preferred in this order: the Serving and Available copy in its
  * chosen cluster, the Serving copy that is called already, any Serving copy, a Preparing copy.
  *
- * <p>A caller that runs an older wish keeps its addresses, because commands can be rendered only from the newest
- * version. If the copy that it calls no longer runs, the caller is updated in place to the newest version, provided
+ * <p>An outdated caller keeps its addresses, because commands can be rendered only from the newest wish and from a baseline. If the copy that it calls no longer runs, the caller is updated in place to the version of its slot, provided
  * that this version allows the caller's cluster and fits there.
  */
 public final class ProviderBindingRule {

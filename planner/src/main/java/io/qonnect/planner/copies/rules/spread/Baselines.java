@@ -1,11 +1,9 @@
 package io.qonnect.planner.copies.rules.spread;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ClaimUsage;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.InterruptedRollout;
-import io.qonnect.kb.application.ObjectIds;
 import io.qonnect.kb.application.Spread;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.decision.Decision;
@@ -55,13 +53,9 @@ final class Baselines {
     }
 
     private static List<Object> contentOf(ApplicationSpec application, ComponentSpec component) {
-        List<JsonNode> shared = application.components().stream()
-                .flatMap(other -> other.manifests().stream())
-                .filter(manifest -> component.shared().contains(ObjectIds.of(manifest)))
-                .toList();
         return List.of(
                 component.manifests(),
-                shared,
+                application.sharedManifests(component),
                 component.replicas(),
                 overridesOf(component),
                 component.connectivity().stream()

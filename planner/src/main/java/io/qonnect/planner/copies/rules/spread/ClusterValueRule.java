@@ -1,9 +1,7 @@
 package io.qonnect.planner.copies.rules.spread;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.kb.application.ClusterPlaceholders;
 import io.qonnect.kb.application.ComponentSpec;
-import io.qonnect.kb.application.ObjectIds;
 import io.qonnect.kb.application.Spread;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.Slot;
@@ -47,10 +45,7 @@ public final class ClusterValueRule {
         if (component.spread() == null) {
             return Set.of();
         }
-        Stream<JsonNode> shared = version.application().components().stream()
-                .flatMap(other -> other.manifests().stream())
-                .filter(manifest -> component.shared().contains(ObjectIds.of(manifest)));
-        return Stream.concat(component.manifests().stream(), shared)
+        return Stream.concat(component.manifests().stream(), version.application().sharedManifests(component).stream())
                 .flatMap(manifest -> ClusterPlaceholders.in(manifest.toString()).stream())
                 .collect(Collectors.toSet());
     }

@@ -1,7 +1,6 @@
 package io.qonnect.planner.copies.rules.spread;
 
 import io.qonnect.kb.application.ComponentSpec;
-import io.qonnect.kb.application.EntrySpec;
 import io.qonnect.kb.application.Spread;
 import io.qonnect.kb.decision.ClusterChoice;
 import io.qonnect.kb.decision.PendingComponent;
@@ -10,6 +9,7 @@ import io.qonnect.kb.score.ScoreSheet;
 import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionCause;
 import io.qonnect.planner.copies.draft.DecisionDraft;
+import io.qonnect.planner.copies.facts.Entries;
 import io.qonnect.planner.copies.facts.SlotSet;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -22,7 +22,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Gives each component the numbered slots that the newest wish asks for. If there were more slots, or sites, the best
@@ -44,15 +43,11 @@ public final class SlotRule {
         SlotRule rule = new SlotRule(draft);
         List<ComponentSpec> components = draft.input.spec().components();
         components.stream()
-                .filter(component -> !component.runsAtAllSites() && followed(component) == null)
+                .filter(component -> !component.runsAtAllSites() && Entries.followedBy(component) == null)
                 .forEach(rule::giveSlots);
-        components.stream().filter(component -> followed(component) != null).forEach(rule::mirrorSlots);
-    }
-
-    /** Returns the component whose pods an entry follows; null = the component is no such entry. */
-    private static @Nullable String followed(ComponentSpec component) {
-        EntrySpec entry = component.entry();
-        return entry != null && entry.policy() == EntrySpec.Policy.Follows ? entry.of() : null;
+        components.stream()
+                .filter(component -> Entries.followedBy(component) != null)
+                .forEach(rule::mirrorSlots);
     }
 
     private void giveSlots(ComponentSpec component) {
@@ -73,7 +68,7 @@ public final class SlotRule {
     /** Gives an entry a slot beside each slot of its pods. */
     private void mirrorSlots(ComponentSpec entry) {
         String name = entry.name();
-        String pods = Objects.requireNonNull(followed(entry));
+        String pods = Objects.requireNonNull(Entries.followedBy(entry));
         List<Slot> wanted =
                 draft.slots.of(pods).stream().map(slot -> slot.of(name)).toList();
         List<Slot> used = usedSlots(name);
