@@ -10,6 +10,7 @@ import io.qonnect.kb.application.PodPolicyMatcher;
 import io.qonnect.kb.application.Spread;
 import io.qonnect.kb.application.manifest.ClaimMountFinder;
 import io.qonnect.kb.application.manifest.ManifestKind;
+import io.qonnect.kb.camel.CamelScheduleDetector;
 import io.qonnect.kb.reader.ErrorCodes;
 import io.qonnect.kb.reader.LocatedValue;
 import io.qonnect.kb.reader.SafeText;
@@ -141,17 +142,20 @@ final class SpreadCheck {
     /** Refuses work that each copy would repeat, and that is meant to be done once. */
     private void checkRuns(UnresolvedComponent draft, Spread spread) {
         boolean onlyJobs = draft.manifests().stream().noneMatch(SpreadCheck::mayKeepRunning);
+        String why =
+                "with clusters: " + spread.clusters() + ", every run would start in " + spread.clusters() + " clusters";
+        String fix = "Give it a component without spread, or write clusters: All for a run at each site";
         for (Manifest object : draft.manifests()) {
-            if (object.kind() == ManifestKind.CronJob || (onlyJobs && object.kind() == ManifestKind.Job)) {
+            if (object.kind() == ManifestKind.CronJob) {
+                refuse(object.at(), "is " + object.id(), why, fix);
+            } else if (onlyJobs && object.kind() == ManifestKind.Job) {
+                refuse(object.at(), "is " + object.id() + ", in a component that runs nothing but Jobs", why, fix);
+            } else if (object.kind().isIntegration() && CamelScheduleDetector.runsOnSchedule(object.object())) {
                 refuse(
                         object.at(),
-                        "is " + object.id()
-                                + (object.kind() == ManifestKind.Job
-                                        ? ", in a component that runs nothing but Jobs"
-                                        : ""),
-                        "with clusters: " + spread.clusters() + ", every run would start in " + spread.clusters()
-                                + " clusters",
-                        "Give it a component without spread, or write clusters: All for a run at each site");
+                        "is " + object.id() + ", which runs on a schedule",
+                        why,
+                        fix + ". If each copy is meant to run it, set fallback: true in the trait cron");
             }
         }
     }

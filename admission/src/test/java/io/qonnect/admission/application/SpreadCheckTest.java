@@ -207,4 +207,36 @@ class SpreadCheckTest {
         ReadResult<Application> read = read(text.toString());
         assertThat(read.problems().isEmpty()).isEqualTo(read.isOk());
     }
+
+    private static String integration(String spec) {
+        return "{apiVersion: camel.apache.org/v1, kind: " + (spec.startsWith("source:") ? "Pipe" : "Integration")
+                + ", metadata: {name: tick}, spec: {" + spec + "}}";
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "traits: {cron: {schedule: '0 * * * *'}}, flows: [{from: {uri: 'timer:t', steps: [{to: 'log:a'}]}}]",
+                "flows: [{from: {uri: 'cron:tab?schedule=0+*+*+*+*', steps: [{to: 'direct:a'}]}}, {from: {uri: 'direct:a', steps: [{to: 'log:a'}]}}]",
+                "flows: [{route: {from: {uri: 'timer:t', parameters: {period: '300000'}, steps: [{to: 'log:a'}]}}}]",
+                "sources: [{name: A.java, content: 'from(\"timer:t?period=60000\").to(\"log:a\");'}]",
+                "sources: [{name: a.xml, content: '<route><from uri=\"quartz:t?cron=0+0+*+*+*+?\"/></route>'}]",
+                "source: {ref: {apiVersion: camel.apache.org/v1, kind: Kamelet, name: cron-source}}, sink: {uri: 'log:a'}"
+            })
+    void refusesAnIntegrationThatRunsOnASchedule(String spec) {
+        assertRefused(web(TWO, integration(spec)), FIRST + ".manifests[0]", "without spread");
+        assertAccepted(web(ALL, integration(spec)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "flows: [{from: {uri: 'timer:t?period=5000', steps: [{to: 'log:a'}]}}]",
+                "traits: {cron: {fallback: true}}, flows: [{from: {uri: 'cron:tab?schedule=0+*+*+*+*', steps: [{to: 'log:a'}]}}]",
+                "sources: [{name: A.java, content: 'from(\"timer:t?period=60000\").to(\"log:a\"); from(\"platform-http:/a\").to(\"log:a\");'}]",
+                "sources: [{name: A.java, content: 'rest(\"/a\").get().to(\"direct:a\"); from(\"timer:t?period=60000\").to(\"log:a\");'}]"
+            })
+    void acceptsAnIntegrationThatKeepsRunning(String spec) {
+        assertAccepted(web(TWO, integration(spec)));
+    }
 }
