@@ -6,6 +6,7 @@ import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.EntrySpec;
 import io.qonnect.kb.application.EntrySplitter;
 import io.qonnect.kb.application.ObjectIds;
+import io.qonnect.kb.application.ObjectPassingDetector;
 import io.qonnect.kb.application.Spread;
 import io.qonnect.kb.application.manifest.EntryObjectFinder;
 import io.qonnect.kb.demand.UncountedPodFinder;
@@ -36,7 +37,7 @@ final class SpreadWarnings {
         return warnings.remarks;
     }
 
-    /** Returns a remark for each component that a new version takes out of clusters, and one if it ends the waves. */
+    /** Returns a remark for each component that a new version takes out of clusters, or that gets the version without waves. */
     static List<String> ofChange(ApplicationSpec before, ApplicationSpec after) {
         List<String> remarks = new ArrayList<>();
         for (ComponentSpec old : before.components()) {
@@ -48,6 +49,13 @@ final class SpreadWarnings {
         if (before.rollout() != null && after.rollout() == null && after.hasSpread()) {
             remarks.add("This version has no rollout, so it reaches all copies at once.");
         }
+        after.components().stream()
+                .filter(next -> after.rollout() != null
+                        && next.spread() != null
+                        && before.component(next.name()).isPresent()
+                        && ObjectPassingDetector.passesObjects(before, after, next.name()))
+                .forEach(next -> remarks.add("This version passes objects from or to " + next.name()
+                        + ", so it reaches all copies of " + next.name() + " at once, without waves."));
         return remarks;
     }
 

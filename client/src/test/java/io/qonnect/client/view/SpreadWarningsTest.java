@@ -212,4 +212,15 @@ class SpreadWarningsTest {
                 .asString()
                 .contains("Calls of api", "only at that site");
     }
+
+    @Test
+    void passingAnObjectIsSaidToSkipTheWaves() {
+        ApplicationSpec before = spec("rollout: {}", component("web", TWO, SERVICE, INGRESS));
+        ApplicationSpec after = spec("rollout: {}", component("web", TWO + ", entry: Follows", SERVICE, INGRESS));
+        assertThat(SpreadWarnings.ofChange(before, after))
+                .singleElement()
+                .asString()
+                .endsWith("all copies of web at once, without waves.");
+        assertThat(SpreadWarnings.ofChange(after, after)).isEmpty();
+    }
 }

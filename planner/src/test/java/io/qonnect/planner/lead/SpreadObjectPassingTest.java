@@ -8,6 +8,7 @@ import io.qonnect.kb.command.Command;
 import io.qonnect.kb.link.Connectivity;
 import io.qonnect.kb.link.ConnectivityDriverType;
 import io.qonnect.kb.name.Stamp;
+import io.qonnect.kb.report.CopyCondition;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the objects that Intake lets pass from and to a spread component: Ingresses and shared configuration. */
 class SpreadObjectPassingTest {
@@ -24,6 +26,12 @@ class SpreadObjectPassingTest {
             "{apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {name: web}, spec: {defaultBackend: {service: {name: web, port: {number: 80}}}}}";
     private static final String SETTINGS =
             "{apiVersion: v1, kind: ConfigMap, metadata: {name: settings}, data: {site: '${cluster.name}'}}";
+
+    private static final String CACHE =
+            "{apiVersion: v1, kind: Service, metadata: {name: cache}, spec: {type: ExternalName, externalName: cache.example.org}}";
+
+    /** The first wave outlasts each test. */
+    private static final String WAVES = "rollout: {waves: [1], soak: 1h}";
 
     private final SpreadLead fleet = new SpreadLead();
 
@@ -68,30 +76,9 @@ class SpreadObjectPassingTest {
         }
     }
 
-    @Test
-    void aCopyThatWaitsForItsWaveGetsNoCommandWhenItsIngressPassesOn() {
-        serve(component("web", TWO, "web:1", INGRESS));
-        Stamp waiting = fleet.lead().the("web", "b").stamp();
-
-        fleet.publish(
-                "rollout: {}",
-                List.of(component("web", TWO + ", entry: Follows", "web:1", INGRESS)),
-                "web a=0.9 b=0.8",
-                "web-entry a=0.9 b=0.8");
-        fleet.allAvailable();
-
-        assertThat(fleet.clustersAt("web", 1)).containsExactly("b");
-        assertThat(fleet.lead().the("web", "b").stamp())
-                .as("a command would take the Ingress back")
-                .isEqualTo(waiting);
-    }
-
     private void serve(String... components) {
-        fleet.publish("", List.of(components), "web a=0.9 b=0.8", "web-entry a=0.9 b=0.8", "api a=0.9 b=0.8");
-        for (int round = 0; round < 3; round++) {
-            fleet.lead().settle();
-            fleet.lead().pass(Duration.ofMinutes(2));
-        }
+        publish("", components);
+        settle();
     }
 
     /** Returns the copies whose commands apply or hold an object. */
@@ -104,5 +91,73 @@ class SpreadObjectPassingTest {
                 })
                 .map(copy -> copy.component() + "@" + copy.cluster())
                 .toList();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', ', entry: Follows', web-entry@a web-entry@b", "', entry: Follows', '', web@a web@b"})
+    void aComponentThatPassesAnIngressSkipsItsWaves(String before, String after, String holders) {
+        serve(component("web", TWO + before, "web:1", INGRESS));
+        publish(WAVES, component("web", TWO + after, "web:1", INGRESS));
+        settle();
+
+        assertThat(holdersOf("Ingress/web")).containsExactlyInAnyOrder(holders.split(" "));
+    }
+
+    @Test
+    void noBaselineCopyKeepsAnObjectThatAStalledVersionDroppedAndALaterOneGaveAway() {
+        String api = component("api", "", "api:1");
+        serve(component("web", TWO, "web:1", CACHE), api);
+        publish(WAVES, component("web", TWO, "web:bad"), api);
+        fleet.lead().says("web", fleet.clustersAt("web", 2).get(0), CopyCondition.Failed);
+        assertThat(fleet.clustersAt("web", 1)).containsExactly("a", "b");
+
+        publish(WAVES, component("web", TWO, "web:2"), component("api", "", "api:1", CACHE));
+        settle();
+
+        assertThat(holdersOf("Service/cache")).containsExactly("api@a");
+    }
+
+    @Test
+    void anObjectThatGoesToAnotherTierLeavesTheWavesAlone() {
+        serve(component("web", TWO + ", tier: edge", "web:1", CACHE));
+        Stamp waiting = fleet.lead().the("web", "b").stamp();
+
+        publish(
+                WAVES,
+                component("web", TWO + ", tier: edge", "web:2"),
+                component("api", "tier: cloud", "api:1", CACHE));
+
+        fleet.allAvailable();
+
+        assertThat(fleet.clustersAt("web", 1)).containsExactly("b");
+        assertThat(fleet.lead().the("web", "b").stamp())
+                .as("a copy that waits for its wave needs no command")
+                .isEqualTo(waiting);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {TWO, "spread: {clusters: All}"})
+    void aRenameRightAfterTheEndOfSpreadKeepsTheWorkloadRunning(String spread) {
+        serve(component("web", spread, "web:1"));
+        publish("", component("web", "", "web:1"));
+        fleet.publish(
+                "",
+                List.of(component("web", "", "web:1").replaceFirst("name: web", "name: front")),
+                "front b=0.9 a=0.8");
+
+        assertThat(fleet.lead().states()).anyMatch(state -> state.startsWith("web@") && state.endsWith(":Serving"));
+        settle();
+        assertThat(fleet.lead().states()).singleElement().asString().matches("front@.:Serving");
+    }
+
+    private void publish(String top, String... components) {
+        fleet.publish(top, List.of(components), "web a=0.9 b=0.8", "web-entry a=0.9 b=0.8", "api a=0.9 b=0.8");
+    }
+
+    private void settle() {
+        for (int round = 0; round < 3; round++) {
+            fleet.lead().settle();
+            fleet.lead().pass(Duration.ofMinutes(2));
+        }
     }
 }

@@ -3,6 +3,7 @@ package io.qonnect.planner.copies.rules.spread;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.InterruptedRollout;
+import io.qonnect.kb.application.ObjectPassingDetector;
 import io.qonnect.kb.application.RolloutSpec;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Rollout;
@@ -62,13 +63,14 @@ public final class RolloutRule {
         }
     }
 
-    /** Returns the spread components that the wish changes. One that has never worked has nothing to lose, and gets the wish at once. */
+    /** Returns the spread components that get the wish in waves: those that it changes. One that has never worked has nothing to lose, and gets the wish at once. So does one that {@link ObjectPassingDetector passes objects}. */
     private static List<String> changedComponents(DecisionDraft draft, long baseline) {
         ApplicationSpec newest = draft.input.spec();
         Optional<ApplicationSpec> old = Baselines.read(draft, baseline);
         return newest.components().stream()
                 .filter(component -> component.spread() != null
-                        && old.map(spec -> Baselines.changes(spec, newest, component))
+                        && old.map(spec -> Baselines.changes(spec, newest, component)
+                                        && !ObjectPassingDetector.passesObjects(spec, newest, component.name()))
                                 .orElse(true))
                 .map(ComponentSpec::name)
                 .filter(component -> draft.input.current() == null
