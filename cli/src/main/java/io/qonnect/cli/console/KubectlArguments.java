@@ -30,7 +30,7 @@ public final class KubectlArguments {
             words.remove(0);
             words.set(0, "events");
         }
-        if (String.join(" ", words).matches("(?s)(move|rollback|rollout undo|set qos) .*")) {
+        if (String.join(" ", words).matches("(?s)(move|rollback|rollout undo|set qos|set placement) .*")) {
             int dryRun = words.indexOf("--dry-run");
             if (dryRun >= 0
                     && (dryRun == words.size() - 1 || !words.get(dryRun + 1).matches("(?i)server|client|none"))) {

@@ -186,8 +186,8 @@ public final class RestoreCommand extends BaseCommand {
         baselines.forEach(baseline -> sender.send(
                 Topics.BASELINES, RecordSender.BASELINE, baseline.application().toString(), Json.bytes(baseline)));
         if (!baselines.isEmpty() && view.wishes().isEmpty()) {
-            // Offset 0 of specs must not become the generation of a wish, because it is that of the baselines. It goes
-            // to a deletion that applies only if there is nothing to delete.
+            // The baselines have generation 0, and a wish's generation is its offset in specs, which must be higher.
+            // So offset 0 is used up by a record without effect: the deletion of an application that does not exist.
             sender.send(
                     Topics.SPECS,
                     RecordSender.SPEC,

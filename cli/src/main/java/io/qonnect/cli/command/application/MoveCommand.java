@@ -6,7 +6,6 @@ import io.qonnect.cli.command.options.ApplicationName;
 import io.qonnect.cli.command.options.ClusterNameConverter;
 import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.command.options.NamespaceOption;
-import io.qonnect.cli.command.options.WaitOptions;
 import io.qonnect.cli.console.ExitCode;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.change.ApplicationChange;
@@ -25,7 +24,6 @@ import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.reader.ErrorCodes;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -36,7 +34,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Moves a component to a cluster by hand. It stays there until it is handed back.",
             "If that cluster is lost or drained, the component runs elsewhere and returns afterwards.",
-            "Of a component in several clusters, the copy in the worst one moves. Sites (spread: All) do not move."
+            "Of a component in several clusters, the copy in the worst one moves. Sites (clusters: All) do not move."
         },
         footer = {
             "",
@@ -66,30 +64,15 @@ public final class MoveCommand extends BaseCommand {
     @Mixin
     NamespaceOption namespace = new NamespaceOption();
 
-    @Option(
-            names = "--dry-run",
-            paramLabel = "server",
-            description = "Publish nothing, and say where each component would go, and why.")
-    SetQosCommand.@Nullable DryRun dryRun;
-
-    @Option(
-            names = {"-o", "--output"},
-            defaultValue = "text",
-            description = "One of ${COMPLETION-CANDIDATES}; default ${DEFAULT-VALUE}. json and yaml go with --dry-run.")
-    PublishCommand.Output output = PublishCommand.Output.text;
-
     @Mixin
-    TakeOverOption takeOver = new TakeOverOption();
-
-    @Mixin
-    WaitOptions waiting = new WaitOptions();
+    RepublishOptions options = new RepublishOptions("where each component would go, and why");
 
     @Mixin
     ConnectionOptions connection = new ConnectionOptions();
 
     @Override
     public Integer call() {
-        output.check(dryRun != null);
+        options.check();
         if (more.size() == (handBack ? 2 : 0)) {
             throw RequestFailed.usage(
                     handBack
@@ -113,8 +96,8 @@ public final class MoveCommand extends BaseCommand {
             console().message(move.component() + " was not moved by hand, so nothing changes.");
             return ExitCode.OK;
         }
-        ApplicationChange change = CommandLineChanges.require(
-                ApplicationChange.republishing(key, after, takeOver.headers().expecting(base.expected())));
+        ApplicationChange change = CommandLineChanges.require(ApplicationChange.republishing(
+                key, after, options.takeOver.headers().expecting(base.expected())));
         return run(view, move, change);
     }
 
@@ -136,11 +119,11 @@ public final class MoveCommand extends BaseCommand {
     private int run(FederationView view, MoveByHand move, ApplicationChange change) {
         CommandLineChanges changes = new CommandLineChanges(connection, Optional.of(view));
         AdmissionResult asOwner = CommandLineChanges.require(changes.service().checkAsOwner(change.request()));
-        if (dryRun != null || !handBack) {
+        if (options.isDryRun() || !handBack) {
             DryRunResult outlook = changes.service().preview(asOwner).outlook();
             move.requirePossible(view, asOwner.wish().wanted().orElseThrow(), outlook);
-            if (dryRun != null) {
-                DryRunExecutor.show(console(), output, outlook);
+            if (options.isDryRun()) {
+                DryRunExecutor.show(console(), options.output, outlook);
                 console().message("Nothing was published. To do it, leave out --dry-run.");
                 return ExitCode.OK;
             }
@@ -173,13 +156,12 @@ public final class MoveCommand extends BaseCommand {
                                     .commands()
                                     .of(MoveByHandExplainer.handBackArguments(move.application(), move.component())));
         }
-        return new SpecPublisher(connection, console(), waiting, changes, output == PublishCommand.Output.name)
-                .publish(change, admitted, move::progress);
+        return options.publisher(connection, console(), changes).publish(change, admitted, move::progress);
     }
 
     /** Fails for an application that a hub owns, with the command that makes the same move in that hub. */
     private void refuseOwned(Wish wish, MoveByHand move) {
-        if (wish.owner() != null && !takeOver.isWanted()) {
+        if (wish.owner() != null && !options.takeOver.isWanted()) {
             throw RequestFailed.notAccepted(CommandLineChanges.withCode(
                     List.of(
                             DisplayFormatter.app(move.application()) + " belongs to its Application resource in "

@@ -11,7 +11,7 @@ import picocli.CommandLine.Command;
         description = {
             "Leaves an application alone while you repair it by hand.",
             "Until unpause, changes in the clusters are not reverted, and no component moves for a better score or a"
-                    + " drain without --force. Failovers and fencing go on." + " A roll-out begins no further wave."
+                    + " drain without --force. Failovers and fencing go on. A roll-out begins no further wave."
         },
         footer = {"", "Example:", "  qonnect pause bookinfo"})
 public final class PauseCommand extends PauseOrderCommand {

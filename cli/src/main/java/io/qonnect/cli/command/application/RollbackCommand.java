@@ -5,7 +5,6 @@ import io.qonnect.cli.command.base.BaseCommand;
 import io.qonnect.cli.command.options.ApplicationName;
 import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.command.options.NamespaceOption;
-import io.qonnect.cli.command.options.WaitOptions;
 import io.qonnect.cli.console.ExitCode;
 import io.qonnect.client.change.ApplicationChange;
 import io.qonnect.client.versions.ApplicationVersionCollector;
@@ -20,7 +19,6 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(
@@ -50,30 +48,15 @@ public class RollbackCommand extends BaseCommand {
     @Mixin
     NamespaceOption namespace = new NamespaceOption();
 
-    @Option(
-            names = "--dry-run",
-            paramLabel = "server",
-            description = "Publish nothing, and say what would change and where each component would go.")
-    SetQosCommand.@Nullable DryRun dryRun;
-
-    @Option(
-            names = {"-o", "--output"},
-            defaultValue = "text",
-            description = "One of ${COMPLETION-CANDIDATES}; default ${DEFAULT-VALUE}. json and yaml go with --dry-run.")
-    PublishCommand.Output output = PublishCommand.Output.text;
-
     @Mixin
-    TakeOverOption takeOver = new TakeOverOption();
-
-    @Mixin
-    WaitOptions waiting = new WaitOptions();
+    RepublishOptions options = new RepublishOptions("what would change and where each component would go");
 
     @Mixin
     ConnectionOptions connection = new ConnectionOptions();
 
     @Override
     public Integer call() {
-        output.check(dryRun != null);
+        options.check();
         NamedVersions named = NamedVersions.read(connection, namespace.parse(name), ApplicationName::toChange);
         AppKey key = named.key();
         FederationView view = named.view();
@@ -82,9 +65,9 @@ public class RollbackCommand extends BaseCommand {
         CommandLineChanges changes = new CommandLineChanges(connection, Optional.of(view));
         changes.requireGeneration(key, rollback.expected());
         ApplicationChange change = CommandLineChanges.require(ApplicationChange.republishing(
-                key, rollback.content(), takeOver.headers().expecting(rollback.expected())));
-        if (dryRun != null) {
-            if (output == PublishCommand.Output.text) {
+                key, rollback.content(), options.takeOver.headers().expecting(rollback.expected())));
+        if (options.isDryRun()) {
+            if (options.output == PublishCommand.Output.text) {
                 SpecDiffGenerator.Side from = named.history().side(rollback.from());
                 String diff = diff(
                         view,
@@ -94,7 +77,7 @@ public class RollbackCommand extends BaseCommand {
                                 key, Objects.requireNonNull(change.request().spec())));
                 console().raw(diff.isEmpty() ? "" : diff + "\n");
             }
-            ChangePreviewPrinter.show(connection, console(), output, change);
+            ChangePreviewPrinter.show(connection, console(), options.output, change);
             console().message("Nothing was published. To go back, leave out --dry-run.");
             return ExitCode.OK;
         }
@@ -107,8 +90,7 @@ public class RollbackCommand extends BaseCommand {
                                 : "Going back from generation "
                                         + rollback.from().generation() + " to the content of generation "
                                         + rollback.to().generation() + ".");
-        return new SpecPublisher(connection, console(), waiting, changes, output == PublishCommand.Output.name)
-                .publish(change, admitted);
+        return options.publisher(connection, console(), changes).publish(change, admitted);
     }
 
     /** Compares the current version with an earlier one, restricted to the clusters that its tenant has now. */

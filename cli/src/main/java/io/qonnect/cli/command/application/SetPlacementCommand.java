@@ -4,8 +4,6 @@ import io.qonnect.cli.command.base.BaseCommand;
 import io.qonnect.cli.command.options.ArgumentParser;
 import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.command.options.NamespaceOption;
-import io.qonnect.cli.command.options.WaitOptions;
-import io.qonnect.cli.console.ExitCode;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.change.ApplicationChange;
 import io.qonnect.client.publish.ApplicationExporter;
@@ -16,7 +14,6 @@ import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.name.AppKey;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -62,30 +59,15 @@ public final class SetPlacementCommand extends BaseCommand {
     @Nullable
     String noConstraint;
 
-    @Option(
-            names = "--dry-run",
-            paramLabel = "server",
-            description = "Publish nothing, and say where each component would go now, and why.")
-    SetQosCommand.@Nullable DryRun dryRun;
-
-    @Option(
-            names = {"-o", "--output"},
-            defaultValue = "text",
-            description = "One of ${COMPLETION-CANDIDATES}; default ${DEFAULT-VALUE}. json and yaml go with --dry-run.")
-    PublishCommand.Output output = PublishCommand.Output.text;
-
     @Mixin
-    TakeOverOption takeOver = new TakeOverOption();
-
-    @Mixin
-    WaitOptions waiting = new WaitOptions();
+    RepublishOptions options = new RepublishOptions("where each component would go now, and why");
 
     @Mixin
     ConnectionOptions connection = new ConnectionOptions();
 
     @Override
     public Integer call() {
-        output.check(dryRun != null);
+        options.check();
         if (tiers.isEmpty() && !noAffinity && noConstraint == null) {
             throw RequestFailed.usage(
                     "Say what changes, with --tier, --no-affinity or --no-constraint. For example: set placement bookinfo --tier any");
@@ -98,18 +80,7 @@ public final class SetPlacementCommand extends BaseCommand {
         ApplicationChange change = CommandLineChanges.require(ApplicationChange.republishing(
                 key,
                 placement.applyTo(ApplicationExporter.written(view, newest)),
-                takeOver.headers().expecting(base.expected())));
-        if (dryRun != null) {
-            ChangePreviewPrinter.show(connection, console(), output, change);
-            console().message("Nothing was published. To publish it, leave out --dry-run.");
-            return ExitCode.OK;
-        }
-        return new SpecPublisher(
-                        connection,
-                        console(),
-                        waiting,
-                        new CommandLineChanges(connection, Optional.of(view)),
-                        output == PublishCommand.Output.name)
-                .publish(change);
+                options.takeOver.headers().expecting(base.expected())));
+        return options.publishOrPreview(connection, console(), view, change);
     }
 }

@@ -4,8 +4,6 @@ import io.qonnect.cli.command.base.BaseCommand;
 import io.qonnect.cli.command.options.ApplicationName;
 import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.command.options.NamespaceOption;
-import io.qonnect.cli.command.options.WaitOptions;
-import io.qonnect.cli.console.ExitCode;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.change.ApplicationChange;
 import io.qonnect.client.publish.ApplicationExporter;
@@ -17,12 +15,9 @@ import io.qonnect.kb.name.AppKey;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(
@@ -45,10 +40,6 @@ public final class SetQosCommand extends BaseCommand {
         }
     }
 
-    enum DryRun {
-        server
-    }
-
     @Parameters(index = "0", paramLabel = "APP", description = "The application: name or namespace/name.")
     String name = "";
 
@@ -60,24 +51,8 @@ public final class SetQosCommand extends BaseCommand {
             description = "Such as energy=0.7. Objectives: ${COMPLETION-CANDIDATES}.")
     Map<String, String> weights = new LinkedHashMap<>();
 
-    @Option(
-            names = "--dry-run",
-            paramLabel = "server",
-            description = "Publish nothing, and say where each component would go now, and why.")
-    @Nullable
-    DryRun dryRun;
-
-    @Option(
-            names = {"-o", "--output"},
-            defaultValue = "text",
-            description = "One of ${COMPLETION-CANDIDATES}; default ${DEFAULT-VALUE}. json and yaml go with --dry-run.")
-    PublishCommand.Output output = PublishCommand.Output.text;
-
     @Mixin
-    TakeOverOption takeOver = new TakeOverOption();
-
-    @Mixin
-    WaitOptions waiting = new WaitOptions();
+    RepublishOptions options = new RepublishOptions("where each component would go now, and why");
 
     @Mixin
     NamespaceOption namespace = new NamespaceOption();
@@ -87,7 +62,7 @@ public final class SetQosCommand extends BaseCommand {
 
     @Override
     public Integer call() {
-        output.check(dryRun != null);
+        options.check();
         ApplicationName typed = namespace.parse(name);
         Map<Objective, Double> wanted = weights(weights);
         FederationView view = connection
@@ -103,19 +78,8 @@ public final class SetQosCommand extends BaseCommand {
                 key,
                 ApplicationExporter.written(view, newest),
                 wanted,
-                takeOver.headers().expecting(base.expected())));
-        if (dryRun != null) {
-            ChangePreviewPrinter.show(connection, console(), output, change);
-            console().message("Nothing was published. To publish it, leave out --dry-run.");
-            return ExitCode.OK;
-        }
-        return new SpecPublisher(
-                        connection,
-                        console(),
-                        waiting,
-                        new CommandLineChanges(connection, Optional.of(view)),
-                        output == PublishCommand.Output.name)
-                .publish(change);
+                options.takeOver.headers().expecting(base.expected())));
+        return options.publishOrPreview(connection, console(), view, change);
     }
 
     public static Map<Objective, Double> weights(Map<String, String> rawWeights) {
