@@ -89,7 +89,8 @@ public final class ModelUpdaters implements AutoCloseable {
         Runnable logged = () -> {
             try {
                 task.run();
-            } catch (RuntimeException e) {
+            } catch (RuntimeException | Error e) {
+                // the timer would cancel a task that throws, without a word
                 LOG.error("A periodic task failed, and runs again in {} s.", interval.toSeconds(), e);
             }
         };

@@ -30,6 +30,9 @@ public final class AdviceUpdater implements AutoCloseable {
     /** How often the federation is looked at for new questions and changed answers. */
     static final Duration PLAN_INTERVAL = Duration.ofSeconds(10);
 
+    /** The rest after a step that failed, whose CPU time is not known. */
+    static final Duration REST_AFTER_FAILURE = Duration.ofMinutes(1);
+
     private static final Logger LOG = LoggerFactory.getLogger(AdviceUpdater.class);
     private static final Duration IDLE_POLL = Duration.ofSeconds(1);
 
@@ -74,12 +77,25 @@ public final class AdviceUpdater implements AutoCloseable {
         worker.execute(() -> {
             try {
                 while (!worker.isShutdown()) {
-                    Thread.sleep(step().toMillis());
+                    Thread.sleep(stepAndLogFailure().toMillis());
                 }
             } catch (InterruptedException closing) {
                 Thread.currentThread().interrupt();
             }
         });
+    }
+
+    /** Takes a {@link #step}, and returns how long to rest. The gateway works without advice, so not even an Error ends the thread. */
+    Duration stepAndLogFailure() {
+        try {
+            return step();
+        } catch (RuntimeException | Error e) {
+            LOG.error(
+                    "Updating the advice failed. The old advice stays, and the next attempt is in {} s.",
+                    REST_AFTER_FAILURE.toSeconds(),
+                    e);
+            return REST_AFTER_FAILURE;
+        }
     }
 
     /** Plans anew or examines one question, and returns how long to rest. */

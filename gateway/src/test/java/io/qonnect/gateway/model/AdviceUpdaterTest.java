@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.qonnect.gateway.fixture.RecordedGateway;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -61,5 +62,21 @@ class AdviceUpdaterTest {
                         .at("/remarks/0")
                         .asText())
                 .isEqualTo("Nothing has been examined yet.");
+    }
+
+    @Test
+    void goesOnAfterAnError() {
+        AtomicBoolean fails = new AtomicBoolean(true);
+        models.present().caughtUp(gateway.now());
+        try (AdviceUpdater failing = new AdviceUpdater(models, gateway::now, () -> {
+            if (fails.getAndSet(false)) {
+                throw new StackOverflowError("planted");
+            }
+            return 0;
+        })) {
+            assertThat(failing.stepAndLogFailure()).isEqualTo(AdviceUpdater.REST_AFTER_FAILURE);
+            assertThat(failing.stepAndLogFailure()).isZero();
+            assertThat(models.advisor().hasWork()).isTrue();
+        }
     }
 }
