@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
  * Checks <code>${cluster.name}</code> and <code>${cluster.label.KEY}</code> in the objects that go with spread components. In all other objects, such text is meant for the containers.
  */
 final class ClusterPlaceholderCheck {
-    /** A decision holds the value of each placeholder for each site. */
+    /** The most placeholders in one component. The limit keeps decisions small, which hold each value for each site. */
     private static final int MAX_NAMES = 16;
 
     private static final String WORD = "cluster";

@@ -24,11 +24,11 @@ final class RolloutReader {
     private static final Map<String, String> OTHER_WORDS =
             Map.of("Stop", "Pause", "Halt", "Pause", "Abort", "Rollback", "Revert", "Rollback", "Undo", "Rollback");
 
-    /** One copy finds a version that does not start, and a quarter finds one that fails only at some sites. */
+    /** The waves of a roll-out that lists none. One copy reveals a version that does not start, and a quarter one that fails only at some sites. */
     private static final List<RolloutSpec.Wave> DEFAULT_WAVES =
             List.of(new RolloutSpec.Wave(1, false), new RolloutSpec.Wave(25, true));
 
-    /** Long enough for a pod that crashes after its start to be restarted several times. */
+    /** The default soak time, long enough for a pod that crashes after its start to be restarted several times. */
     private static final Duration DEFAULT_SOAK = Duration.ofMinutes(5);
 
     private final ValueChecks checks;

@@ -34,7 +34,7 @@ record ComponentRow(
         List<ComponentRow> rows = new ArrayList<>();
         component.abridged(Optional.empty()).copies().forEach(copy -> rows.add(of(component, copy, pending)));
         if (spread != null && component.pending() == null) {
-            for (SlotStatus slot : SlotSentences.in(SlotState.Pending, component.slots())) {
+            for (SlotStatus slot : SlotSentences.inState(SlotState.Pending, component.slots())) {
                 String why = "serves in " + spread.describe() + "; " + slot.reason();
                 rows.add(new ComponentRow(NONE, slot.state().name(), NONE, NONE, NONE, why, why));
             }

@@ -18,11 +18,6 @@ import org.jspecify.annotations.Nullable;
 public final class PodLogsFormatter {
     private PodLogsFormatter() {}
 
-    /** Returns the lines for all clusters; see {@link #lines(FederationView, AppKey, String, Optional)}. */
-    public static List<String> lines(FederationView view, AppKey application, @Nullable String component) {
-        return lines(view, application, component, Optional.empty());
-    }
-
     /**
      * Returns the lines; empty = the application, or the component, is in no cluster.
      *
@@ -55,12 +50,10 @@ public final class PodLogsFormatter {
         return lines;
     }
 
-    /** Returns a line for each pod of a name, which may also be written as {@code -o name} prints it; empty = there is none. */
-    public static List<String> linesOfPod(FederationView view, Predicate<AppKey> applications, String name) {
-        return linesOfPod(view, applications, name, Optional.empty());
-    }
-
-    /** Like {@link #linesOfPod(FederationView, Predicate, String)}, for one cluster, since the pods of a StatefulSet have the same names at all sites. */
+    /** Returns a line for each pod of a name, which may also be written as {@code -o name} prints it; empty = there is none.
+     *
+     * @param cluster empty = all clusters. The pods of a StatefulSet have the same names at all sites
+     */
     public static List<String> linesOfPod(
             FederationView view, Predicate<AppKey> applications, String name, Optional<String> cluster) {
         String own = name.replaceFirst("^pods?/", "");

@@ -26,6 +26,7 @@ import java.time.ZoneOffset;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -95,7 +96,7 @@ class PodListingTest {
     }
 
     private List<String> logs() {
-        return PodLogsFormatter.lines(view, WEB.application(), null);
+        return PodLogsFormatter.lines(view, WEB.application(), null, Optional.empty());
     }
 
     @Test
@@ -206,10 +207,11 @@ class PodListingTest {
     @Test
     void findsAPodByItsNameThatHasNoLogYet() {
         reportPods(RUNNING, "{\"name\": \"web-c\", \"state\": \"Pending\", \"unstarted\": true}");
-        assertThat(PodLogsFormatter.linesOfPod(view, any -> true, "pod/web-c"))
+        assertThat(PodLogsFormatter.linesOfPod(view, any -> true, "pod/web-c", Optional.empty()))
                 .containsExactly("# \"web-c\" has no log yet: \"Pending\"");
-        assertThat(PodLogsFormatter.linesOfPod(view, any -> true, "pod/shop/shop/fog-1/web-a"))
+        assertThat(PodLogsFormatter.linesOfPod(view, any -> true, "pod/shop/shop/fog-1/web-a", Optional.empty()))
                 .containsExactly("kubectl --context fog-1 -n shop logs web-a");
-        assertThat(PodLogsFormatter.linesOfPod(view, any -> false, "web-a")).isEmpty();
+        assertThat(PodLogsFormatter.linesOfPod(view, any -> false, "web-a", Optional.empty()))
+                .isEmpty();
     }
 }

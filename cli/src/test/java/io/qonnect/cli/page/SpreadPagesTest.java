@@ -138,7 +138,7 @@ class SpreadPagesTest {
 
     @Test
     void logsNameTenSitesOrTheOneThatIsAskedFor() {
-        assertThat(PodLogsFormatter.lines(view, SHOPS, "till"))
+        assertThat(PodLogsFormatter.lines(view, SHOPS, "till", Optional.empty()))
                 .startsWith("# till in shop-42")
                 .endsWith("# till is in 490 more clusters; name one with --cluster");
         assertThat(PodLogsFormatter.lines(view, SHOPS, null, Optional.of("shop-499")))

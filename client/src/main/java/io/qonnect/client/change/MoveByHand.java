@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -114,7 +115,11 @@ public record MoveByHand(
     private List<String> reasonsOfLead(DryRunResult outlook) {
         return outlook.explanation().components().stream()
                 .filter(one -> one.component().equals(component))
-                .flatMap(one -> one.why().stream())
+                .flatMap(one -> Stream.concat(
+                        one.why().stream(),
+                        one.slots().stream()
+                                .flatMap(slot ->
+                                        slot.why().stream().limit(1).map(why -> "Slot " + slot.slot() + ": " + why))))
                 .toList();
     }
 

@@ -24,7 +24,7 @@ final class ApplicationChecks {
 
     private ApplicationChecks() {}
 
-    /** Returns the findings about one component, the reason why it cannot be placed first. One site stands for all. */
+    /** Returns the findings about one component, the reason why it cannot be placed first. Of its sites, only the first with a finding is reported. */
     static List<Finding> of(DiagnosisInput snapshot, AppKey application, String component) {
         Decision decision =
                 snapshot.view().decisionState().decision(application).orElse(null);

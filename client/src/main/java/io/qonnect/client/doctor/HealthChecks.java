@@ -6,6 +6,7 @@ import io.qonnect.client.view.AppState;
 import io.qonnect.client.view.AppStatus;
 import io.qonnect.client.view.ComponentStatus;
 import io.qonnect.client.view.FederationView;
+import io.qonnect.client.view.PlacementAge;
 import io.qonnect.kb.event.EventReasons;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
@@ -65,7 +66,7 @@ final class HealthChecks {
             } else if (health.status() == HealthStatus.Down) {
                 down.add(component);
             } else {
-                findings.add(SpreadChecks.refine(snapshot, component, degraded(component)));
+                findings.add(SpreadChecks.addSlotDetails(snapshot, component, degraded(component)));
             }
         }
         if (!down.isEmpty()) {
@@ -152,9 +153,8 @@ final class HealthChecks {
         FederationView view = snapshot.view();
         return view.decisionState()
                         .decision(application)
-                        .map(decision ->
-                                decision.lastMove(component.component()).at())
-                        .filter(placed -> placed.isBefore(accepted))
+                        .filter(decision ->
+                                PlacementAge.predatesNewestVersion(decision, component.component(), accepted))
                         .isPresent()
                 || view.events().stream()
                                 .filter(event -> event.reason().equals(EventReasons.SPEC_ACCEPTED)

@@ -63,8 +63,8 @@ final class SpreadChecks {
                                 .withRemedies(new Remedy(Remedy.Kind.rollBack, application), retry));
     }
 
-    /** Adds to the finding about a degraded component what is known of its slots. Other findings stay as they are. */
-    static Finding refine(DiagnosisInput snapshot, ComponentStatus component, Finding degraded) {
+    /** Returns the finding about a degraded component, with the details of its slots if these are the cause. */
+    static Finding addSlotDetails(DiagnosisInput snapshot, ComponentStatus component, Finding degraded) {
         String sites = "`"
                 + snapshot.commands()
                         .of("get sites " + DisplayFormatter.app(component.application()) + "/" + component.component())
@@ -76,11 +76,11 @@ final class SpreadChecks {
                         .withAction(degraded.action() + " " + sites + " has the reason of each cluster.")
                         .withSubjects(Stream.concat(
                                         Stream.of(subject),
-                                        subjects(SlotSentences.in(SlotState.Failing, component.slots()).stream()
+                                        subjects(SlotSentences.inState(SlotState.Failing, component.slots()).stream()
                                                 .flatMap(slot -> Stream.ofNullable(slot.cluster()))))
                                 .toList());
             case CopiesMissing ->
-                (SlotSentences.in(SlotState.Pending, component.slots()).isEmpty()
+                (SlotSentences.inState(SlotState.Pending, component.slots()).isEmpty()
                                 ? degraded.withAction("Wait: if a cluster stays silent, another one takes its place. "
                                         + sites + " says how far that is.")
                                 : degraded)

@@ -82,7 +82,7 @@ public final class DisplayFormatter {
     }
 
     /** Formats the first of many names, such as {@code a, b, c, d, e and 4 more}. */
-    public static String some(List<String> names) {
+    public static String firstNames(List<String> names) {
         return String.join(", ", names.subList(0, Math.min(MAX_NAMED, names.size())))
                 + (names.size() > MAX_NAMED ? " and " + (names.size() - MAX_NAMED) + " more" : "");
     }

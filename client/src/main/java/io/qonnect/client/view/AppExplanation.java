@@ -164,7 +164,7 @@ public record AppExplanation(
         return offline.isEmpty()
                 ? Optional.empty()
                 : Optional.of(DisplayFormatter.count(offline.size(), "site is", "sites are") + " offline: "
-                        + DisplayFormatter.some(offline) + ".");
+                        + DisplayFormatter.firstNames(offline) + ".");
     }
 
     /**

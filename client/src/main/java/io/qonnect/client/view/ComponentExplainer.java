@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Explains where the components of one application run, by a decision and a score sheet. */
 final class ComponentExplainer {
-    /** How many sentences about single sites an explanation has of each sort. */
+    /** The most sites that an explanation names for their problems, and for the data left there. */
     private static final int MAX_SITE_SENTENCES = 5;
 
     private final Optional<ApplicationSpec> wanted;

@@ -84,7 +84,7 @@ final class HealthAssessor {
         SlotState harmed = cause == HealthCause.CopiesFail ? SlotState.Failing : SlotState.Offline;
         return Health.of(
                 cause,
-                SlotSentences.in(harmed, slots).stream()
+                SlotSentences.inState(harmed, slots).stream()
                         .flatMap(slot -> Stream.ofNullable(slot.since()))
                         .min(Comparator.naturalOrder())
                         .orElse(null),
@@ -198,7 +198,6 @@ final class HealthAssessor {
         return decision != null
                 && accepted != null
                 && up.stream()
-                        .anyMatch(other ->
-                                decision.lastMove(other.component()).at().isBefore(accepted));
+                        .anyMatch(other -> PlacementAge.predatesNewestVersion(decision, other.component(), accepted));
     }
 }

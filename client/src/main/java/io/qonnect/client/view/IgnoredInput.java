@@ -145,7 +145,7 @@ public final class IgnoredInput {
     public static String hiddenReadings(String source, String metric, List<String> clusters) {
         boolean one = clusters.size() == 1;
         return "The " + MetricNames.of(metric) + " from source " + source + " is ignored in "
-                + DisplayFormatter.some(clusters)
+                + DisplayFormatter.firstNames(clusters)
                 + ", because a declared value wins over readings. To use the readings: `"
                 + SuggestedCommandFormatter.PROGRAM + " set cluster " + (one ? clusters.get(0) : "NAME") + " " + metric
                 + "=`.";

@@ -80,7 +80,7 @@ public record SiteChanges(int before, int after, List<Group> exceptions) {
                 kind,
                 clusters,
                 DisplayFormatter.count(clusters.size(), "site") + " " + kind.predicate + ": "
-                        + DisplayFormatter.some(clusters) + ".");
+                        + DisplayFormatter.firstNames(clusters) + ".");
     }
 
     /** Returns the sites of one kind. */

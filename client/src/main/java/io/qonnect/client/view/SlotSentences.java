@@ -17,7 +17,7 @@ public final class SlotSentences {
     private SlotSentences() {}
 
     /** Returns the slots in one state. */
-    public static List<SlotStatus> in(SlotState state, List<SlotStatus> slots) {
+    public static List<SlotStatus> inState(SlotState state, List<SlotStatus> slots) {
         return slots.stream().filter(slot -> slot.state() == state).toList();
     }
 
@@ -30,7 +30,7 @@ public final class SlotSentences {
 
     /** Returns a clause such as {@code fails in shop-1, shop-2: CrashLoopBackOff}; empty = no slot fails. */
     public static Optional<String> failing(List<SlotStatus> slots) {
-        List<SlotStatus> failing = in(SlotState.Failing, slots);
+        List<SlotStatus> failing = inState(SlotState.Failing, slots);
         return failing.stream()
                 .findFirst()
                 .map(first -> "fails in " + clustersOf(failing)
@@ -61,7 +61,7 @@ public final class SlotSentences {
         if (component.state() != AppState.Pending && !spread.sites() && spread.pending() + spread.offline() > 0) {
             clauses.add(serving(spread, component.slots()));
         }
-        Set<String> serving = in(SlotState.Serving, component.slots()).stream()
+        Set<String> serving = inState(SlotState.Serving, component.slots()).stream()
                 .flatMap(slot -> Stream.of(slot.cluster(), slot.movingTo()))
                 .filter(Objects::nonNull)
                 .collect(Collectors.toSet());

@@ -14,7 +14,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The numbered slots of a spread component, and the clusters that each of them closes to the others.
+ * The numbered slots of a spread component, and the clusters that each of them rules out for the others.
  *
  * @param clusters the cluster of each slot that has one
  * @param across the label whose value must differ between the slots; null = none
@@ -52,7 +52,7 @@ public record SlotSiblings(
         return across != null && valueOf(cluster).isEmpty() && !clusters.containsValue(cluster);
     }
 
-    /** Returns the scores as one slot sees them: with its own offers, and without the clusters that its siblings close. */
+    /** Returns the scores as one slot sees them: with its own offers, and without the clusters that its siblings rule out. */
     public ComponentScores scoresFor(Slot slot, ComponentScores all) {
         List<CandidateCluster> open = all.candidates().stream()
                 .filter(candidate -> !lacksLabel(candidate.cluster())

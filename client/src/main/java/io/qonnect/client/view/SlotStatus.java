@@ -93,9 +93,7 @@ public record SlotStatus(
                 reason(view, key, slot).orElse(null),
                 across == null
                         ? null
-                        : cluster.map(view.clusters()::get)
-                                .map(registration -> registration.labels().get(across))
-                                .orElse(null));
+                        : cluster.flatMap(name -> label(view, name, across)).orElse(null));
     }
 
     private static Optional<String> reason(FederationView view, ComponentKey key, SlotProgress slot) {
@@ -129,5 +127,13 @@ public record SlotStatus(
                                 .map(decision -> decision.choice(slot.slot()))
                                 .flatMap(PlacementExplainer::firstReason));
         };
+    }
+
+    /** Returns a label that was declared for a cluster, or else one that the cluster reports itself. */
+    private static Optional<String> label(FederationView view, String cluster, String key) {
+        return Optional.ofNullable(view.clusters().get(cluster))
+                .map(registration -> registration.labels().get(key))
+                .or(() -> Optional.ofNullable(view.profiles().get(cluster))
+                        .map(profile -> profile.labels().get(key)));
     }
 }

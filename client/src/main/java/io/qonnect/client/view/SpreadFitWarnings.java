@@ -115,13 +115,13 @@ final class SpreadFitWarnings {
         String empty = ClusterPlaceholders.written(name) + " of " + component.name() + " is empty in ";
         List<String> lacking = named(cluster -> !cluster.labels().containsKey(label));
         if (!lacking.isEmpty()) {
-            sentences.add(empty + DisplayFormatter.some(lacking) + ", where that label is not set."
+            sentences.add(empty + DisplayFormatter.firstNames(lacking) + ", where that label is not set."
                     + (lacking.size() == allowed.size() ? guess(label) : ""));
         }
         List<String> unsafe = named(
                 cluster -> !ClusterPlaceholders.isInsertable(cluster.labels().getOrDefault(label, "")));
         if (!unsafe.isEmpty()) {
-            sentences.add(empty + DisplayFormatter.some(unsafe)
+            sentences.add(empty + DisplayFormatter.firstNames(unsafe)
                     + ", because a value is filled in only if it has at most " + LabelSyntax.WORD_RULE + ".");
         }
     }
@@ -130,7 +130,7 @@ final class SpreadFitWarnings {
         List<String> without = named(site -> !site.isAllowedFor(provider));
         if (!without.isEmpty()) {
             sentences.add("Calls of " + component.name() + " to " + provider.name() + " lead nowhere in "
-                    + DisplayFormatter.some(without) + ", because " + provider.name()
+                    + DisplayFormatter.firstNames(without) + ", because " + provider.name()
                     + " does not run there, and a site's Services can be called only at that site.");
         }
     }

@@ -12,7 +12,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The effect of a hypothetical change on one component.
+/**
+ * The effect of a hypothetical change on one component.
  *
  * @param moves the moves that the change causes, one for each numbered slot at most
  * @param unplaced the slots that the change leaves without a suitable cluster

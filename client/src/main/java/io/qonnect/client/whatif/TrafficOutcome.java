@@ -57,7 +57,9 @@ record TrafficOutcome(TrafficCharge before, TrafficCharge after) {
                     + DisplayFormatter.count(
                             all.stream().filter(one -> !one.isPriced()).count(), "connection") + ", because "
                     + Metric.EGRESS.id() + " is not known for "
-                    + (unpriced.size() > MAX_UNPRICED ? DisplayFormatter.some(unpriced) : String.join(", ", unpriced))
+                    + (unpriced.size() > MAX_UNPRICED
+                            ? DisplayFormatter.firstNames(unpriced)
+                            : String.join(", ", unpriced))
                     + ".");
         }
         return remarks;

@@ -17,6 +17,7 @@ import io.qonnect.client.view.PublishWarnings;
 import io.qonnect.client.view.TopicRecord;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.Spread;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.Resources;
@@ -276,5 +277,25 @@ class MoveByHandTest {
                 new ClusterLimit(List.of("fog-energy")).applyTo(serving("").withMovesByHand(Map.of("web", "fog-cost")));
         assertThat(outlook(confined).places())
                 .containsExactly(new DryRunResult.Place("web", "fog-energy", "fog-energy"));
+    }
+
+    private static ApplicationSpec spread(ApplicationSpec spec, Spread spread) {
+        return spec.withComponents(List.of(spec.components().get(0).withSpread(spread)));
+    }
+
+    @Test
+    void givesOneSlotTheClusterAndLeavesTheBestOneAlone() {
+        assertThat(move(spread(serving(""), Spread.over(2, null)), "edge-performance")
+                        .places())
+                .extracting(DryRunResult.Place::then)
+                .containsExactlyInAnyOrder("fog-energy", "edge-performance");
+    }
+
+    @Test
+    void saysWhyNoSlotTakesTheCluster() {
+        ApplicationSpec spec = spread(serving(""), Spread.over(2, "rack"));
+        assertThatThrownBy(() -> move(spec, "fog-cost"))
+                .hasMessageContaining("web cannot move to fog-cost")
+                .hasMessageContaining("Slot 2: ");
     }
 }

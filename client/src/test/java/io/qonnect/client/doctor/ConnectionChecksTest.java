@@ -13,15 +13,20 @@ import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.ServedApi;
 import io.qonnect.kb.cluster.Tier;
+import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.decision.Slot;
 import io.qonnect.kb.fixture.Bookinfo;
 import io.qonnect.kb.fixture.SpecBuilder;
 import io.qonnect.kb.link.Connectivity;
 import io.qonnect.kb.link.ProbePeers;
 import io.qonnect.kb.link.ServiceEndpoints;
+import io.qonnect.kb.link.ServiceRoute;
 import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.report.Heartbeat;
+import io.qonnect.kb.report.LinkReport;
 import io.qonnect.kb.report.NetworkReport;
 import io.qonnect.kb.report.Report;
 import io.qonnect.kb.tenant.Tenant;
@@ -265,5 +270,42 @@ class ConnectionChecksTest {
         assertThat(fixture.complaints())
                 .filteredOn(line -> line.contains("bookinfo keeps its link to db.bank"))
                 .hasSize(named ? 1 : 0);
+    }
+
+    @Test
+    void sitesThatDoNotReachAClusterAreOneFinding() {
+        List<Copy> copies = new ArrayList<>(List.of(Fixture.copy("details", CopyState.Serving)));
+        for (String site : List.of(EDGE, "edge-energy")) {
+            declare(site, "flat");
+            report(site, "10.2.0.0/24", FOG, "no answer within 2 s");
+            copies.add(Copy.builder("ratings", site, CopyState.Serving, new Stamp(Fixture.EPOCH, 1))
+                    .slotId(Slot.site("ratings", site).id())
+                    .build());
+        }
+        fixture.decide(copies, List.of());
+
+        assertThat(fixture.complaints())
+                .filteredOn(complaint -> complaint.contains(" connections: "))
+                .containsExactly(
+                        "problem connections: fog-cost is not reached from edge-cost, edge-energy by pod addresses at 10.2.0.9 port 7946: no answer within 2 s."
+                                + ENTRY);
+    }
+
+    @Test
+    void callsThatGoToTheRunnerUpAreOneFinding() {
+        ServiceRoute switched =
+                new ServiceRoute("details", "details", "fog-energy", "pod addresses", false, false, FOG);
+        for (String caller : List.of(EDGE, "edge-energy", FOG)) {
+            fixture.put(
+                    Topics.reports(caller),
+                    Report.LINKS_KEY + Bookinfo.KEY,
+                    Report.of("i", 4, new LinkReport(Bookinfo.KEY, List.of(switched), Map.of(), null)));
+        }
+
+        assertThat(fixture.complaints())
+                .filteredOn(complaint -> complaint.contains("another cluster"))
+                .containsExactly(
+                        "warning connections: Calls from edge-cost, edge-energy go to another cluster, because fog-cost does not answer them."
+                                + ENTRY);
     }
 }

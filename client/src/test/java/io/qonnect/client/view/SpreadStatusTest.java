@@ -10,13 +10,24 @@ import io.qonnect.client.incident.IncidentFinder;
 import io.qonnect.client.view.OperationProgress.Outcome;
 import io.qonnect.kb.application.RolloutSpec;
 import io.qonnect.kb.application.Spread;
+import io.qonnect.kb.cluster.ClusterProfile;
+import io.qonnect.kb.cluster.ClusterProfileBuilder;
 import io.qonnect.kb.cluster.ClusterRegistration;
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.Pause;
 import io.qonnect.kb.event.EventReasons;
+import io.qonnect.kb.fixture.PaperTestbed;
+import io.qonnect.kb.record.Json;
+import io.qonnect.kb.topic.Topics;
+import io.qonnect.planner.lead.LeadInput;
 import io.qonnect.planner.status.HealthCause;
 import io.qonnect.planner.status.HealthStatus;
 import io.qonnect.planner.status.SlotState;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -248,5 +259,47 @@ class SpreadStatusTest {
         assertThat(fleet.application())
                 .extracting(AppStatus::state, one -> one.health().status())
                 .containsExactly(AppState.Serving, HealthStatus.Up);
+    }
+
+    @Test
+    void sitesAreOlderThanASecondVersionThoughTheyRecordNoMove() {
+        LedFleet fleet = new LedFleet(2).publish(ALL, 1, null).settle();
+        assertThat(PlacementAge.predatesNewestVersion(fleet.lead.decision(), "till", Instant.EPOCH))
+                .isFalse();
+
+        Decision second = fleet.publish(ALL, 2, null).run(2).lead.decision();
+        assertThat(PlacementAge.predatesNewestVersion(second, "till", second.at()))
+                .isTrue();
+    }
+
+    @Test
+    void aSlotShowsALabelThatItsClusterReports() {
+        LedFleet fleet = new LedFleet(1);
+        fleet.lead.declare("shop-1", open -> open.withLabels(Map.of("zone", "north")));
+        fleet.publish(Spread.over(1, "zone"), 1, null).settle();
+        ClusterProfile profile = new ClusterProfileBuilder()
+                .from(PaperTestbed.profiles().get(0))
+                .cluster("shop-1")
+                .labels(Map.of("zone", "north"))
+                .build();
+        fleet.view()
+                .accept(new TopicRecord(
+                        Topics.CLUSTER_PROFILES, 0, 0, fleet.now().toEpochMilli(), "shop-1", Json.bytes(profile)));
+
+        assertThat(fleet.till().slots()).extracting(SlotStatus::labelValue).containsExactly("north");
+    }
+
+    @Test
+    void aPauseWaitsOnlyForTheSitesThatAreOnline() {
+        LedFleet fleet =
+                new LedFleet(3).publish(ALL, 1, null).settle().silence("shop-2").run(20);
+        fleet.lead.give(new LeadInput.PauseRequested(
+                LedFleet.APP, fleet.lead.decision().stamp(), new Pause(fleet.now(), "ada")));
+        fleet.lead.pass(Duration.ofSeconds(1));
+
+        assertThat(PauseProgress.of(fleet.view(), LedFleet.APP, true).sentences())
+                .containsExactly("waiting for the agent of shop-1, shop-3 to confirm");
+        assertThat(PauseProgress.of(fleet.run(2).view(), LedFleet.APP, true).outcome())
+                .isEqualTo(Outcome.Done);
     }
 }

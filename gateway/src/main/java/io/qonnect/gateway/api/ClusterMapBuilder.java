@@ -134,7 +134,7 @@ final class ClusterMapBuilder {
     }
 
     private static Set<String> clustersOf(ComponentStatus component, SlotState state) {
-        return SlotSentences.in(state, component.slots()).stream()
+        return SlotSentences.inState(state, component.slots()).stream()
                 .flatMap(slot -> Stream.ofNullable(slot.cluster()))
                 .collect(Collectors.toSet());
     }

@@ -85,6 +85,16 @@ record PublicationState(
                 refusal.code());
     }
 
+    /** Returns the state of a resource whose application has the version that the resource asks for. */
+    static PublicationState inForce(FederationView view, VisibleApplication entry, boolean wasReady) {
+        return new PublicationState(
+                ResourceHealth.of(entry.status(), wasReady),
+                entry.status(),
+                components(view, entry.status().application(), entry),
+                false,
+                null);
+    }
+
     private static PublicationState waiting(boolean publishAgain) {
         return new PublicationState(
                 new ResourceHealth(
@@ -120,12 +130,7 @@ record PublicationState(
                 state.application(key, Visibility.only(key.namespace())).orElse(null);
         boolean owned = wish != null && author.owner().equals(wish.owner());
         if (wish != null && entry != null && owned && wish.hash().equals(hash)) {
-            return new PublicationState(
-                    ResourceHealth.of(entry.status(), before.wasReadyAt(wish.generation())),
-                    entry.status(),
-                    components(view, key, entry),
-                    false,
-                    null);
+            return inForce(view, entry, before.wasReadyAt(wish.generation()));
         }
         // only operators change limits, so a retry for them cannot flood the topic and need not wait
         boolean mayDiffer = TenantResolver.lastChange(view.tenants(), key.namespace()) > sent.offset()

@@ -694,4 +694,8 @@ public final class LeadFixture {
     Duration suspectedAfter() {
         return Duration.ofNanos(settings.liveness().suspectedAfter());
     }
+
+    public LeadCore core() {
+        return core;
+    }
 }

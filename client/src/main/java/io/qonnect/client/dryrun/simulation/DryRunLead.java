@@ -92,7 +92,7 @@ public final class DryRunLead {
     }
 
     /**
-     * Plans a wish until its application rests. The first decision would show too little, because slots move one at a
+     * Plans a wish until the lead makes no further decision on it. The first decision would show too little, because slots move one at a
      * time, and a federation's first siblings wait for leads of earlier releases.
      */
     private static Optional<PlannedDecision> settleSpread(Wish wish, SimulatedClockLead lead, ScoreSimulator score) {
