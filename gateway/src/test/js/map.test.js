@@ -75,17 +75,18 @@ test('prices in another currency get no colour', () => {
   assert.deepEqual([levelOf(0, [-1, 3]), levelOf(2, [2, 2])], [25, 50]);
 });
 
-test('the sites of a fleet are dots, also when they are offline, unless users suffer there or a question concerns them', () => {
+test('the sites of a fleet are dots, also when they are offline, unless something singles them out', () => {
   const edge = { tier: 'edge' };
   const clusters = [
     ...many(500, 'shop', edge),
     cluster('offline', { ...edge, state: 'NotReady' }),
     cluster('crashing', { ...edge, degraded: 1 }),
+    cluster('busy', { ...edge, components: 5 }),
     cluster('backend', { tier: 'cloud' }),
   ];
   const sizes = sizesOf(clusters, new Set(clusters.map((one) => one.cluster)), new Set(['shop-1']));
   assert.deepEqual(
-    ['shop-0', 'shop-1', 'offline', 'crashing', 'backend'].map((name) => sizes.get(name)),
-    ['dot', 'cell', 'dot', 'tile', 'tile'],
+    ['shop-0', 'shop-1', 'offline', 'crashing', 'busy', 'backend'].map((name) => sizes.get(name)),
+    ['dot', 'cell', 'dot', 'tile', 'tile', 'tile'],
   );
 });

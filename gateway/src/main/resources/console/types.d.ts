@@ -183,6 +183,8 @@ interface MoveGroup {
   moves: Move[];
 }
 interface Transfer {
+  slot?: string;
+  remaining?: string[];
   application: string;
   component: string;
   from?: string;
@@ -323,6 +325,8 @@ interface PathLeg extends Stay {
   points: [number, number][];
 }
 interface ComponentPath {
+  slot?: string;
+  slots?: number;
   application: string;
   component: string;
   measure: string;
@@ -544,7 +548,19 @@ interface Version {
 }
 interface Explanation {
   ignored?: string[];
-  components: { component: string; cluster: string; why: string[]; now?: string[] }[];
+  components: ComponentExplanation[];
+}
+interface ComponentExplanation {
+  component: string;
+  cluster: string;
+  why: string[];
+  now?: string[];
+  slots?: { slot: string; cluster?: string; why: string[] }[];
+}
+interface SiteChanges {
+  before: number;
+  after: number;
+  exceptions: { text: string }[];
 }
 interface Term {
   objective: string;
@@ -559,6 +575,8 @@ interface Candidate {
   why: string;
 }
 interface Ranking {
+  clusters?: string[];
+  sites?: number;
   cluster?: string;
   algorithm: string;
   gainNeeded: number;
@@ -574,7 +592,8 @@ interface Receipt {
 interface Preview {
   application: string;
   generation?: number;
-  places: { component: string; now?: string; then?: string }[];
+  places: { component: string; slot?: string; now?: string; then?: string; sites?: SiteChanges }[];
+  waves?: { component: string; text: string }[];
   explanation?: Explanation;
   deletions?: { object: string; kept?: boolean }[];
   destroyedClaims?: string[];
@@ -610,6 +629,7 @@ interface AdvicePage extends Page<Advice> {
   remarks: string[];
 }
 interface Answer {
+  sites?: { application: string; component: string; sites: SiteChanges }[];
   moves: Transfer[];
   unplaced: Transfer[];
   blocked: (Transfer & { cluster: string })[];

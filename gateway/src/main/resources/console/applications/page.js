@@ -45,7 +45,6 @@ export function ApplicationPage({ application, tab = '', component }) {
     <${Loaded} resource=${resource}>
       ${(/** @type {AppDetail} */ detail) => html`
         <${Summary} detail=${detail} />
-        <${Rollout} application=${application} rollout=${detail.status.rollout} />
         <${Tabs} label="Views of the application" items=${tabs} />
         ${tab === '' && html`<${Places} detail=${detail} />`}
         ${tab === 'why' && html`<${Why} detail=${detail} component=${component} />`}
@@ -117,6 +116,7 @@ function Places({ detail }) {
     html`<${Placement} key="placement" detail=${detail} />`,
   ];
   return html`
+    <${Rollout} application=${application} rollout=${rollout} />
     <${Sites} components=${detail.components.filter(runsAtSites)} rollout=${rollout} />
     ${detail.components.map((status) => html`<${Slots} key=${status.component} status=${status} />`)}
     ${health.status === 'Up' ? parts : parts.reverse()}`;

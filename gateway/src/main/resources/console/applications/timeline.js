@@ -43,9 +43,9 @@ function labelsOf(scale) {
  * @param {{lanes: Lane[]}} props
  */
 export function Timeline(props) {
-  const lanes = props.lanes.map((lane) =>
-    lane.slot ? { ...lane, component: `${lane.component} ${lane.slot}` } : lane,
-  );
+  const lanes = props.lanes
+    .filter(({ slot, stays }) => !slot || stays.length)
+    .map((lane) => (lane.slot ? { ...lane, component: `${lane.component} ${lane.slot}` } : lane));
   const clock = useNow(2000);
   const chosen = useParameter('stay');
   const colour = useClusterColour();

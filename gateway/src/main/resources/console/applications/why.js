@@ -30,21 +30,13 @@ export function Why({ detail: { status, components }, component = components[0]?
 function Reasons({ application, component }) {
   /** @type {Explanation | undefined} */
   const explanation = useResource(`/applications/${application}/explanation`, ofApplication(application)).data;
-  const [first, ...further] = explanation?.components.find((one) => one.component === component)?.why ?? [];
+  const explained = explanation?.components.find((one) => one.component === component);
   return html`
     <${Ignored} sentences=${explanation?.ignored} />
     <${Loaded} resource=${useResource(`/applications/${application}/components/${component}/ranking`)}>
       ${(/** @type {Ranking} */ ranking) => html`
         <section class="card verdict stack tight">
-          <h2>${ranking.cluster ? html`${component} runs on <${ClusterLink} name=${ranking.cluster} />` : `${component} has no cluster`}</h2>
-          ${first && html`<p class="lead"><span class="muted">At the decision: </span><${Sentence} text=${reasonAfter(first, `${component} -> ${ranking.cluster}`)} /></p>`}
-          ${
-            further.length > 0 &&
-            html`<details open=${!ranking.cluster}>
-            <summary>More of what was known then</summary>
-            ${further.map((text) => html`<p class="muted"><${Sentence} text=${text} /></p>`)}
-          </details>`
-          }
+          <${ranking.sites != null || explained?.slots?.length ? SpreadVerdict : Verdict} component=${component} ranking=${ranking} explained=${explained} />
           <${WhyNot} ranking=${ranking} />
         </section>
         <${Scores} ranking=${ranking} />
@@ -52,10 +44,49 @@ function Reasons({ application, component }) {
     <//>`;
 }
 
+/** @typedef {{component: string, ranking: Ranking, explained?: ComponentExplanation}} Explained */
+
+/** @param {Explained} props */
+function Verdict({ component, ranking: { cluster }, explained }) {
+  const [first, ...further] = explained?.why ?? [];
+  return html`
+    <h2>${cluster ? html`${component} runs on <${ClusterLink} name=${cluster} />` : `${component} has no cluster`}</h2>
+    ${first && html`<p class="lead"><span class="muted">At the decision: </span><${Sentence} text=${reasonAfter(first, `${component} -> ${cluster}`)} /></p>`}
+    <${Further} sentences=${further} open=${!cluster} />`;
+}
+
+/** @param {Explained} props */
+function SpreadVerdict({ component, ranking: { sites }, explained }) {
+  const { slots = [], why = [] } = explained ?? {};
+  return html`
+    <h2>${sites != null ? 'Sites' : 'Clusters'} of ${component}</h2>
+    ${why.map((text) => html`<p><${Sentence} text=${text} /></p>`)}
+    ${slots.map(
+      ({ slot, cluster, why: [first = '', ...further] }) => html`
+        <p class="lead">
+          <strong>${cluster ? html`<${ClusterLink} name=${cluster} />` : `Slot ${slot}`}: </strong>
+          <${Sentence} text=${reasonAfter(first, `${component} -> ${cluster}`)} />
+        </p>
+        <${Further} sentences=${further} />`,
+    )}`;
+}
+
+/** @param {{sentences: string[], open?: boolean}} props */
+const Further = ({ sentences, open }) =>
+  sentences.length > 0 &&
+  html`
+    <details open=${open}>
+      <summary>More of what was known then</summary>
+      ${sentences.map((text) => html`<p class="muted"><${Sentence} text=${text} /></p>`)}
+    </details>`;
+
+/** @type {(ranking: Ranking, name: string) => boolean} */
+const runsIn = ({ cluster, clusters = [] }, name) => name === cluster || clusters.includes(name);
+
 /** @param {{ranking: Ranking}} props */
 function WhyNot({ ranking }) {
   const asked = useParameter('not');
-  const others = [...ranking.candidates, ...ranking.rejected].filter(({ cluster }) => cluster !== ranking.cluster);
+  const others = [...ranking.candidates, ...ranking.rejected].filter(({ cluster }) => !runsIn(ranking, cluster));
   const answer = others.find(({ cluster }) => cluster === asked);
   if (!others.length) return null;
   return html`
@@ -72,10 +103,13 @@ function WhyNot({ ranking }) {
 }
 
 /** @param {{ranking: Ranking}} props */
-function Scores({ ranking: { cluster, candidates, algorithm, gainNeeded } }) {
+function Scores({ ranking }) {
+  const { candidates, algorithm, gainNeeded } = ranking;
   const asked = useParameter('not');
   if (!candidates.length) return null;
-  const shown = candidates.filter((one, index) => index < SHOWN || one.cluster === cluster || one.cluster === asked);
+  const shown = candidates.filter(
+    (one, index) => index < SHOWN || runsIn(ranking, one.cluster) || one.cluster === asked,
+  );
   const best = Math.max(...candidates.map(({ total }) => total)) || 1;
   const weighted = (/** @type {Candidate} */ { terms }) => terms.filter(({ weight }) => weight > 0);
   const legend = weighted(candidates[0]).map(
@@ -89,7 +123,7 @@ function Scores({ ranking: { cluster, candidates, algorithm, gainNeeded } }) {
         ${shown.map(
           (one) => html`
             <li class="score">
-              <div class="row"><strong><${ClusterLink} name=${one.cluster} /></strong>${one.cluster === cluster && html`<span class="status pill busy here">runs here</span>`}</div>
+              <div class="row"><strong><${ClusterLink} name=${one.cluster} /></strong>${runsIn(ranking, one.cluster) && html`<span class="status pill busy here">runs here</span>`}</div>
               <div class="bar" aria-hidden="true">
                 ${weighted(one).map(({ points }, index) => html`<span class="series-${index % 6}" style=${{ width: `${(100 * points) / best}%` }} />`)}
               </div>

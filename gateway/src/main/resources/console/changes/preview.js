@@ -1,19 +1,23 @@
-import { count, reasonAfter } from '../lib/format.js';
+import { countPlaces, reasonAfter } from '../lib/format.js';
 import { html } from '../lib/html.js';
 import { Diff, Sentence } from '../parts/code.js';
 import { Comparison } from '../parts/consumption.js';
 import { Notice } from '../parts/layout.js';
 import { Route } from '../parts/links.js';
+import { SiteChangeItem } from '../spread/site-changes.js';
 
 /** @param {Preview['places']} places */
 function summaryOf(places) {
+  const single = places.filter(({ sites }) => !sites);
   const groups = {
-    move: places.filter((place) => place.now && place.then && place.now !== place.then),
-    start: places.filter((place) => !place.now && place.then),
-    'run nowhere': places.filter((place) => !place.then),
+    move: single.filter((place) => place.now && place.then && place.now !== place.then),
+    start: single.filter((place) => !place.now && place.then),
+    'run nowhere': single.filter((place) => !place.then && !place.slot),
+    'have no cluster': single.filter((place) => !place.then && place.slot),
+    'run at other sites': places.filter(({ sites }) => sites && sites.before !== sites.after),
   };
   const parts = Object.entries(groups).flatMap(([verb, some]) =>
-    some.length ? `${count(some.length, 'component')} would ${verb}` : [],
+    some.length ? `${countPlaces(some)} would ${verb}` : [],
   );
   return parts.join(', ') || 'nothing would move';
 }
@@ -23,7 +27,7 @@ function summaryOf(places) {
  * @param {{preview: Preview}} props
  */
 export function ApplicationPreview({ preview }) {
-  const { places, explanation, diff, perHour, deletions = [] } = preview;
+  const { places, explanation, diff, perHour, deletions = [], waves = [] } = preview;
   const cautions = [preview.endedCalls, preview.replacements, preview.unlinked, preview.warnings].flatMap(
     (some) => some ?? [],
   );
@@ -35,18 +39,22 @@ export function ApplicationPreview({ preview }) {
     ${cautions.length > 0 && html`<${Notice} tone="warning">${cautions.map((text) => html`<p><${Sentence} text=${text} /></p>`)}<//>`}
     <ul class="boxed">
       ${places.map((place) => {
-        const why = explanation?.components.find(({ component }) => component === place.component)?.why[0];
+        const name = html`<strong>${place.component}${place.slot && html` <span class="muted">slot ${place.slot}</span>`}</strong>`;
+        if (place.sites) return html`<${SiteChangeItem} name=${name} sites=${place.sites} />`;
+        const explained = explanation?.components.find(({ component }) => component === place.component);
+        const why = (explained?.slots?.find(({ slot }) => slot === place.slot) ?? explained)?.why[0];
         const stays = place.now && place.now === place.then;
         return html`
           <li>
             <p class="row spread">
-              <strong>${place.component}</strong>
+              ${name}
               ${stays ? html`<span class="muted">stays on ${place.now}</span>` : html`<${Route} from=${place.now} to=${place.then} supposed />`}
             </p>
             ${why && !stays && html`<p class="muted small"><${Sentence} text=${reasonAfter(why, `${place.component} -> ${place.then}`)} /></p>`}
           </li>`;
       })}
     </ul>
+    ${waves.length > 0 && html`<div class="stack tight"><h3>Waves</h3>${waves.map(({ text }) => html`<p><${Sentence} text=${text} /></p>`)}</div>`}
     ${perHour && Object.keys(perHour.after).length > 0 && html`<div class="stack tight"><h3>Estimated use per hour</h3><${Comparison} amount=${perHour.after} reference=${perHour.before} /></div>`}
     ${diff && html`<details open=${diff.split('\n').length < 40}><summary>Changes to the application</summary><${Diff} diff=${diff} /></details>`}`;
 }

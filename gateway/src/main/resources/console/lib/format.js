@@ -14,6 +14,13 @@ export const percent = (share) => `${number(Math.round(share * 1000) / 10)} %`;
 /** @type {(amount: number, one: string, several?: string) => string} */
 export const count = (amount, one, several = `${one}s`) => `${WHOLE.format(amount)} ${amount === 1 ? one : several}`;
 
+/**
+ * Counts components, or copies if a slot of a spread component is among them.
+ * @param {{slot?: string}[]} places
+ */
+export const countPlaces = (places) =>
+  places.some(({ slot }) => slot) ? count(places.length, 'copy', 'copies') : count(places.length, 'component');
+
 /** @param {number} seconds */
 export function span(seconds) {
   if (seconds < 10) return `${Math.max(0, Math.round(seconds * 10) / 10)} s`;

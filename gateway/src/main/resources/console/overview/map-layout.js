@@ -55,6 +55,18 @@ export function groupsOf(clusters, by) {
 }
 
 /**
+ * Returns the number of components that nine in ten sites of a fleet do not exceed; undefined = the clusters are no fleet.
+ * @param {MappedCluster[]} clusters
+ */
+function usualLoad(clusters) {
+  const loads = clusters
+    .map(({ components }) => components)
+    .filter(Boolean)
+    .sort((a, b) => a - b);
+  return loads.length > MOST_NAMED ? loads[Math.floor(loads.length * 0.9)] : undefined;
+}
+
+/**
  * Returns the size of each cluster: a `tile` with all values, a `cell` with name and load, or a `dot`.
  * @param {MappedCluster[]} clusters
  * @param {Set<string>} hosts the clusters of the selected application
@@ -63,11 +75,10 @@ export function groupsOf(clusters, by) {
  */
 export function sizesOf(clusters, hosts, touched) {
   const few = clusters.length <= FEW_CLUSTERS;
-  const fleets = TIERS.filter(
-    (tier) => clusters.filter((one) => one.tier === tier && one.components).length > MOST_NAMED,
-  );
-  // Some sites of a fleet are always offline, so only harm to users or a question singles one out.
-  const plain = (/** @type {MappedCluster} */ one) => fleets.includes(one.tier) && !one.down && !one.degraded;
+  const usual = new Map(TIERS.map((tier) => [tier, usualLoad(clusters.filter((one) => one.tier === tier))]));
+  // Some sites of a fleet are always offline, so only harm to users, more work or a question singles one out.
+  const plain = (/** @type {MappedCluster} */ one) =>
+    one.components <= (usual.get(one.tier) ?? -1) && !one.down && !one.degraded;
   const wanted = clusters.filter(
     (one) => !plain(one) && (harmOf(one) > 1 || hosts.has(one.cluster) || (few && one.components)),
   );

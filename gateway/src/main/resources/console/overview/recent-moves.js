@@ -1,4 +1,4 @@
-import { causeName, count, span } from '../lib/format.js';
+import { causeName, count, countPlaces, span } from '../lib/format.js';
 import { html } from '../lib/html.js';
 import { Card, Empty } from '../parts/layout.js';
 import { ComponentLink, Route, Time } from '../parts/links.js';
@@ -51,7 +51,7 @@ export const RecentMoves = ({ groups, moving, incidents, period }) => html`
       ${
         moving.length > 0 &&
         html`<li class="stack tight">
-        <p class="row spread"><strong>${count(moving.length, 'component')} under way</strong><${Status} state="Moving" /></p>
+        <p class="row spread"><strong>${countPlaces(moving)} under way</strong><${Status} state="Moving" /></p>
         ${routes(moving)}
       </li>`
       }

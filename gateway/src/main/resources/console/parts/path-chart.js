@@ -29,15 +29,19 @@ export function PathChart({ application, component, components = [] }) {
 
 /** @param {{application: string, component: string, components?: string[], featured?: boolean}} props */
 function PathCard({ application, component, components = [], featured }) {
-  const [measure, asked] = [useParameter('measure'), useParameter('period')];
+  const [measure, asked, slot] = [useParameter('measure'), useParameter('period'), useParameter('slot')];
   const since = Object.hasOwn(PERIODS, asked) ? asked : '24h';
   const address = `${applicationPath(application)}/components/${encodeURIComponent(component)}/path`;
-  const resource = useResource(withQuery(address, { since, measure: measure || null }), ofApplication(application));
+  const resource = useResource(
+    withQuery(address, { since, measure: measure || null, slot: slot || null }),
+    ofApplication(application),
+  );
   /** @type {ComponentPath | undefined} */
   const path = resource.data;
   const untouched = !measure && !asked;
   if (featured && untouched && (resource.error ? !path : path && !varies(path))) return null;
   const measures = [...new Set(path ? [...path.measures, path.measure] : [])];
+  const slots = Array.from({ length: path?.slots ?? 0 }, (_, index) => String(index + 1));
   const periods = Object.entries(PERIODS).map(([period, name]) => ({
     name,
     href: here({ period }),
@@ -46,6 +50,7 @@ function PathCard({ application, component, components = [], featured }) {
   const choices = html`
     <div class="row">
       <${Choice} label="Component whose path is drawn" parameter="path" options=${components} chosen=${component} />
+      <${Choice} label="Slot whose path is drawn" parameter="slot" options=${slots} chosen=${path?.slot} nameOf=${(/** @type {string} */ one) => `Slot ${one}`} />
       <${Choice} label="Value of the lines" parameter="measure" options=${measures} chosen=${path?.measure} nameOf=${measureName} />
       <${Tabs} label="Period of the path" kind="segments" items=${periods} />
     </div>`;
@@ -60,7 +65,7 @@ const Choice = ({ label, parameter, options, chosen, nameOf = String }) =>
   options.length > 1 &&
   html`
     <select aria-label=${label} value=${chosen}
-      onChange=${(/** @type {InputOf} */ event) => setParameters({ [parameter]: event.currentTarget.value })}>
+      onChange=${(/** @type {InputOf} */ event) => setParameters({ ...(parameter === 'path' && { slot: null }), [parameter]: event.currentTarget.value })}>
       ${options.map((option) => html`<option value=${option}>${nameOf(option)}</option>`)}
     </select>`;
 

@@ -142,7 +142,7 @@ export function Caveats({ total: { traffic, baselineTraffic, bestFixed }, unknow
     notes.fixedIncomplete &&
       `Not compared with a fixed cluster, at least in part: ${list(notes.fixedIncomplete)}. No cluster had a value all the time, or an earlier release wrote the totals.`,
     notes.spread &&
-      "Spread components are not compared with a fixed cluster, and count there as they ran. Sites never move, so they save nothing.",
+      'Spread components are not compared with a fixed cluster, and count there as they ran. Sites never move, so they save nothing.',
     notes.fixedEstimated &&
       `The best fixed cluster was chosen among estimated values of ${list(notes.fixedEstimated)}.`,
   ].filter(Boolean);

@@ -45,7 +45,7 @@ export function Rollout({ application, rollout }) {
           stopped
             ? html`<p class="muted small">Publish a corrected version, or retry this one if the cause was elsewhere.</p>`
             : soakSeconds != null &&
-              html`<p class="muted small">The next wave begins when this one has been available for ${span(soakSeconds)}. ${ON_FAILURE[onFailure]}</p>`
+              html`<p class="muted small">${rollout.wave < rollout.waves ? 'The next wave begins' : 'The roll-out is complete'} when this wave has been available for ${span(soakSeconds)}. ${ON_FAILURE[onFailure]}</p>`
         }
       </div>
     </section>`;

@@ -128,7 +128,7 @@ function Rows({ sites, rollout, filtered }) {
       sites.length > most &&
       html`
         <footer class="row">
-          <span class="muted grow">${most} of ${number(sites.length)} ${filtered ? 'that match' : 'that are not known to serve'}</span>
+          <span class="muted grow">${most} of ${number(sites.length)} ${filtered ? 'that match' : 'exceptions'}</span>
           <button type="button" onClick=${() => setMost(most + MORE_ROWS)}>Show more</button>
         </footer>`
     }`;

@@ -19,7 +19,9 @@ export const SlotState = ({ slot: { state, since } }) => html`
 const placeOf = ({ cluster, movingTo }) =>
   movingTo
     ? html`<${Route} from=${cluster} to=${movingTo} />`
-    : html`<strong><${ClusterLink} name=${cluster} /></strong>`;
+    : cluster
+      ? html`<strong><${ClusterLink} name=${cluster} /></strong>`
+      : html`<span class="muted">No cluster</span>`;
 
 /** @param {{status: ComponentStatus}} props */
 export function Slots({ status: { component, spread, slots = [] } }) {
@@ -27,7 +29,7 @@ export function Slots({ status: { component, spread, slots = [] } }) {
   const { across } = spread;
   /** @type {import('../parts/table.js').Columns<SlotStatus>} */
   const label = across
-    ? [[across, ({ labelValue }) => (labelValue ? html`<span class="chip">${labelValue}</span>` : NONE), 'short']]
+    ? [['Label', ({ labelValue }) => labelValue && html`<span class="chip">${across}=${labelValue}</span>`, 'short']]
     : [];
   /** @type {import('../parts/table.js').Columns<SlotStatus>} */
   const columns = [

@@ -45,11 +45,10 @@ class ConsoleSitesIT {
             browser.assertAccessible();
 
             open(gateway, "viewer", "/?application=shops/shops");
-            browser.patiently()
-                    .until(() -> browser.count(".dot") >= ShopFleet.SITES && browser.count(".arrows .call") > 0);
+            browser.patiently().until(() -> browser.count(".dot") > 490 && browser.count(".arrows .call") > 0);
             assertThat(browser.count(".arrows .call"))
-                    .as("one arrow to each backend")
-                    .isLessThanOrEqualTo(2);
+                    .as("from the dots to each backend, and from the one site with a tile")
+                    .isEqualTo(3);
         }
     }
 
