@@ -10,6 +10,7 @@ import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.placement.Placement;
 import io.qonnect.kb.record.Json;
 import io.qonnect.planner.render.CronJobCommandEditor;
+import io.qonnect.planner.render.EntryCommandEditor;
 import io.qonnect.planner.render.PlacementRenderer;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -63,11 +64,8 @@ public final class OutputReconciler {
      */
     private final Map<OutputKey, Stamp> verified = new HashMap<>();
 
-    /**
-     * The last command of each key, if it contains CronJobs. A move must suspend the CronJobs in the old cluster. If
-     * the spec has changed since, their manifests are available only from this command.
-     */
-    private final Map<OutputKey, Command> withCronJobs = new HashMap<>();
+    /** The last command of each key, if it has CronJobs or is an entry. A move must suspend the CronJobs in the old cluster, and hide the entry there. If the spec has changed since, their manifests are available only from this command. */
+    private final Map<OutputKey, Command> amendable = new HashMap<>();
 
     /**
      * The trace context of a deleted application's last decision, for each of its keys that is still in a topic. The
@@ -144,7 +142,7 @@ public final class OutputReconciler {
     public void onCommandTail(String cluster, ComponentKey key, byte @Nullable [] value) {
         OutputKey outputKey = new OutputKey(key, cluster);
         if (value == null) {
-            withCronJobs.remove(outputKey);
+            amendable.remove(outputKey);
             onTail(outputKey, null);
             return;
         }
@@ -161,10 +159,13 @@ public final class OutputReconciler {
     }
 
     private void remember(OutputKey outputKey, Command command) {
-        Command known = withCronJobs.get(outputKey);
+        Command known = amendable.get(outputKey);
         if (known == null || !command.stamp().isBelow(known.stamp())) {
-            withCronJobs.compute(
-                    outputKey, (key, earlier) -> CronJobCommandEditor.hasCronJobs(command) ? command : null);
+            amendable.compute(
+                    outputKey,
+                    (key, earlier) -> CronJobCommandEditor.hasCronJobs(command) || EntryCommandEditor.isEntry(command)
+                            ? command
+                            : null);
         }
     }
 
@@ -357,11 +358,13 @@ public final class OutputReconciler {
             return null;
         }
         Command command = subject.render(copy);
-        Command last = withCronJobs.get(outputKey);
+        Command last = amendable.get(outputKey);
         if (command != null && last != null) {
             command = CronJobCommandEditor.withKeptCronJobs(command, last, copy);
         } else if (last != null && copy.stamp().isAbove(seen.stamp())) {
-            command = CronJobCommandEditor.amend(last, copy, subject.isSuperseded(copy));
+            command = CronJobCommandEditor.hasCronJobs(last)
+                    ? CronJobCommandEditor.amend(last, copy, subject.isSuperseded(copy))
+                    : EntryCommandEditor.amend(last, copy);
         }
         if (command == null) {
             return null;
@@ -391,7 +394,7 @@ public final class OutputReconciler {
             return null;
         }
         sent.put(outputKey, RecordFingerprint.NONE);
-        withCronJobs.remove(outputKey);
+        amendable.remove(outputKey);
         verified.remove(outputKey);
         Stamp stamp = decision == null ? seen.stamp() : decision.stamp();
         return new ComponentOutputRecord(outputKey.clusterOrNull(), outputKey.key(), stamp, null, trace);

@@ -31,13 +31,25 @@ public final class ExternalDnsAnnotations {
      */
     private static final Duration TWO_INTERVALS = Duration.ofMinutes(2);
 
+    private static final String OTHER_CONTROLLER = "qonnect";
+
     private ExternalDnsAnnotations() {}
 
     /** Makes external-dns ignore an entry object, by annotating the object with the name of a different controller. */
     public static void hide(ObjectNode object) {
         if (EntryObjectFinder.isEntryPoint(object)) {
             PREFIXES.forEach(
-                    prefix -> object.withObject("/metadata/annotations").put(prefix + "controller", "qonnect"));
+                    prefix -> object.withObject("/metadata/annotations").put(prefix + "controller", OTHER_CONTROLLER));
+        }
+    }
+
+    /** Undoes {@link #hide}. */
+    public static void unhide(ObjectNode object) {
+        if (object.at("/metadata/annotations") instanceof ObjectNode annotations) {
+            PREFIXES.stream()
+                    .map(prefix -> prefix + "controller")
+                    .filter(name -> annotations.path(name).asText().equals(OTHER_CONTROLLER))
+                    .forEach(annotations::remove);
         }
     }
 

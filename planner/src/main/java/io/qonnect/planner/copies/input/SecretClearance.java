@@ -64,7 +64,7 @@ public record SecretClearance(PlanningInput input) {
         Decision current = input.current();
         Copy own = current == null ? null : current.copy(component.name(), cluster);
         boolean runs = own != null && own.state().runs();
-        if (!component.affinity().asWritten().allows(cluster)) {
+        if (isRuledOutByName(component, cluster)) {
             return false;
         }
         if (current != null && runs && hadSecrets(current.objectsOf(component.name(), cluster), component)) {
@@ -74,6 +74,19 @@ public record SecretClearance(PlanningInput input) {
         return otherCopies(component, cluster)
                 .anyMatch(donor -> hasSecrets(donor, component)
                         && donor.all().stream().anyMatch(id -> listed.contains(id) && !ObjectIds.isShareable(id)));
+    }
+
+    /** Whether the user has ruled a cluster out by name. That counts for an entry if its pods exclude the cluster, or if it follows pods that name other clusters. */
+    private boolean isRuledOutByName(ComponentSpec component, String cluster) {
+        EntrySpec entry = component.entry();
+        boolean follows = entry != null && entry.policy() == EntrySpec.Policy.Follows;
+        return !component.affinity().asWritten().allows(cluster)
+                || podsOf(component)
+                        .map(pods -> pods.affinity().asWritten())
+                        .filter(affinity -> follows
+                                ? !affinity.allows(cluster)
+                                : affinity.exclude().contains(cluster))
+                        .isPresent();
     }
 
     /** Whether a running copy has Secrets. The decisions of early releases record no objects, and are trusted. */

@@ -6,6 +6,7 @@ import io.qonnect.kb.decision.Slot;
 import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionDraft;
 import io.qonnect.planner.copies.facts.Entries;
+import io.qonnect.planner.copies.facts.WithheldSecrets;
 import java.util.Comparator;
 import java.util.List;
 
@@ -70,9 +71,11 @@ public final class EntryOverlapRule {
     private static void announce(DecisionDraft draft, CopyDraft copy, boolean announced) {
         if (copy.unannounced() == announced) {
             copy.setUnannounced(!announced);
-            // update the copy, because commands are rendered from the newest wish only; this is safe
-            // because an entry has no pods to restart
-            draft.update(copy);
+            // An entry has no pods, so the newest wish restarts nothing. A cluster that must not get the Secrets of
+            // that wish gets its last command again.
+            if (WithheldSecrets.from(draft, copy.slot(), copy.cluster).isEmpty()) {
+                draft.update(copy);
+            }
         }
     }
 }
