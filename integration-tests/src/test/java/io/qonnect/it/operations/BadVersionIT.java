@@ -82,8 +82,15 @@ class BadVersionIT {
                 Operator after = new Operator(second.bootstrapServers());
                 CompletableFuture<String> restore =
                         CompletableFuture.supplyAsync(() -> after.run("restore", "-f", backup.toString()));
-eventually(() -> assertThat(restore.isDone() || after.attempt("get", "clusters").out().lines().count() > SITES).as("the clusters are registered").isTrue());
- processes.forEach(name -> federation.startSuccessor(
+                eventually(() -> assertThat(restore.isDone()
+                                || after.attempt("get", "clusters")
+                                                .out()
+                                                .lines()
+                                                .count()
+                                        > SITES)
+                        .as("the clusters are registered")
+                        .isTrue());
+                processes.forEach(name -> federation.startSuccessor(
                         name, Distribution.find(), Map.of(KafkaConnectionSettings.SERVERS, second.bootstrapServers())));
                 startAgents(nextAgents, federation, second);
 
