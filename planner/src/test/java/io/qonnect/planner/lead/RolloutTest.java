@@ -4,6 +4,7 @@ import static io.qonnect.planner.lead.SpreadLead.component;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.kb.decision.Rollout;
+import io.qonnect.kb.event.EventReasons;
 import io.qonnect.kb.report.CopyCondition;
 import java.time.Duration;
 import java.util.List;
@@ -200,6 +201,81 @@ class RolloutTest {
         fleet.drain("a");
 
         assertThat(fleet.clustersAt("web", 2)).containsExactly("b", "s1");
+    }
+
+    @Test
+    void aVersionThatNoSiteHasTriedDoesNotBecomeTheBaseline() {
+        String sheet = "web a=0.9 b=0.8";
+        fleet.publish(
+                PAUSE,
+                List.of(component("till", ALL, "till:1"), component("web", "spread: {clusters: 1}", "web:1")),
+                "till",
+                sheet);
+        lead().settle();
+
+        fleet.publish(
+                PAUSE,
+                List.of(
+                        component("till", ALL.replace("shop", "typo"), "till:bad"),
+                        component("web", "spread: {clusters: 1}", "web:2")),
+                "till",
+                sheet);
+        soak();
+        soak();
+
+        assertThat(rollout().baseline()).isEqualTo(2);
+    }
+
+    @Test
+    void aSlotThatTheWishFitsNowhereDoesNotHoldTheOthers() {
+        String till = component("till", ALL, "till:1");
+        fleet.publish(
+                PAUSE, List.of(till, component("web", "spread: {clusters: 2}", "web:1")), "till", "web a=0.9 b=0.8");
+        lead().settle();
+
+        fleet.publish(
+                PAUSE,
+                List.of(till, component("web", "spread: {clusters: 2}", "web:2")),
+                "till",
+                "web b=0.8 a=NotInAffinity");
+        soak();
+        soak();
+
+        assertThat(fleet.clustersAt("web", 3)).containsExactly("b");
+        assertThat(rollout().state()).isEqualTo(Rollout.State.Complete);
+    }
+
+    @Test
+    void aVersionThatIsTooLargeForEverySlotComesToRest() {
+        String till = component("till", ALL, "till:1");
+        String web = component("web", "spread: {clusters: 2}", "web:1");
+        fleet.publish(PAUSE, List.of(till, web), "till", "web a=0.9 b=0.8");
+        lead().settle();
+
+        fleet.publish(
+                PAUSE,
+                List.of(till, web.replace("name: main,", "name: main, resources: {requests: {cpu: 900}},")),
+                "till",
+                "web a=0.9 b=0.8");
+        soak();
+
+        assertThat(fleet.clustersAt("web", 2)).containsExactly("a", "b");
+        assertThat(rollout().state()).isEqualTo(Rollout.State.Progressing);
+        assertThat(lead().eventCodes()).doesNotContain(EventReasons.DECISIONS_DO_NOT_REST);
+    }
+
+    @Test
+    void aBrokenBaselineDoesNotUseUpTheAttemptsOfItsFix() {
+        String sheet = "web a=0.9 b=0.8 s1=0.7 s2=0.6";
+        String till = component("till", ALL, "till:1");
+        fleet.publish(PAUSE, List.of(till, component("web", "spread: {clusters: 4}", "web:bad")), "till", sheet);
+        lead().lasts("web", "a");
+
+        fleet.publish(PAUSE, List.of(till, component("web", "spread: {clusters: 4}", "web:2")), "till", sheet);
+        fleet.clustersAt("web", 2).forEach(cluster -> lead().says("web", cluster, CopyCondition.Failed));
+
+        assertThat(lead().decision().failures()).isEmpty();
+        assertThat(lead().decision().pending()).isEmpty();
     }
 
     private LeadFixture lead() {

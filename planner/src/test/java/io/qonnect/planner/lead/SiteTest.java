@@ -262,6 +262,24 @@ class SiteTest {
                 "till", cluster, report -> report.withWork(new BatchJobStatus(List.of(schedule), List.of())));
     }
 
+    @Test
+    void sitesGetTheirTimeToLeaveASurplusCopy() {
+        String till = component("till", ALL + ", connectivity: [{target: back}]", "till:1");
+        fleet.publish(
+                "", List.of(till, component("back", "spread: {clusters: 2}", "back:1")), "till", "back a=0.9 b=0.8");
+        lead().settle();
+        lead().pass(lead().progressDeadline().multipliedBy(2));
+
+        fleet.publish(
+                "", List.of(till, component("back", "spread: {clusters: 1}", "back:1")), "till", "back a=0.9 b=0.8");
+        lead().says("back", "a", CopyCondition.Available);
+        lead().pass(lead().progressDeadline().dividedBy(2));
+        assertThat(lead().state("back", "b")).isEqualTo(CopyState.Serving);
+
+        fleet.allAvailable();
+        assertThat(lead().state("back", "b")).isEqualTo(CopyState.Draining);
+    }
+
     private LeadFixture lead() {
         return fleet.lead();
     }

@@ -357,6 +357,12 @@ public final class DecisionDraft {
         return since != null && triggers.hasPassed(since + nanos);
     }
 
+    /** Whether a roll-out is on its way to a slot. A failure there says nothing about the version that it brings. */
+    public boolean expectsWave(Slot slot) {
+        Rollout present = rollout();
+        return present != null && !present.isStalled() && slots.waitsForWave(slot);
+    }
+
     /** Whether a copy of the slot serves and its last report says Available. */
     public boolean serves(Slot slot) {
         return copiesOf(slot).stream().anyMatch(c -> c.is(CopyState.Serving) && isConfirmed(c));

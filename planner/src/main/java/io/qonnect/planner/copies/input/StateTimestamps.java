@@ -9,6 +9,7 @@ import io.qonnect.kb.name.Stamp;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +29,7 @@ public final class StateTimestamps {
     private final Map<String, Entry> copies = new TreeMap<>();
     private final Map<Slot, PlacementTime> places = new TreeMap<>();
     private final Map<String, SlowClusterTime> slow = new TreeMap<>();
+    private Map<String, Long> replaced = Map.of();
     private long notBefore;
     private long decidedAt;
 
@@ -48,6 +50,7 @@ public final class StateTimestamps {
         Map<String, PlacementTime> oldPlaces = new TreeMap<>();
         places.forEach((slot, place) -> oldPlaces.put(key(slot.component(), place.cluster), place));
         decidedAt = nanos;
+        replaced = decision == null || decision.rollout() == null ? Map.of() : replacedCopies(decision, nanos);
         Map<String, SlowClusterTime> oldSlow = new TreeMap<>(slow);
         slow.clear();
         copies.clear();
@@ -82,6 +85,22 @@ public final class StateTimestamps {
                 }));
     }
 
+    /** Returns for each serving copy since when the chosen copy of its slot has served beside it. */
+    private Map<String, Long> replacedCopies(Decision decision, long nanos) {
+        Map<String, Long> since = new TreeMap<>();
+        for (ClusterChoice choice : decision.choices()) {
+            Copy chosen = decision.copy(choice.component(), choice.cluster());
+            if (chosen != null && chosen.state() == CopyState.Serving) {
+                decision.copiesOf(choice.slot()).stream()
+                        .filter(old -> old.state() == CopyState.Serving
+                                && !old.cluster().equals(choice.cluster()))
+                        .map(old -> key(old.component(), old.cluster()))
+                        .forEach(key -> since.put(key, replaced.getOrDefault(key, nanos)));
+            }
+        }
+        return since;
+    }
+
     /** Returns the nanoseconds since a recorded time. A time in the future, caused by clock skew, has the age zero. */
     private static long age(Instant at, Instant wallClock) {
         Duration age = Duration.between(at, wallClock);
@@ -110,6 +129,11 @@ public final class StateTimestamps {
     public long placedSince(Slot slot) {
         PlacementTime place = places.get(slot);
         return place == null ? notBefore : place.since;
+    }
+
+    /** Returns since when a copy has had a serving successor; empty = it has none, or no component of its application is spread. */
+    public Optional<Long> replacedSince(String component, String cluster) {
+        return Optional.ofNullable(replaced.get(key(component, cluster))).map(this::atLeast);
     }
 
     /** Returns when the newest decision was made or read. */

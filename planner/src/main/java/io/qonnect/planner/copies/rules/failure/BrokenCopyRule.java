@@ -49,6 +49,7 @@ public final class BrokenCopyRule {
         return copy.is(CopyState.Serving)
                 && !copy.slot().isSite()
                 && !draft.slots.isAdmitted(copy.slot())
+                && !draft.expectsWave(copy.slot())
                 && !copy.changed()
                 && draft.isTarget(copy)
                 && draft.hasHeartbeats(copy)

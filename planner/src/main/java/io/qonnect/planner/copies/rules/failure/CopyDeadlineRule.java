@@ -4,6 +4,7 @@ import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Failure;
 import io.qonnect.kb.decision.FailureCause;
+import io.qonnect.kb.decision.Slot;
 import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionCause;
@@ -262,6 +263,7 @@ public final class CopyDeadlineRule {
 
     private static boolean isOutdated(DecisionDraft draft, Copy copy) {
         CopyDraft now = draft.copy(copy.component(), copy.cluster());
-        return copy.generation() != draft.slots.generation(now == null ? copy.slot() : now.slot());
+        Slot slot = now == null ? copy.slot() : now.slot();
+        return copy.generation() != draft.slots.generation(slot) || draft.expectsWave(slot);
     }
 }

@@ -58,12 +58,18 @@ public final class ReplacedCopyDrainRule {
         replaced.forEach(copy -> rule.drainOrRetire(copy, used));
     }
 
-    /** Whether an old copy still waits for the sites that call it. Among many sites, one is always broken or silent, so the wait ends at the progress deadline. */
+    /**
+     * Whether an old copy still waits for the sites that call it. Among many sites, one is always broken or silent, so the wait ends
+     * at the progress deadline. It begins when the sites are told to switch, however long the successor has been Available.
+     */
     private boolean awaitsSites(CopyDraft old) {
-        CopyDraft successor = draft.targetCopy(old.slot());
         return hasSuccessor(old)
-                && successor != null
-                && !draft.hasBeenAvailableFor(successor, draft.input.limits().progressDeadline());
+                && draft.input
+                        .clocks()
+                        .replacedSince(old.component, old.cluster)
+                        .filter(since -> draft.triggers.hasPassed(
+                                since + draft.input.limits().progressDeadline()))
+                        .isEmpty();
     }
 
     private void drainOrRetire(CopyDraft copy, Set<CopyDraft> used) {

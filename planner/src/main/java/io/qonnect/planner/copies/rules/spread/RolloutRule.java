@@ -159,8 +159,9 @@ public final class RolloutRule {
                     number,
                     "Too many sites fell silent after they got this version. The roll-out goes on when they return, or with `qonnect resume`.");
         }
+        boolean grows = admitted.stream().anyMatch(slot -> Wave.mayTakeVersion(draft, slot, begins));
         // the restored copies of a first decision do not exist yet
-        if (!admitted.isEmpty()
+        if (grows
                 || draft.input.current() == null
                 || !waves.stream().allMatch(wave -> wave.isEmpty() || wave.hasSoaked())
                 || waves.stream().allMatch(Wave::isEmpty)) {

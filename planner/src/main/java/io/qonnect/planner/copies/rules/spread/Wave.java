@@ -6,11 +6,13 @@ import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Failure;
 import io.qonnect.kb.decision.Rollout;
+import io.qonnect.kb.decision.Slot;
 import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionDraft;
 import io.qonnect.planner.copies.input.ObservedCopy;
 import io.qonnect.planner.copies.input.PlanningInput;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -105,11 +107,21 @@ final class Wave {
         }
         int lost = updated.size() - reachable();
         int missing = size(wave) - updated.size() + (draft.input.resumed() ? lost : Math.min(lost, size(wave)));
-        return candidates()
-                .sorted(Comparator.comparing((CopyDraft copy) -> isBaseline(copy))
-                        .thenComparing(this::isBroken))
-                .limit(Math.max(0, missing))
-                .toList();
+        List<CopyDraft> next = new ArrayList<>();
+        for (CopyDraft copy : candidates()
+                .sorted(Comparator.comparing(this::isBaseline).thenComparing(this::isBroken))
+                .toList()) {
+            if (missing > 0) {
+                next.add(copy);
+                missing -= mayTakeVersion(draft, copy.slot(), begins) ? 1 : 0;
+            }
+        }
+        return next;
+    }
+
+    /** Whether an admitted slot can be counted on. One that is pending after its wave has begun has found no room for the version. */
+    static boolean mayTakeVersion(DecisionDraft draft, Slot slot, boolean begins) {
+        return begins || !draft.isPending(slot);
     }
 
     private Stream<CopyDraft> candidates() {
@@ -146,9 +158,10 @@ final class Wave {
                 && candidates().findAny().isPresent();
     }
 
-    /** Whether the component has no copy that a version could be tried on. */
+    /** Whether the component runs nowhere, so that no version can be tried on it or harm it. */
     boolean isEmpty() {
-        return updated.isEmpty() && waiting.isEmpty();
+        return draft.copiesInAllSlots(component).stream()
+                .noneMatch(copy -> copy.state().runs());
     }
 
     /**
