@@ -415,3 +415,69 @@
     - source: io/qonnect/planner/copies/rules/choice/RunningCopyAdoptionRule.java
       find: '} else if (!undeclared.isEmpty()) {'
       put: '} else if (false) {'
+
+# Components in several clusters
+
+- name: across-ignored
+  breaks: 'a slot starts in the zone of a sibling'
+  scenario: spread
+  patches:
+    - source: io/qonnect/planner/copies/facts/SlotSet.java
+      find: '.filter(other -> valueOf(draft, component, other).equals(value))'
+      put: '.filter(other -> false)'
+
+- name: first-slot-replaces-all
+  breaks: 'a copy drains because the first slot serves'
+  scenario: spread
+  patches:
+    - source: io/qonnect/planner/copies/rules/lifecycle/ReplacedCopyDrainRule.java
+      find: 'private boolean hasSuccessor(CopyDraft copy) {'
+      put: 'private boolean hasSuccessor(CopyDraft old) { return !old.slot().isSite() && hasSuccessor(old, draft.targetCopy(io.qonnect.kb.decision.Slot.first(old.component))); } private boolean hasSuccessor(CopyDraft copy, CopyDraft first) { if (first != null && first != copy && first.is(CopyState.Serving) && draft.isConfirmed(first)) { return true; }'
+
+- name: slots-move-together
+  breaks: 'a slot moves for gain while a sibling moves'
+  scenario: spread
+  patches:
+    - source: io/qonnect/planner/copies/facts/SlotMoveGate.java
+      find: 'return allowsDrain(draft, slot) &&'
+      put: 'return'
+
+- name: silent-site-stopped
+  breaks: 'the copy at a site is stopped when the site counts as lost'
+  scenario: spread
+  patches:
+    - source: io/qonnect/planner/copies/rules/spread/SiteRule.java
+      find: 'copy.assignTo(Slot.site(name, copy.cluster));'
+      put: 'copy.assignTo(Slot.site(name, copy.cluster)); if (draft.input.lostFor(copy.cluster, 0)) { stop(copy, DecisionCause.ClusterLost, "lost"); return; }'
+
+- name: waves-do-not-soak
+  breaks: 'a wave passes as soon as its copies are Available'
+  scenario: spread
+  patches:
+    - source: io/qonnect/planner/copies/rules/spread/Wave.java
+      find: 'Duration.ofSeconds(spec.soakSeconds()).toNanos()'
+      put: '0'
+
+- name: rollback-drops-claims
+  breaks: 'copies go back to a baseline that lacks their claim'
+  scenario: spread
+  patches:
+    - source: io/qonnect/planner/copies/rules/spread/Baselines.java
+      find: '.filter(name -> !Set.copyOf(claims.listed(name))'
+      put: '.filter(name -> false && !Set.copyOf(claims.listed(name))'
+
+- name: nearest-though-empty
+  breaks: 'calls go to the nearest slot, even if only another one has endpoints'
+  scenario: spread
+  patches:
+    - source: io/qonnect/planner/connectivity/CallTargetChooser.java
+      find: 'Comparator.comparing(CallTarget::empty)'
+      put: 'Comparator.comparing((CallTarget any) -> false)'
+
+- name: agent-never-switches
+  breaks: 'an agent keeps calling a cluster that misses its probes'
+  scenario: spread
+  patches:
+    - source: io/qonnect/agent/link/RunnerUpSwitch.java
+      find: 'return planned.isDown() &&'
+      put: 'return false && planned.isDown() &&'

@@ -131,6 +131,7 @@ public final class SimulatedFederation {
     private final Map<String, Long> counts = new TreeMap<>();
     private final List<String> inputs = new ArrayList<>();
     private boolean faults = true;
+    private boolean restored;
     private @Nullable Duration converged;
 
     SimulatedFederation(SimulationOptions options) {
@@ -203,6 +204,18 @@ public final class SimulatedFederation {
     /** Whether the simulation makes this component always fail in this cluster; see {@link BrokenCluster}. */
     public boolean isBroken(ComponentKey key, String cluster) {
         return brokenCluster != null && brokenCluster.isFor(key, cluster);
+    }
+
+    /** Whether the decisions were lost in a restore, and with them the record of copies and claims that were left behind. */
+    public boolean isRestored() {
+        return restored;
+    }
+
+    /** Empties the topics that a backup does not hold, and forgets what the checks know of them. */
+    void loseDerivedTopics() {
+        log.loseDerivedTopics(clusters.keySet(), fleet::isOffline);
+        checker = new InvariantChecker(this);
+        restored = true;
     }
 
     /** Whether the run is in its first phase, in which faults are injected. */

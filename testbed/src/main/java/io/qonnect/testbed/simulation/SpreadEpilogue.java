@@ -1,12 +1,13 @@
 package io.qonnect.testbed.simulation;
 
+import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.Decision;
-import io.qonnect.testbed.simulation.invariants.InvariantChecker;
-import io.qonnect.testbed.simulation.model.SimKafkaTopics;
+import io.qonnect.kb.decision.Rollout;
+import io.qonnect.testbed.simulation.model.SimBackup;
 import io.qonnect.testbed.simulation.model.SimLead;
+import io.qonnect.testbed.simulation.model.SimMemberCluster;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.TreeMap;
 
 /**
  * The steps that the scenario {@code spread} adds after the faults, where the right outcome is known exactly: a bad
@@ -44,46 +45,61 @@ final class SpreadEpilogue {
     private void restore() {
         world.count("restored");
         world.engine.trace(() -> "the topics are restored from a backup");
-        Set<String> workloads = workloads();
-        long changes = changes();
-        // A stalled version gets its first wave again.
-        boolean stalled = world.checker.reducer.decisions().values().stream()
+        Map<String, Copy> before = copies();
+        Map<String, Long> changes = changes();
+        // A copy that has failed is tried again, and a roll-out no longer waits for the offline site.
+        boolean unfinished = world.checker.reducer.decisions().values().stream()
                 .map(Decision::rollout)
-                .anyMatch(rollout -> rollout != null && rollout.isStalled());
+                .anyMatch(rollout -> rollout != null
+                        && rollout.state() != Rollout.State.Complete
+                        && rollout.state() != Rollout.State.RolledBack);
 
-        Map<String, SimKafkaTopics.Entry> baselines = world.log.tail(SimKafkaTopics.BASELINES);
-        world.log.loseDerivedTopics(world.clusters.keySet(), world.fleet::isOffline);
-        world.checker = new InvariantChecker(world);
-        world.users.restore(baselines);
+        SimBackup backup = new SimBackup(world);
+        world.loseDerivedTopics();
+        backup.restore();
         world.score.startEmpty();
         world.leads.forEach(SimLead::kill);
+        world.clusters.values().stream()
+                .filter(cluster -> world.fleet.isOffline(cluster.name))
+                .forEach(SimMemberCluster::restartAgent);
         world.converge(0);
 
+        Map<String, Copy> after = copies();
+        before.forEach((place, old) -> {
+            Copy now = after.get(place);
+            InvariantViolation.unless(
+                    now != null || (unfinished && !old.slot().isSite()),
+                    Invariant.Site,
+                    "the restore has stopped %s",
+                    place);
+            // No backup says which copy of a provider a placeholder named, so a caller may get another address.
+            if (now == null || !now.bindings().equals(old.bindings())) {
+                changes.remove(old.cluster());
+            }
+        });
         InvariantViolation.unless(
-                workloads.equals(workloads()),
+                unfinished || changes().entrySet().containsAll(changes.entrySet()),
                 Invariant.Site,
-                "%s ran before the restore, and %s after it",
-                workloads,
-                workloads());
-        InvariantViolation.unless(
-                stalled || changes == changes(),
-                Invariant.Site,
-                "the restore has changed %d workloads",
-                changes() - changes);
+                "the restore has restarted pods: the changes by cluster went from %s to %s",
+                changes,
+                changes());
     }
 
-    private Set<String> workloads() {
-        Set<String> workloads = new TreeSet<>();
-        world.clusters
-                .values()
-                .forEach(cluster ->
-                        cluster.objects.running.keySet().forEach(key -> workloads.add(key + "@" + cluster.name)));
-        return workloads;
+    /** Returns the copies in connected clusters, by component and cluster. */
+    private Map<String, Copy> copies() {
+        Map<String, Copy> copies = new TreeMap<>();
+        world.checker
+                .reducer
+                .decisions()
+                .forEach((app, decision) -> decision.copies().stream()
+                        .filter(copy -> !world.fleet.isOffline(copy.cluster()))
+                        .forEach(copy -> copies.put(app.component(copy.component()) + " in " + copy.cluster(), copy)));
+        return copies;
     }
 
-    private long changes() {
-        return world.clusters.values().stream()
-                .mapToLong(cluster -> cluster.objects.changes())
-                .sum();
+    private Map<String, Long> changes() {
+        Map<String, Long> changes = new TreeMap<>();
+        world.clusters.forEach((name, cluster) -> changes.put(name, cluster.objects.changes()));
+        return changes;
     }
 }

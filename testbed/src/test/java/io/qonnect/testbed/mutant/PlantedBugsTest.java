@@ -25,7 +25,15 @@ class PlantedBugsTest {
         "charged-the-manifests-pods, OwnLoad",
         "growing-pools-weigh-more, Gain",
         "report-clears-a-cluster, Secrets",
-        "undeclared-copy-is-replaced, Undeclared"
+        "undeclared-copy-is-replaced, Undeclared",
+        "across-ignored, Apart",
+        "first-slot-replaces-all, Count",
+        "slots-move-together, Count",
+        "silent-site-stopped, Site",
+        "waves-do-not-soak, Waves",
+        "rollback-drops-claims, Waves",
+        "nearest-though-empty, Switch",
+        "agent-never-switches, Switch"
     })
     void isFoundByItsInvariant(String name, String invariant) {
         Mutant mutant = MutantDefinitionReader.read().stream()

@@ -147,6 +147,9 @@ public final class ConvergenceChecker {
      * @param decision null = the application is deleted, so no data may be left
      */
     private void data(AppKey app, @Nullable Decision decision) {
+        if (world.isRestored()) {
+            return;
+        }
         Set<String> known = new TreeSet<>();
         if (decision != null) {
             decision.copies().forEach(c -> known.add(c.component() + " in " + c.cluster()));

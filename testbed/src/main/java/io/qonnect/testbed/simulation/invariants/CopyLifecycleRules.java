@@ -78,7 +78,11 @@ public final class CopyLifecycleRules implements CopyTransitionChecker.Applicati
         AppKey app = Objects.requireNonNull(decision.application());
         ComponentKey key = app.component(component);
         return !decision.deleted()
-                && world.users.names(key, decision.generation())
+                // SiteRules says when the copies of a component with sites may go.
+                && world.users
+                        .component(key, decision.generation())
+                        .filter(spec -> !spec.runsAtAllSites())
+                        .isPresent()
                 && !world.checker.jobRules.hasFinished(key, decision.generation());
     }
 
@@ -139,7 +143,8 @@ public final class CopyLifecycleRules implements CopyTransitionChecker.Applicati
             // check only callers in their chosen cluster; a caller that is moving away may drain together with the
             // components that it calls
             after.copies().stream()
-                    .filter(c -> CopyTransitionChecker.isChosen(after, c))
+                    .filter(c ->
+                            CopyTransitionChecker.isChosen(after, c) && !world.checker.siteWaits.isOver(after, old, c))
                     .forEach(c -> checkNotInUse(app, old, c));
         }
     }

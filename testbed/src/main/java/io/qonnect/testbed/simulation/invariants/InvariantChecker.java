@@ -55,6 +55,7 @@ public final class InvariantChecker {
     public final LeadKnowledge knowledge;
     public final LabelKnowledge labels = new LabelKnowledge();
     public final WaveRules waves;
+    final SiteWaits siteWaits = new SiteWaits();
     private final ClaimInUseRules claimRules;
     private long effective;
 
@@ -110,6 +111,7 @@ public final class InvariantChecker {
      */
     public void checkSpread(Optional<Decision> before, Decision after, Predicate<String> isHeard) {
         if (world.spread && !after.deleted()) {
+            siteWaits.decided(after);
             new SlotRules(world, before.orElse(null), after).check();
             new SiteRules(world, before.orElse(null), after).check();
             waves.check(before.orElse(null), after, isHeard);
@@ -236,6 +238,9 @@ public final class InvariantChecker {
         if (!copies.isExclusive(decision)) {
             HeldMoveRules.checkFailovers(decision);
         }
+        if (world.isRestored()) {
+            recordStrays(before.orElse(null), decision);
+        }
         before.ifPresent(b -> {
             jobRules.effective(b, decision);
             HeldMoveRules.effective(b, decision, knowledge);
@@ -281,6 +286,16 @@ public final class InvariantChecker {
                 unwanted.put(key(after, old), after.stamp());
             }
         }
+    }
+
+    /** Records the removal of copies that only the lost decisions had placed. */
+    private void recordStrays(@Nullable Decision before, Decision after) {
+        after.copies().stream()
+                .filter(copy -> copy.state() == CopyState.Retired
+                        && (before == null || before.copy(copy.component(), copy.cluster()) == null))
+                .forEach(copy -> retired.put(
+                        place(copy.cluster(), key(after, copy)) + "/" + copy.stamp(),
+                        new Retirement(CopyState.Serving, wanted(copy, after))));
     }
 
     private static boolean wanted(Copy copy, Decision decision) {

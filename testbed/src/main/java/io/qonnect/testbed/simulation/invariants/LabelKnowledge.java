@@ -32,6 +32,11 @@ public final class LabelKnowledge {
                         profile == null || value.equals(profile.labels().get(label)));
     }
 
+    boolean drains(String lead, String cluster) {
+        ClusterRegistration registration = registrations.get(lead + "/" + cluster);
+        return registration != null && registration.draining();
+    }
+
     /** Whether all that a lead has read says that a component may stay in a cluster. */
     boolean mayStay(String lead, String cluster, ComponentSpec component) {
         ClusterRegistration registration = registrations.get(lead + "/" + cluster);

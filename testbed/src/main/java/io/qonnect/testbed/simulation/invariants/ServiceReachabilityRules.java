@@ -103,6 +103,7 @@ public final class ServiceReachabilityRules {
             if (caller.state() == CopyState.Serving
                     && CopyTransitionChecker.isChosen(after, caller)
                     && makesCalls(caller, after)
+                    && !world.checker.siteWaits.isOver(after, draining, caller)
                     && isReporting.test(caller.cluster())) {
                 InvariantViolation.unless(
                         report(app, caller.cluster()).routes().stream()

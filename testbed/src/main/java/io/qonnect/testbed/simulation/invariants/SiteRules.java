@@ -59,6 +59,17 @@ final class SiteRules {
                     after.stamp().text(),
                     site);
             InvariantViolation.unless(
+                    old == null
+                            || old.slot().isSite()
+                            || old.state() != CopyState.Serving
+                            || world.checker.labels.drains(after.lead(), copy.cluster())
+                            || after.copiesOf(copy.component()).stream()
+                                    .anyMatch(other -> other.state() == CopyState.Serving),
+                    Invariant.S6,
+                    "%s stops %s before a site serves",
+                    after.stamp().text(),
+                    site);
+            InvariantViolation.unless(
                     !copy.permanent() || !ObjectIds.listedBy(component).contains(SimUsers.CLAIM),
                     Invariant.Data,
                     "%s stops %s with its claim",

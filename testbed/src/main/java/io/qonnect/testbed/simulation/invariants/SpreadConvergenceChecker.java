@@ -68,7 +68,11 @@ final class SpreadConvergenceChecker {
                 checkSlots(component, copies);
             }
             if (!waitsForACopy()) {
-                checkVersions(component, copies);
+                checkVersions(
+                        component,
+                        copies.stream()
+                                .filter(copy -> !fitsNowhere(component, copy))
+                                .toList());
             }
             copies.forEach(copy -> checkCopy(component, copy));
             report.connected()
@@ -92,19 +96,26 @@ final class SpreadConvergenceChecker {
         return spec.components().stream().anyMatch(component -> SpreadVersionFactory.isBad(component.manifests()));
     }
 
-    /** Whether a roll-out rightly waits, because it has no copy to try the version on, or a component runs only at the offline site. */
+    /** Whether a roll-out rightly waits, because it has no copy to try the version on, or a component runs only where it cannot get the version. */
     private boolean waitsForACopy() {
         Rollout rollout = decision.rollout();
         if (rollout == null || rollout.state() != Rollout.State.Progressing) {
             return false;
         }
-        List<String> untried = rollout.components().stream()
-                .filter(name -> copiesOf(spec.component(name).orElseThrow()).isEmpty())
+        List<String> untried = spec.components().stream()
+                .filter(component -> rollout.components().contains(component.name())
+                        && copiesOf(component).stream().allMatch(copy -> fitsNowhere(component, copy)))
+                .map(ComponentSpec::name)
                 .toList();
-        return untried.equals(rollout.components())
+        return untried.containsAll(rollout.components())
                 || untried.stream()
                         .flatMap(name -> decision.copiesOf(name).stream())
                         .anyMatch(copy -> copy.state().runs());
+    }
+
+    /** Whether a copy stays in a cluster that the wish rules out, for want of another. It then keeps its command. */
+    private boolean fitsNowhere(ComponentSpec component, Copy copy) {
+        return !LabelKnowledge.matches(component, world.operators.registration(copy.cluster()));
     }
 
     private void checkRollout() {
@@ -258,7 +269,8 @@ final class SpreadConvergenceChecker {
         ComponentKey key = app.component(copy.component());
         SimMemberCluster cluster = world.cluster(copy.cluster());
         report.checkLastCommand(key, copy);
-        if (copy.generation() == wish.generation() && SpreadVersionFactory.isBad(component.manifests())) {
+        if (fitsNowhere(component, copy)
+                || (copy.generation() == wish.generation() && SpreadVersionFactory.isBad(component.manifests()))) {
             return;
         }
         report.expect(copy.state() == CopyState.Serving, "%s in %s is %s", key, copy.cluster(), copy.state());

@@ -178,7 +178,11 @@ public final class SimCrossClusterLinks {
     public List<String> differences(AppKey app, List<Copy> copies) {
         Links links = applied.getOrDefault(app, Links.none(app));
         if (copies.stream().noneMatch(copy -> copy.cluster().equals(cluster.name))) {
-            return links.objects().isEmpty() ? List.of() : List.of(cluster.name + " still has links of " + app);
+            // After a restore, only the agent knows such links. It removes them with the last copy, which this model
+            // does not.
+            return links.objects().isEmpty() || world.isRestored()
+                    ? List.of()
+                    : List.of(cluster.name + " still has links of " + app);
         }
         List<String> differences = new ArrayList<>();
         for (Copy provider : copies) {

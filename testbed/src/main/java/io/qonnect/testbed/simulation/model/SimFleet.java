@@ -59,7 +59,8 @@ public final class SimFleet {
 
     /** Decides at random whether a cluster is the one that is registered only during the faults. */
     boolean postpones(ClusterRegistration registration) {
-        if (joining != null || registration.tier() != Tier.edge || !engine.chance(RANDOM, 0.25)) {
+        // Readings of an unregistered cluster are refused, and the calendar of prices is published only once.
+        if (joining != null || world.hasReadings || registration.tier() != Tier.edge || !engine.chance(RANDOM, 0.25)) {
             return false;
         }
         joining = registration.name();

@@ -221,23 +221,6 @@ public final class SimUsers {
                 .ifPresent(version -> publish(app, version)));
     }
 
-    /** Publishes the baselines and wishes of a backup under new generations, as {@code qonnect restore} does. */
-    public void restore(Map<String, SimKafkaTopics.Entry> baselines) {
-        for (AppKey app : apps) {
-            Wish wish = Objects.requireNonNull(wishes.get(app));
-            SimKafkaTopics.Entry entry = baselines.get(app.toString());
-            if (entry != null
-                    && entry.value() instanceof Wish baseline
-                    && !wish.deleted()
-                    && baseline.generation() != wish.generation()) {
-                Wish restored = baseline.withGeneration(++generation);
-                remember(restored);
-                world.log.append(SimKafkaTopics.BASELINES, app.toString(), restored);
-            }
-            publish(wish.withGeneration(++generation));
-        }
-    }
-
     private ComponentSpec withCronJob(AppKey app, ComponentSpec component) {
         JsonNode cronJob = component.name().equals(WITH_CRON_JOB) ? cronJobs.get(app) : null;
         return component.withManifests(Stream.concat(component.manifests().stream(), Stream.ofNullable(cronJob))
@@ -365,14 +348,18 @@ public final class SimUsers {
         publish(SpecBuilder.deleted(app, generation));
     }
 
-    private void publish(Wish wish) {
+    void publish(Wish wish) {
         engine.trace(() -> "wish " + wish.generation() + " of " + wish.application() + ": " + text(wish));
         wishes.put(wish.application(), wish);
         remember(wish);
         world.log.append(SimKafkaTopics.APPLICATIONS, wish.application().toString(), wish);
     }
 
-    private void remember(Wish wish) {
+    long nextGeneration() {
+        return ++generation;
+    }
+
+    void remember(Wish wish) {
         byGeneration.put(wish.generation(), wish);
         versions.add(wish);
     }
