@@ -57,7 +57,7 @@ class NumberedSlotTest {
         assertThat(lead().states()).containsExactly("web@a:Serving", "web@c:Serving");
         assertThat(lead().decision().pending()).singleElement().satisfies(pending -> {
             assertThat(pending.slotId()).isEqualTo("3");
-            assertThat(pending.message()).contains("copy 3 of web", "4 clusters are not apart");
+            assertThat(pending.message()).contains("copy 3 of web", "4 clusters run it already");
         });
 
         fleet.join("d", "zone=3");

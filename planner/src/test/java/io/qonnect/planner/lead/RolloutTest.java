@@ -278,6 +278,27 @@ class RolloutTest {
         assertThat(lead().decision().pending()).isEmpty();
     }
 
+    @Test
+    void surplusCopiesDoNotGetTheVersionWithANewAddress() {
+        String calls = ", connectivity: [{target: back}]";
+        String back = component("back", "", "back:1");
+        fleet.publish(PAUSE, List.of(component("till", ALL + calls, "till:1"), back), "till", "back a=0.9 b=0.1");
+        lead().settle();
+        soak();
+        soak();
+        soak();
+        soak();
+        fleet.publish(
+                PAUSE,
+                List.of(component("till", "spread: {clusters: 1}" + calls, "till:2"), back),
+                "till s1=0.9",
+                "back a=0.9 b=0.1");
+
+        fleet.lose("a");
+
+        assertThat(fleet.clustersAt("till", 3)).containsExactly("s1");
+    }
+
     private LeadFixture lead() {
         return fleet.lead();
     }

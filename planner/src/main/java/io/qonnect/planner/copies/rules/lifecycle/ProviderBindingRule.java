@@ -66,7 +66,10 @@ public final class ProviderBindingRule {
 
     private void bind(ComponentSpec component, CopyDraft consumer) {
         if (draft.isOutdated(consumer)) {
-            if (!draft.slots.mayUpdate(consumer.slot())
+            // a wave counts one copy for each slot, so the old copies of a slot do not get a version that is on trial
+            boolean outsideWave = draft.slots.isAdmitted(consumer.slot()) && !draft.isTarget(consumer);
+            if (outsideWave
+                    || !draft.slots.mayUpdate(consumer.slot())
                     || !callsStoppedCopy(consumer)
                     || !draft.isReachable(consumer)) {
                 return;

@@ -5,10 +5,13 @@ import io.qonnect.kb.application.RolloutSpec;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Failure;
+import io.qonnect.kb.decision.PendingComponent;
 import io.qonnect.kb.decision.Rollout;
 import io.qonnect.kb.decision.Slot;
 import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionDraft;
+import io.qonnect.planner.copies.facts.MoveHold;
+import io.qonnect.planner.copies.facts.SlotSet;
 import io.qonnect.planner.copies.input.ObservedCopy;
 import io.qonnect.planner.copies.input.PlanningInput;
 import java.time.Duration;
@@ -119,9 +122,19 @@ final class Wave {
         return next;
     }
 
-    /** Whether an admitted slot can be counted on. One that is pending after its wave has begun has found no room for the version. */
+    /**
+     * Whether an admitted slot can be counted on. One that is pending after its wave has begun has found no room for the
+     * version, unless it is pending because it cannot leave its cluster: such a copy takes the version where it is.
+     */
     static boolean mayTakeVersion(DecisionDraft draft, Slot slot, boolean begins) {
-        return begins || !draft.isPending(slot);
+        PendingComponent pending = draft.pending(slot);
+        CopyDraft copy = draft.targetCopy(slot);
+        return begins
+                || pending == null
+                || copy == null
+                || MoveHold.isNamedBy(pending)
+                || draft.input.facts().leaving(copy.cluster).isPresent()
+                || SlotSet.reasonToPart(draft, copy).isPresent();
     }
 
     private Stream<CopyDraft> candidates() {
