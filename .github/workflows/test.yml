@@ -34,6 +34,7 @@ jobs:
       - uses: actions/setup-java@v5.0.0
         with: {distribution: temurin, java-version: '17', cache: maven}
       - run: ./qonnect simulate --seeds random:5000
+      - run: ./qonnect simulate --scenario spread --seeds random:1000
       - run: ./qonnect simulate --scenario load --seeds random:1000
       - run: ./qonnect simulate --scenario reports --seeds random:1000
       - run: ./qonnect simulate --mutants

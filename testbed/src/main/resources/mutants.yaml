@@ -432,7 +432,7 @@
   patches:
     - source: io/qonnect/planner/copies/rules/lifecycle/ReplacedCopyDrainRule.java
       find: 'private boolean hasSuccessor(CopyDraft copy) {'
-      put: 'private boolean hasSuccessor(CopyDraft old) { return !old.slot().isSite() && hasSuccessor(old, draft.targetCopy(io.qonnect.kb.decision.Slot.first(old.component))); } private boolean hasSuccessor(CopyDraft copy, CopyDraft first) { if (first != null && first != copy && first.is(CopyState.Serving) && draft.isConfirmed(first)) { return true; }'
+      put: 'private boolean hasSuccessor(CopyDraft old) { return !old.slot().isSite() && hasSuccessor(old, draft.targetCopy(io.qonnect.kb.decision.Slot.first(old.component))); } private boolean hasSuccessor(CopyDraft copy, CopyDraft first) { if (first != null && first != copy && first.is(CopyState.Serving) && draft.isConfirmed(first) && draft.hasHeartbeats(copy) && draft.hasBeenAvailableFor(copy, draft.input.limits().progressDeadline())) { return true; }'
 
 - name: slots-move-together
   breaks: 'a slot moves for gain while a sibling moves'

@@ -23,15 +23,14 @@ record PlannedMove(Copy from, Copy to, LeadKnowledge.CopyView view) {
     static List<PlannedMove> startedBy(Decision before, Decision after, LeadKnowledge knowledge) {
         List<PlannedMove> moves = new ArrayList<>();
         for (Copy to : newCopies(before, after)) {
-            for (Copy from : before.copiesOf(to.component()).stream()
-                    .filter(copy -> isInSlot(copy, after, to.slot()))
-                    .toList()) {
+            List<Copy> chosen = before.copiesOf(to.component()).stream()
+                    .filter(copy -> isInSlot(copy, after, to.slot()) && CopyTransitionChecker.isChosen(before, copy))
+                    .toList();
+            // Several chosen copies join one slot only when a wish asks for fewer clusters, which is no move.
+            for (Copy from : chosen.size() == 1 ? chosen : List.<Copy>of()) {
                 LeadKnowledge.CopyView view = knowledge.of(after, from);
                 boolean runs = from.state() == CopyState.Serving || from.state() == CopyState.Preparing;
-                if (runs
-                        && CopyTransitionChecker.isChosen(before, from)
-                        && view.heard()
-                        && !hasFailed(from, after, view)) {
+                if (runs && view.heard() && !hasFailed(from, after, view)) {
                     moves.add(new PlannedMove(from, to, view));
                 }
             }

@@ -75,6 +75,9 @@ public final class SilentClusterRules {
         /** Whether the lead is known not to have read a registration of the cluster yet. */
         boolean unregistered;
 
+        /** Whether the last heartbeat was read before the registration. Its age then includes pauses of the lead. */
+        boolean heardUnregistered;
+
         /**
          * Whether the cluster was ever silent long enough to count as lost. Tracked separately from {@code lost},
          * because a standby replica emits no event about a lost cluster.
@@ -132,6 +135,7 @@ public final class SilentClusterRules {
         } else if (report.heartbeat() != null && view.ready && !old) {
             view.doubtful |= view.missed;
             view.lastHeartbeatAt = now;
+            view.heardUnregistered = view.unregistered;
             if (view.lost) {
                 returns(view, now);
             }
@@ -171,7 +175,7 @@ public final class SilentClusterRules {
             // the cluster never sent a heartbeat, so its first heartbeat will not count as a return from being lost
             return;
         }
-        if (leadsSince != NEVER) {
+        if (leadsSince != NEVER && !view.heardUnregistered) {
             InvariantViolation.unless(
                     silent(cluster, now) >= (view.awaitsAgent ? SHUTDOWN_TIMEOUT_FACTOR : 1) * lostAfter,
                     Invariant.Silence,
