@@ -447,8 +447,8 @@
   scenario: spread
   patches:
     - source: io/qonnect/planner/copies/rules/spread/SiteRule.java
-      find: 'copy.assignTo(Slot.site(name, copy.cluster));'
-      put: 'copy.assignTo(Slot.site(name, copy.cluster)); if (draft.input.lostFor(copy.cluster, 0)) { stop(copy, DecisionCause.ClusterLost, "lost"); return; }'
+      find: 'private void stopIfDrained(CopyDraft copy) {'
+      put: 'private void stopIfDrained(CopyDraft copy) { if (draft.input.lostFor(copy.cluster, 0)) { stop(copy, DecisionCause.ClusterLost, "lost"); return; }'
 
 - name: waves-do-not-soak
   breaks: 'a wave passes as soon as its copies are Available'
