@@ -299,6 +299,21 @@ class RolloutTest {
         assertThat(fleet.clustersAt("till", 3)).containsExactly("s1");
     }
 
+    @Test
+    void resumeDoesNotPassTheWaveOfACopyThatFailsAgain() {
+        publish(PAUSE, "till:2");
+        soak();
+        lead().says("till", "s2", CopyCondition.Available);
+        lead().says("till", "s3", CopyCondition.Failed);
+        lead().pass(SpreadLead.SOAK);
+
+        resume();
+        lead().says("till", "s3", CopyCondition.Failed);
+
+        assertThat(updated()).containsExactly("s1", "s2", "s3");
+        assertThat(rollout().state()).isEqualTo(Rollout.State.Halted);
+    }
+
     private LeadFixture lead() {
         return fleet.lead();
     }

@@ -529,8 +529,19 @@ public final class DecisionDraft {
         }
         return copy.changed()
                 ? input.lastAvailable(before)
-                        || (before.wasAvailable() && input.startFailure(before).isEmpty())
+                        || (before.wasAvailable()
+                                && (isOnTrial(before)
+                                        || input.startFailure(before).isEmpty()))
                 : before.wasAvailable();
+    }
+
+    /** Whether a copy tries the version of a roll-out. Its failure must count for that version again when it is retried. */
+    private boolean isOnTrial(Copy copy) {
+        Rollout present = rollout();
+        return present != null
+                && present.state() != Rollout.State.Complete
+                && present.generation() == copy.generation()
+                && present.components().contains(copy.component());
     }
 
     /**
