@@ -9,12 +9,12 @@ import io.qonnect.testbed.simulation.model.SimMemberCluster;
 import java.util.Map;
 import java.util.TreeMap;
 
-/**
- * The steps that the scenario {@code spread} adds after the faults, where the right outcome is known exactly: a bad
- * version, a restore into empty topics, and the return of a site that was offline for all of that.
- */
+/** The steps that the scenario {@code spread} adds after the faults, where the right outcome is known exactly: the loss of a provider while no lead acts, a bad version, a restore into empty topics, and the return of a site that was offline for all of that. */
 final class SpreadEpilogue {
     private static final String RANDOM = "epilogue";
+    private static final String OUTAGE = "outage";
+    private static final long OUTAGE_NANOS = 6_500 * DiscreteEventEngine.MS;
+
     private final SimulatedFederation world;
 
     SpreadEpilogue(SimulatedFederation world) {
@@ -22,6 +22,10 @@ final class SpreadEpilogue {
     }
 
     void run() {
+        if (world.linked && world.engine.chance(OUTAGE, 0.2)) {
+            world.converge(0);
+            loseProviderWithoutLead();
+        }
         if (world.engine.chance(RANDOM, 0.3)) {
             world.converge(0);
             world.users.publishBadVersions();
@@ -39,6 +43,18 @@ final class SpreadEpilogue {
             world.converge(0);
             world.fleet.reconnect();
         }
+    }
+
+    /** Cuts off the cluster of a second slot while no lead acts, so that only the callers' agents can send its calls elsewhere. */
+    private void loseProviderWithoutLead() {
+        copies().values().stream()
+                .filter(copy -> copy.slotId() != null && !copy.slot().isSite())
+                .findFirst()
+                .ifPresent(copy -> {
+                    world.leads.forEach(lead -> lead.pause(OUTAGE_NANOS));
+                    world.cluster(copy.cluster()).cut(OUTAGE_NANOS);
+                    world.engine.runUntil(world.engine.now() + OUTAGE_NANOS);
+                });
     }
 
     /** Loses all that a backup does not hold, and checks that every workload is adopted where it runs. */
