@@ -25,6 +25,8 @@ public record CopyHistory(
         @Nullable Long availableSince,
         long paused,
         @Nullable Long pausedSince) {
+    private static final int MAX_BREAKS = 3;
+
     /** Starts the history with the first report on a new command. */
     public static CopyHistory fromFirstReport(ComponentReport report, long nanos, int behind) {
         return new CopyHistory(
@@ -45,6 +47,11 @@ public record CopyHistory(
         Long pauses = !isPaused(report) ? null : pausedSince == null ? Long.valueOf(nanos) : pausedSince;
         long over = pausedSince != null && pauses == null ? nanos - pausedSince : 0;
         return new CopyHistory(since, behind, breaks, available, paused + over, pauses);
+    }
+
+    /** Whether the copy has stopped being Available so often that its command counts as failed. */
+    public boolean isFlapping() {
+        return breaks >= MAX_BREAKS;
     }
 
     private static boolean isAvailable(ComponentReport report) {

@@ -25,9 +25,6 @@ import java.util.function.Predicate;
  * it is no longer Available, because the previous copy can take over at once. Sites neither fail nor make a move fail.
  */
 public final class CopyDeadlineRule {
-    /** A Preparing copy fails after it stopped being Available this many times. */
-    private static final int MAX_BREAKS = 3;
-
     private CopyDeadlineRule() {}
 
     public static void apply(DecisionDraft draft) {
@@ -156,7 +153,7 @@ public final class CopyDeadlineRule {
 
     private static Optional<Failure> flappingFailure(DecisionDraft draft, Copy copy) {
         ObservedCopy observed = draft.input.seen(copy);
-        boolean failsRepeatedly = observed != null && observed.history().breaks() >= MAX_BREAKS;
+        boolean failsRepeatedly = observed != null && observed.history().isFlapping();
         return failsRepeatedly ? breakage(draft, copy) : Optional.empty();
     }
 

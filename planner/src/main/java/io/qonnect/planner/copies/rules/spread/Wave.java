@@ -30,9 +30,6 @@ import java.util.stream.Stream;
  * <p>A copy that did not work with its earlier version says nothing about the new one, unless no other copy has it.
  */
 final class Wave {
-    /** A copy fails after it stopped being Available this many times. */
-    private static final int MAX_BREAKS = 3;
-
     private final DecisionDraft draft;
     private final RolloutSpec spec;
     private final String component;
@@ -90,7 +87,7 @@ final class Wave {
         return input.startFailure(before)
                 .or(() -> input.breakage(before)
                         .filter(broken -> observed != null
-                                && (observed.history().breaks() >= MAX_BREAKS
+                                && (observed.history().isFlapping()
                                         || draft.triggers.hasPassed(
                                                 observed.history().since()
                                                         + input.limits().blip()))));
