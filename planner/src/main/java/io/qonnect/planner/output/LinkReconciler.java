@@ -64,7 +64,7 @@ public final class LinkReconciler {
     /** Stores a version of an application, whose spec determines the calls to route and the addresses to probe. */
     public void onWish(Wish wish) {
         change(wish.application(), application -> application.setWish(wish));
-        peersDirty |= withSites.contains(wish.application());
+
         peersDirty |= addressIndex.put(
                 wish.application(),
                 wish.wanted().map(ApplicationSpec::addresses).orElse(Set.of()));
@@ -245,9 +245,11 @@ public final class LinkReconciler {
             postponed.clear();
         }
         Set<AppKey> hosts = application.canBeDropped() ? Set.of() : application.calledApplications();
-        externalCallerIndex
-                .put(key, hosts.stream().filter(host -> !host.equals(key)).collect(Collectors.toSet()))
-                .forEach(dirty::add);
+        Set<AppKey> otherHosts =
+                hosts.stream().filter(host -> !host.equals(key)).collect(Collectors.toSet());
+        // sites probe the clusters of the applications that they call
+        peersDirty |= withSites.contains(key) && !otherHosts.equals(externalCallerIndex.hostsOf(key));
+        dirty.addAll(externalCallerIndex.put(key, otherHosts));
         if (application.canBeDropped()) {
             applications.remove(key);
             dirty.remove(key);

@@ -3,6 +3,7 @@ package io.qonnect.planner.output;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.kb.application.CrossAppServiceRef;
 import io.qonnect.kb.application.Spread;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.Tier;
@@ -12,6 +13,7 @@ import io.qonnect.kb.fixture.SpecBuilder;
 import io.qonnect.kb.link.Connectivity;
 import io.qonnect.kb.link.Links;
 import io.qonnect.kb.link.ProbePeers;
+import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.report.Heartbeat;
@@ -271,5 +273,32 @@ class SiteLinksTest {
         assertThat(read(SITES.get(1), ProbePeers.KEY, ProbePeers.class).peers())
                 .extracting(ProbePeers.Peer::cluster)
                 .containsExactly("east", SITE);
+    }
+
+    @Test
+    void sitesProbeTheProvidersThatOnlyTheirBaselineCalls() {
+        AppKey stock = AppKey.parse("stock");
+        ObjectNode placed = Json.mapper().valueToTree(LinkFixture.decision("ratings@spare:Serving"));
+        placed.put("application", stock.toString());
+        links.onDecision(Json.tryRead(Json.bytes(placed), Decision.class).orElseThrow());
+        written();
+
+        links.onBaseline(
+                Bookinfo.KEY,
+                new SpecBuilder()
+                        .component(Bookinfo.component("productpage", Tier.edge)
+                                .withSpread(Spread.all(List.of()))
+                                .withForeignServices(List.of(new CrossAppServiceRef(stock, "ratings"))))
+                        .wish(Bookinfo.KEY, 0));
+        written();
+        assertThat(read(SITE, ProbePeers.KEY, ProbePeers.class).peers())
+                .extracting(ProbePeers.Peer::cluster)
+                .containsExactly("east", "spare", "west");
+
+        links.onBaseline(Bookinfo.KEY, null);
+        written();
+        assertThat(read(SITE, ProbePeers.KEY, ProbePeers.class).peers())
+                .extracting(ProbePeers.Peer::cluster)
+                .isEqualTo(PROVIDERS);
     }
 }
