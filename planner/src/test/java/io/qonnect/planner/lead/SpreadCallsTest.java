@@ -18,10 +18,9 @@ import org.junit.jupiter.api.Test;
 
 /** Tests how moves wait for the calls to spread components. All clusters are in one network, and {@code a} is the only site. */
 class SpreadCallsTest {
-    private static final String TILL = component(
-            "till",
-            "spread: {clusters: All}, placement: {clusterAffinity: {labelSelector: {matchLabels: {kind: shop}}}}",
-            "till:1");
+    private static final String AT_SHOPS =
+            "spread: {clusters: All}, placement: {clusterAffinity: {labelSelector: {matchLabels: {kind: shop}}}}";
+    private static final String TILL = component("till", AT_SHOPS, "till:1");
     private static final ServiceEndpoints READY = LinkFixture.pod("10.0.0.5", "192.0.2.1");
 
     private final SpreadLead shop = new SpreadLead();
@@ -87,5 +86,34 @@ class SpreadCallsTest {
         allLast();
 
         assertThat(lead.states()).contains("backend@b:Serving");
+    }
+
+    @Test
+    void copyFromBeforeTheSitesStaysWhileASiteCallsIt() {
+        apiMovesToTheSiteThatCallsIt();
+        assertThat(lead.states()).contains("api@a:Serving", "api@b:Serving");
+
+        links("a", Map.of(), new ServiceRoute("api", "api", "a", ServiceRoute.LOCAL));
+        assertThat(lead.states()).contains("api@a:Serving").doesNotContain("api@b:Serving");
+    }
+
+    @Test
+    void drainEndsTheCopyFromBeforeTheSitesAlthoughASiteCallsIt() {
+        apiMovesToTheSiteThatCallsIt();
+
+        drain("b");
+
+        assertThat(lead.states()).contains("api@a:Serving").doesNotContain("api@b:Serving");
+    }
+
+    private void apiMovesToTheSiteThatCallsIt() {
+        shop.publish("", List.of(TILL, component("api", "", "api:1")), "api b=0.9");
+        allLast();
+        links("b", Map.of("api", READY));
+        links("a", Map.of(), new ServiceRoute("api", "api", "b", "pod addresses"));
+
+        shop.publish("", List.of(TILL, component("api", AT_SHOPS, "api:1")), "api b=0.9");
+        lead.pass(Duration.ofSeconds(31));
+        allLast();
     }
 }

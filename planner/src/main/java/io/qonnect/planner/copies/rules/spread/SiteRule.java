@@ -7,6 +7,7 @@ import io.qonnect.kb.decision.Slot;
 import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionCause;
 import io.qonnect.planner.copies.draft.DecisionDraft;
+import io.qonnect.planner.copies.facts.CallReadiness;
 import io.qonnect.planner.copies.facts.Sites;
 import io.qonnect.planner.copies.input.AwaitedChange;
 import io.qonnect.planner.copies.input.PlanningContext;
@@ -131,7 +132,7 @@ public final class SiteRule {
 
     /**
      * Handles a running copy in a cluster that does not match. A former site keeps its slot until it is certain to be none, and
-     * during a pause. A copy from before the component had sites stays until a site serves.
+     * during a pause. A copy from before the component had sites stays until a site serves and no site calls that copy.
      *
      * @param hasSites whether any cluster matches
      * @param served whether a site serves
@@ -146,11 +147,22 @@ public final class SiteRule {
         if (!copy.state().runs() || !hasSites) {
             return;
         }
-        if ((wasSite || served) && draft.input.pause() == null && Sites.isRuledOut(draft, component, copy.cluster)) {
+        boolean dispensable = wasSite || (served && !isCalledBySites(copy));
+        if (dispensable && draft.input.pause() == null && Sites.isRuledOut(draft, component, copy.cluster)) {
             stop(copy, DecisionCause.ConstraintBroken, copy.cluster + " is no site of " + name);
         } else if (wasSite) {
             sites.add(copy.slot());
         }
+    }
+
+    /** Whether a site that is online reports a route to a copy, as the site does until its own copy serves. */
+    private boolean isCalledBySites(CopyDraft copy) {
+        return draft.all().stream()
+                .filter(caller -> caller.slot().isSite() && caller.state().runs() && draft.isReachable(caller))
+                .flatMap(caller -> facts.routes(caller.cluster, draft.input.application()).stream())
+                .anyMatch(route -> route.component().equals(name)
+                        && route.cluster().equals(copy.cluster)
+                        && CallReadiness.canSwitch(draft, route));
     }
 
     private void stop(CopyDraft copy, DecisionCause cause, String why) {
