@@ -254,6 +254,10 @@ public final class LeadCore {
             unconfirmed.remove(decision.seq());
         } else if (verdict == Verdict.Effective && key != null) {
             adopt(key, arrival);
+            if (decision.kind().isChange()) {
+                // an order is meant for one decision; a standby must not carry it out on a later one
+                applications.state(key, arrival.nanos()).resumed = false;
+            }
             emit(clusterInputs.decided(arrival.at(), before, decision));
         }
         endIf(arrival, leadership.onDecisionRead(decision, verdict));

@@ -3,6 +3,7 @@ package io.qonnect.planner.lead;
 import static io.qonnect.planner.lead.SpreadLead.component;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.Rollout;
 import io.qonnect.kb.event.EventReasons;
 import io.qonnect.kb.report.CopyCondition;
@@ -312,6 +313,30 @@ class RolloutTest {
 
         assertThat(updated()).containsExactly("s1", "s2", "s3");
         assertThat(rollout().state()).isEqualTo(Rollout.State.Halted);
+    }
+
+    @Test
+    void aStandbyDoesNotRepeatAResumeWhenItTakesOver() {
+        publish(ROLLBACK, "till:2");
+        lead().says("till", "s1", CopyCondition.Failed);
+        LeadFixture standby = lead();
+        standby.endTerm();
+        fleet.shop.replaceLead();
+        standby.give(
+                new LeadInput.ResumeRequested(LeadFixture.APP, lead().decision().stamp()));
+        resume();
+        lead().says("till", "s1", CopyCondition.Failed);
+        for (Decision decision :
+                lead().log.subList(standby.log.size(), lead().log.size())) {
+            standby.log.add(decision);
+            standby.give(new LeadInput.DecisionRead(standby.log.size() - 1, decision));
+        }
+
+        standby.lead(lead().decision().epoch() + 1, "term-of-the-standby");
+        standby.pass(Duration.ofSeconds(2));
+
+        assertThat(standby.log.get(standby.log.size() - 1).term()).isEqualTo("term-of-the-standby");
+        assertThat(standby.decision().rollout()).isEqualTo(rollout());
     }
 
     private LeadFixture lead() {
