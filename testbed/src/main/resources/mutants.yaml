@@ -397,8 +397,8 @@
   scenario: reports
   patches:
     - source: io/qonnect/planner/copies/input/SecretClearance.java
-      find: 'if (!component.affinity().asWritten().allows(cluster)) {'
-      put: 'if (false) {'
+      find: 'return !component.affinity().asWritten().allows(cluster)'
+      put: 'return false'
 
 - name: reported-label-is-trusted
   breaks: 'a reported label satisfies a selector although declared labels are required'

@@ -32,7 +32,7 @@ class BadVersionAtFiftySitesTest {
 
     /** Two thirds of the clusters are at the edge or in the fog. */
     private final SimulatedFederation world = new SimulatedFederation(
-            new SimulationOptions(1, 1, 75, 1, 0, 0, 0, new EnumMap<>(Fault.class), List.of(Feature.Spread)));
+            new SimulationOptions(1, 1, 75, 1, 2, 0, 0, new EnumMap<>(Fault.class), List.of(Feature.Spread)));
 
     @ParameterizedTest(name = "the lead is killed after {0} ms")
     @ValueSource(ints = {0, 1_500, 3_200})
