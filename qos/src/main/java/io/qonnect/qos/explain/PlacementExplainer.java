@@ -127,7 +127,7 @@ public final class PlacementExplainer {
         } else {
             sentences.add(start
                     + compared.map(other -> CandidateComparisonFormatter.decidingReason(winner, other))
-                            .orElse("it is the only cluster that can take the component."));
+                            .orElse(scores.reasons().containsKey(PendingComponent.NOT_APART) ? "it is the only cluster that the other copies leave." : "it is the only cluster that can take the component."));
             next.ifPresent(other -> sentences.add(CandidateComparisonFormatter.nextBest(winner, other)));
             if (winner.broken() > 0
                     && compared.filter(other -> CandidateComparisonFormatter.limitsDecide(winner, other))
