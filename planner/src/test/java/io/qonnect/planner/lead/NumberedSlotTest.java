@@ -67,13 +67,17 @@ class NumberedSlotTest {
     }
 
     @Test
-void saysWhenTheOtherCopiesLeaveNoChoice() {
-publish(TWO, "web a=0.9 b=0.8");
+    void saysWhenTheOtherCopiesLeaveNoChoice() {
+        publish(TWO, "web a=0.9 b=0.8");
 
-assertThat(lead().decision().choicesOf("web").get(1).why()).first().asString().contains("the other copies leave"); }
+        assertThat(lead().decision().choicesOf("web").get(1).why())
+                .first()
+                .asString()
+                .contains("the other copies leave");
+    }
 
-@Test
-void failsOverOneSlotWithoutAnOutage() {
+    @Test
+    void failsOverOneSlotWithoutAnOutage() {
         serve(TWO_ZONES);
         Stamp survivor = lead().the("web", "a").stamp();
 

@@ -2,6 +2,7 @@ package io.qonnect.qos.explain;
 
 import io.qonnect.kb.application.RankingAlgorithm;
 import io.qonnect.kb.decision.ClusterChoice;
+import io.qonnect.kb.decision.PendingComponent;
 import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.kb.score.MoveProposals;
@@ -127,7 +128,10 @@ public final class PlacementExplainer {
         } else {
             sentences.add(start
                     + compared.map(other -> CandidateComparisonFormatter.decidingReason(winner, other))
-                            .orElse(scores.reasons().containsKey(PendingComponent.NOT_APART) ? "it is the only cluster that the other copies leave." : "it is the only cluster that can take the component."));
+                            .orElse(
+                                    scores.reasons().containsKey(PendingComponent.NOT_APART)
+                                            ? "it is the only cluster that the other copies leave."
+                                            : "it is the only cluster that can take the component."));
             next.ifPresent(other -> sentences.add(CandidateComparisonFormatter.nextBest(winner, other)));
             if (winner.broken() > 0
                     && compared.filter(other -> CandidateComparisonFormatter.limitsDecide(winner, other))

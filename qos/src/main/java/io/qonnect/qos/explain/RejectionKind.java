@@ -34,7 +34,8 @@ public enum RejectionKind {
             "are too far from a connected component"),
     NOT_APART(
             PendingComponent.NOT_APART,
-            "runs it already, or is ruled out by spread.across", "run it already, or are ruled out by spread.across"),
+            "runs it already, or is ruled out by spread.across",
+            "run it already, or are ruled out by spread.across"),
     VALUE_UNKNOWN(RejectionCode.VALUE_UNKNOWN.text(), "lacks a value that is needed", "lack a value that is needed"),
     CONSTRAINT_VIOLATED(RejectionCode.CONSTRAINT_VIOLATED.text(), "breaks a constraint", "break a constraint"),
     ALGORITHM_UNKNOWN(
