@@ -127,6 +127,7 @@ class LayerTest {
                         "SlotRule",
                         "SiteRule",
                         "RolloutRule",
+                        "Wave",
                         "ProviderSlots",
                         "ProviderBindingRule",
                         // questions about a component as a whole

@@ -3,8 +3,10 @@ package io.qonnect.planner.lead;
 import static io.qonnect.planner.lead.SpreadLead.component;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.qonnect.kb.decision.ProviderBinding;
 import io.qonnect.kb.decision.Rollout;
 import io.qonnect.kb.report.CopyCondition;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
@@ -55,6 +57,71 @@ class DisturbedRolloutTest {
         soak();
         assertThat(fleet.clustersAt("till", 3)).containsExactly("s1", "s2");
         assertThat(fleet.shop.command("till", "s2").keep()).isEmpty();
+    }
+
+    @Test
+    void aCallerLeavesALostProviderForTheOnlyOtherCopyAlthoughThatHasFailed() {
+        fleet.publish("", List.of(component("till", TILL, "till:1"), component("web", "", "web:1")), "till", WEB);
+        lead().settle();
+        fleet.publish(
+                "",
+                List.of(component("till", TILL, "till:1"), component("web", "spread: {clusters: 2}", "web:1")),
+                "till",
+                WEB);
+        lead().says("web", "b", CopyCondition.Failed);
+
+        fleet.lose("a");
+
+        assertThat(lead().states()).contains("web@a:Stranded", "web@b:Preparing");
+        assertThat(lead().the("till", "s1").bindings())
+                .extracting(ProviderBinding::cluster)
+                .containsExactly("b");
+    }
+
+    @Test
+    void aCopyThatReturnsToItsPendingSlotCountsForItsWave() {
+        publishWebInThreeClusters("web:1");
+        lead().settle();
+        fleet.lose("a");
+        publishWebInThreeClusters("web:2");
+        assertThat(fleet.clustersAt("web", 3)).containsExactly("b");
+
+        lead().heal("a");
+        lead().says("web", "a", CopyCondition.Available);
+
+        assertThat(fleet.clustersAt("web", 3)).containsExactly("a", "b");
+    }
+
+    @Test
+    void aCopyThatStartsAgainInItsPendingSlotCountsForItsWave() {
+        publishWebInThreeClusters("web:1");
+        lead().settle();
+        publishWebInThreeClusters("web:2");
+        fleet.lose("a");
+
+        lead().heal("a");
+
+        assertThat(fleet.clustersAt("web", 3)).containsExactly("a", "b");
+    }
+
+    @Test
+    void aStartingCopyThatBecomesASiteOutlastsTheLossOfItsCluster() {
+        fleet.publish("", List.of(component("api", "", "api:1")), "api s1=0.9");
+        lead().endTerm();
+        fleet.publish("", List.of(component("api", "spread: {clusters: All}", "api:1")), "api");
+        fleet.lose("s1");
+
+        lead().lead(lead().decision().epoch() + 1, "next");
+        lead().pass(Duration.ofSeconds(2));
+
+        assertThat(lead().the("api", "s1").slot().isSite()).isTrue();
+        assertThat(lead().states()).contains("api@s1:Preparing");
+    }
+
+    private void publishWebInThreeClusters(String image) {
+        fleet.publish(
+                "rollout: {waves: ['50%'], soak: 20s}",
+                List.of(component("web", "spread: {clusters: 3}", image)), "web a=0.9 b=0.8 s1=0.7");
     }
 
     private LeadFixture lead() {

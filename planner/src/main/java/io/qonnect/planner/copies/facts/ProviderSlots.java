@@ -19,7 +19,7 @@ public final class ProviderSlots {
     private ProviderSlots() {}
 
     /**
-     * Returns the slot to call: the present one, else the nearest that serves, else the nearest that starts.
+     * Returns the slot to call: the present one, else the nearest that serves, else the nearest that starts. A copy that has failed to start comes last. Unlike a lost or stopped one, it may recover.
      *
      * @param bound the copy whose address the caller has; null = none
      */
@@ -42,8 +42,10 @@ public final class ProviderSlots {
                         .map(RoundTripTime::millis)
                         .orElse(null));
         return draft.copiesInAllSlots(provider).stream()
-                .filter(copy -> copy.is(CopyState.Serving) || isStarting(draft, copy))
+                .filter(copy -> copy.is(CopyState.Serving) || copy.is(CopyState.Preparing))
                 .min(Comparator.comparing((CopyDraft copy) -> !copy.is(CopyState.Serving))
+                        .thenComparing(copy -> copy.is(CopyState.Preparing) && !isStarting(draft, copy))
+                        .thenComparing(copy -> copy != bound)
                         .thenComparing(copy -> copy.cluster, nearest))
                 .map(CopyDraft::slot)
                 .orElse(bound == null ? slots.get(0) : bound.slot());

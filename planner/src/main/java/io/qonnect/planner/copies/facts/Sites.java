@@ -30,6 +30,16 @@ public final class Sites {
                         .isPresent();
     }
 
+    /** Whether this step makes the copy of a numbered slot that of a site. */
+    public static boolean becomesSite(DecisionDraft draft, CopyDraft copy) {
+        return draft.input.usableSheet() != null
+                && draft.input
+                        .spec()
+                        .component(copy.component)
+                        .filter(component -> component.runsAtAllSites() && matches(draft, component, copy.cluster))
+                        .isPresent();
+    }
+
     /** Whether a registered cluster is certain to be no site. A label that it only lacks counts once its labels have settled. */
     public static boolean isRuledOut(DecisionDraft draft, ComponentSpec component, String cluster) {
         ClusterAttributes attributes = draft.input.facts().attributes(cluster).orElse(null);

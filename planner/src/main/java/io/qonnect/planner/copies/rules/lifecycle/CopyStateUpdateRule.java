@@ -24,7 +24,7 @@ public final class CopyStateUpdateRule {
         for (CopyDraft copy : draft.all()) {
             if (copy.is(CopyState.Retired)) {
                 forgetIfGone(draft, copy);
-            } else if (copy.slot().isSite()) {
+            } else if (copy.slot().isSite() || Sites.becomesSite(draft, copy)) {
                 updateSite(draft, copy);
             } else if (!draft.input.wish().deleted()) {
                 update(draft, copy);

@@ -121,7 +121,7 @@ final class Wave {
 
     /**
      * Whether an admitted slot can be counted on. One that is pending after its wave has begun has found no room for the
-     * version, unless it is pending because it cannot leave its cluster: such a copy takes the version where it is.
+     * version, unless it is pending because it cannot leave its cluster, or because it had no serving copy: such a copy takes the version where it is.
      */
     static boolean mayTakeVersion(DecisionDraft draft, Slot slot, boolean begins) {
         PendingComponent pending = draft.pending(slot);
@@ -129,9 +129,14 @@ final class Wave {
         return begins
                 || pending == null
                 || copy == null
+                || !keepsServing(copy)
                 || MoveHold.isNamedBy(pending)
                 || draft.input.facts().leaving(copy.cluster).isPresent()
                 || SlotSet.reasonToPart(draft, copy).isPresent();
+    }
+
+    private static boolean keepsServing(CopyDraft copy) {
+        return copy.is(CopyState.Serving) && copy.before != null && copy.before.state() == CopyState.Serving;
     }
 
     private Stream<CopyDraft> candidates() {
