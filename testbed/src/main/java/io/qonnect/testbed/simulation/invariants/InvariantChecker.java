@@ -112,9 +112,18 @@ public final class InvariantChecker {
     public void checkSpread(Optional<Decision> before, Decision after, Predicate<String> isHeard) {
         if (world.spread && !after.deleted()) {
             siteWaits.decided(after);
-            new SlotRules(world, before.orElse(null), after).check();
-            new SiteRules(world, before.orElse(null), after).check();
-            waves.check(before.orElse(null), after, isHeard);
+            try {
+                new SlotRules(world, before.orElse(null), after).check();
+                new SiteRules(world, before.orElse(null), after).check();
+                waves.check(before.orElse(null), after, isHeard);
+            } catch (InvariantViolation violation) {
+                // the trace has only the decisions that have reached the log
+                before.ifPresent(last -> world.engine.trace(
+                        () -> last.lead() + " had decided " + last.stamp().text() + ": " + text(last)));
+                world.engine.trace(
+                        () -> after.lead() + " decides " + after.stamp().text() + ": " + text(after));
+                throw violation;
+            }
         }
     }
 

@@ -125,14 +125,24 @@ final class SpreadConvergenceChecker {
             return;
         }
         Wish stored = storedBaseline(world, app);
-        Rollout.State expected =
-                !isBad() ? Rollout.State.Complete : mayGoBack(stored) ? Rollout.State.RolledBack : Rollout.State.Halted;
+        Rollout.State expected = !isBad() || skipsWaves(rollout)
+                ? Rollout.State.Complete
+                : mayGoBack(stored) ? Rollout.State.RolledBack : Rollout.State.Halted;
         report.expect(rollout.state() == expected, "%s is not %s: %s", app, expected, rollout);
         report.expect(
                 stored != null && Objects.equals(stored.generation(), rollout.baseline()),
                 "the baseline of %s is not stored: %s",
                 app,
                 rollout);
+    }
+
+    /** Whether a version rightly had no waves, because no spread component has ever served, as when its only site is offline. */
+    private boolean skipsWaves(Rollout rollout) {
+        return rollout.components().isEmpty()
+                && spec.components().stream()
+                        .filter(component -> component.spread() != null)
+                        .flatMap(component -> decision.copiesOf(component.name()).stream())
+                        .noneMatch(copy -> copy.state() == CopyState.Serving || copy.wasAvailable());
     }
 
     private boolean mayGoBack(@Nullable Wish baseline) {

@@ -15,6 +15,7 @@ import io.qonnect.testbed.history.CopyTransitionChecker;
 import io.qonnect.testbed.simulation.Invariant;
 import io.qonnect.testbed.simulation.InvariantViolation;
 import io.qonnect.testbed.simulation.SimulatedFederation;
+import io.qonnect.testbed.simulation.model.SimUsers;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -231,13 +232,22 @@ public final class WaveRules {
                         || !copy.state().runs()
                         || !world.users.hasData(key, old.generation())
                         || !world.users.hasData(key, after.generation())
-                        || world.users.hasData(key, copy.generation()),
+                        || world.users.hasData(key, copy.generation())
+                        || holdsClaimForNewAddress(old, copy, after),
                 Invariant.Waves,
                 "%s takes %s in %s to generation %d, which lacks its claim",
                 after.stamp().text(),
                 key,
                 copy.cluster(),
                 copy.generation());
+    }
+
+    /** Whether a copy leaves an unfinished version because it needs another address, and keeps the claim until its wave comes. */
+    private static boolean holdsClaimForNewAddress(Copy old, Copy copy, Decision after) {
+        Rollout rollout = Objects.requireNonNull(after.rollout());
+        return old.generation() != rollout.generation()
+                && !old.bindings().equals(copy.bindings())
+                && after.objectsOf(copy.component(), copy.cluster()).held().contains(SimUsers.CLAIM);
     }
 
     private void countPaths(@Nullable Rollout last, Rollout rollout) {
