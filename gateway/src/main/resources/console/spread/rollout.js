@@ -6,6 +6,7 @@ import { html } from '../lib/html.js';
 import { Sentence } from '../parts/code.js';
 import { Icon } from '../parts/icon.js';
 import { Status } from '../parts/status.js';
+import './styles.js';
 
 /** @type {Record<string, string>} */
 const ON_FAILURE = {

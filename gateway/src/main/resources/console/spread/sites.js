@@ -12,6 +12,7 @@ import { LabelFilter, Table, TextFilter } from '../parts/table.js';
 import { SiteDialog } from './site.js';
 import { groupsOf, isOnTrial, matching } from './site-groups.js';
 import { SlotState } from './slots.js';
+import './styles.js';
 
 const FIRST_ROWS = 6;
 const MORE_ROWS = 50;

@@ -30,7 +30,7 @@ public final class ConsoleBundle {
     private static final String RELATIVE_PATH = "(\\.\\.?/[\\w./-]+)['\"]";
     private static final Pattern STATIC_REFERENCE = Pattern.compile("(?:from '|href=\"|src=\")" + RELATIVE_PATH);
     private static final Pattern ANY_REFERENCE =
-            Pattern.compile("(?:from '|href=\"|src=\"|await import\\(')" + RELATIVE_PATH);
+            Pattern.compile("(?:from '|href=\"|src=\"|await import\\('|import '|new URL\\(')" + RELATIVE_PATH);
 
     private final Map<String, Asset> assets = new HashMap<>();
     private final String version;

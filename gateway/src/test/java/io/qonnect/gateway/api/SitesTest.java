@@ -27,7 +27,10 @@ class SitesTest {
             assertThat(shops.at("/components/0/slots")).hasSize(ShopFleet.SITES);
             assertThat(shops.at("/status/rollout/copiesAfter").toString()).isEqualTo("[1,25,125,499]");
             assertThat(shops.path("timeline").findValuesAsText("slot")).containsExactly("1", "2");
-            assertThat(shops.path("calls")).hasSize(1);
+            assertThat(shops.path("calls").findValuesAsText("toCluster"))
+                    .as("one row for each copy of the backend")
+                    .hasSize(2)
+                    .doesNotHaveDuplicates();
             assertThat(viewer.get(SHOPS + "/components/till").is(200).json().path("copies"))
                     .hasSizeLessThanOrEqualTo(10);
             assertThat(viewer.get(SHOPS + "/components/till?cluster=ulm-9")

@@ -128,6 +128,7 @@ class LayerTest {
                         "SiteRule",
                         "RolloutRule",
                         "Wave",
+                        "Wave",
                         "ProviderSlots",
                         "ProviderBindingRule",
                         // questions about a component as a whole
