@@ -7,6 +7,7 @@ import { ClusterLink, NONE, Route, Time } from '../parts/links.js';
 import { SpreadCount, Status } from '../parts/status.js';
 import { Table } from '../parts/table.js';
 import { SLOT_TONES } from './site-groups.js';
+import './styles.js';
 
 /** @param {{slot: SlotStatus}} props */
 export const SlotState = ({ slot: { state, since } }) => html`
