@@ -3,6 +3,7 @@ package io.qonnect.planner.lead;
 import static io.qonnect.planner.lead.SpreadLead.component;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.qonnect.kb.decision.ClusterChoice;
 import io.qonnect.kb.decision.ProviderBinding;
 import io.qonnect.kb.decision.Rollout;
 import io.qonnect.kb.report.CopyCondition;
@@ -116,6 +117,22 @@ class DisturbedRolloutTest {
 
         assertThat(lead().the("api", "s1").slot().isSite()).isTrue();
         assertThat(lead().states()).contains("api@s1:Preparing");
+    }
+
+    @Test
+    void aSiteThatHasOnlyJustBecomeAvailableDoesNotReplaceTheOthersWhenTheSitesEnd() {
+        fleet.publish("", List.of(component("api", "spread: {clusters: All}", "api:1")), "api");
+        lead().lasts("api", "a");
+        lead().endTerm();
+        lead().says("api", "b", CopyCondition.Available);
+        fleet.publish("", List.of(component("api", "", "api:1")), "api b=0.9 a=0.89");
+
+        lead().lead(lead().decision().epoch() + 1, "next");
+        lead().pass(Duration.ofMillis(200));
+
+        assertThat(lead().decision().choicesOf("api"))
+                .extracting(ClusterChoice::cluster)
+                .containsExactly("a");
     }
 
     private void publishWebInThreeClusters(String image) {

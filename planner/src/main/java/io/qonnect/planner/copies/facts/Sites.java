@@ -9,6 +9,7 @@ import io.qonnect.planner.copies.input.PlanningContext;
 import io.qonnect.qos.filter.ClusterAttributes;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -32,12 +33,23 @@ public final class Sites {
 
     /** Whether this step makes the copy of a numbered slot that of a site. */
     public static boolean becomesSite(DecisionDraft draft, CopyDraft copy) {
-        return draft.input.usableSheet() != null
-                && draft.input
-                        .spec()
-                        .component(copy.component)
-                        .filter(component -> component.runsAtAllSites() && matches(draft, component, copy.cluster))
-                        .isPresent();
+        return scoredComponent(draft, copy)
+                .filter(component -> component.runsAtAllSites() && matches(draft, component, copy.cluster))
+                .isPresent();
+    }
+
+    /** Whether this step puts the copy of a site into a numbered slot. */
+    public static boolean joinsNumberedSlot(DecisionDraft draft, CopyDraft copy) {
+        return scoredComponent(draft, copy)
+                .filter(component -> !component.runsAtAllSites())
+                .isPresent();
+    }
+
+    /** Returns a copy's component in the newest wish, once that wish has its scores and so changes the slots. */
+    private static Optional<ComponentSpec> scoredComponent(DecisionDraft draft, CopyDraft copy) {
+        return draft.input.usableSheet() == null
+                ? Optional.empty()
+                : draft.input.spec().component(copy.component);
     }
 
     /** Whether a registered cluster is certain to be no site. A label that it only lacks counts once its labels have settled. */

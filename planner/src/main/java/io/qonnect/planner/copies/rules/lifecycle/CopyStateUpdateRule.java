@@ -34,7 +34,11 @@ public final class CopyStateUpdateRule {
 
     /** Lets the copy of a site serve. A site keeps its state while it is offline, since no other cluster could replace it. */
     private static void updateSite(DecisionDraft draft, CopyDraft copy) {
-        if (copy.is(CopyState.Preparing) && draft.isConfirmed(copy) && Sites.mayRecordReport(draft, copy)) {
+        // a copy that joins a numbered slot may replace others there, so it must prove itself as in a move
+        if (copy.is(CopyState.Preparing)
+                && draft.isConfirmed(copy)
+                && !Sites.joinsNumberedSlot(draft, copy)
+                && Sites.mayRecordReport(draft, copy)) {
             markServing(draft, copy);
         }
     }
