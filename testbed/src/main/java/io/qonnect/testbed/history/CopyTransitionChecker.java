@@ -178,11 +178,19 @@ public final class CopyTransitionChecker {
      */
     private static boolean holdsOtherObjects(Decision before, Decision after, Copy copy) {
         return copy.state().runs()
-                && copy.generation() == after.generation()
+                && (copy.generation() == after.generation() || awaitsWave(after, copy))
                 && !before.objectsOf(copy.component(), copy.cluster())
                         .held()
                         .equals(after.objectsOf(copy.component(), copy.cluster())
                                 .held());
+    }
+
+    /** Whether a copy runs the baseline of a roll-out. Its commands are rendered from that baseline. */
+    private static boolean awaitsWave(Decision decision, Copy copy) {
+        Rollout rollout = decision.rollout();
+        return rollout != null
+                && rollout.components().contains(copy.component())
+                && Objects.equals(rollout.baseline(), copy.generation());
     }
 
     private void checkStep(Copy old, Copy now, Decision before, Decision after) {

@@ -5,6 +5,7 @@ import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.event.Event;
 import io.qonnect.kb.event.EventReasons;
 import io.qonnect.kb.name.ComponentKey;
+import io.qonnect.kb.report.Report;
 import io.qonnect.planner.copies.input.CopyLimits;
 import io.qonnect.planner.lead.LeadCoreSettings;
 import io.qonnect.planner.trimming.TrimLimits;
@@ -215,7 +216,18 @@ public final class SimulatedFederation {
     void loseDerivedTopics() {
         log.loseDerivedTopics(clusters.keySet(), fleet::isOffline);
         checker = new InvariantChecker(this);
+        clusters.keySet().forEach(this::recallReports);
         restored = true;
+    }
+
+    /** Tells the checks of the reports that outlast a restore, since the next lead reads them too. */
+    private void recallReports(String cluster) {
+        for (SimKafkaTopics.Entry entry :
+                log.tail(SimKafkaTopics.reports(cluster)).values()) {
+            if (entry.value() instanceof Report report && report.component() != null) {
+                checker.copies.reported(cluster, report.component());
+            }
+        }
     }
 
     /** Whether the run is in its first phase, in which faults are injected. */

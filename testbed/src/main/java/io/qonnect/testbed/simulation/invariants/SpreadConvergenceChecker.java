@@ -78,12 +78,21 @@ final class SpreadConvergenceChecker {
             report.connected()
                     .forEach(cluster -> report.expect(
                             decision.copy(component.name(), cluster.name) != null
+                                    || keepsStrays(component, copies)
                                     || !cluster.objects.running.containsKey(app.component(component.name())),
                             "%s of %s runs in %s, too",
                             component.name(),
                             app,
                             cluster.name));
         }
+    }
+
+    /** Whether a copy that a restore has left without a slot stays, because a halted roll-out keeps a slot from serving. */
+    private boolean keepsStrays(ComponentSpec component, List<Copy> copies) {
+        return world.isRestored()
+                && !component.runsAtAllSites()
+                && SpreadVersionFactory.isBad(component.manifests())
+                && copies.stream().anyMatch(copy -> copy.generation() == wish.generation());
     }
 
     private List<Copy> copiesOf(ComponentSpec component) {
@@ -127,7 +136,7 @@ final class SpreadConvergenceChecker {
         Wish stored = storedBaseline(world, app);
         Rollout.State expected = !isBad() || skipsWaves(rollout)
                 ? Rollout.State.Complete
-                : mayGoBack(stored) ? Rollout.State.RolledBack : Rollout.State.Halted;
+                : mayGoBack(stored, rollout) ? Rollout.State.RolledBack : Rollout.State.Halted;
         report.expect(rollout.state() == expected, "%s is not %s: %s", app, expected, rollout);
         report.expect(
                 stored != null && Objects.equals(stored.generation(), rollout.baseline()),
@@ -145,11 +154,11 @@ final class SpreadConvergenceChecker {
                         .noneMatch(copy -> copy.state() == CopyState.Serving || copy.wasAvailable());
     }
 
-    private boolean mayGoBack(@Nullable Wish baseline) {
+    private boolean mayGoBack(@Nullable Wish baseline, Rollout rollout) {
         return baseline != null
                 && Objects.requireNonNull(spec.rollout()).onFailure() == RolloutSpec.OnFailure.Rollback
-                && spec.components().stream()
-                        .map(component -> app.component(component.name()))
+                && rollout.components().stream()
+                        .map(app::component)
                         .allMatch(key -> world.users.hasData(key, baseline.generation())
                                 == world.users.hasData(key, wish.generation()));
     }
