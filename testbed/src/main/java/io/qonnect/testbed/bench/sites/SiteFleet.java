@@ -177,8 +177,8 @@ final class SiteFleet implements ModelledControlPlane.Listener {
     /** Brings all sites back, and runs until they have caught up. */
     void reconnect() {
         offline.clear();
-runFor(step.multipliedBy(10));
-runUntil(() -> decision != null && isAtRest(decision));
+        runFor(step.multipliedBy(10));
+        runUntil(() -> decision != null && isAtRest(decision));
     }
 
     void runFor(Duration time) {
