@@ -135,6 +135,23 @@ class DisturbedRolloutTest {
                 .containsExactly("a");
     }
 
+    @Test
+    void aWaveDoesNotPassWhileTheOnlySiteGivesWayToAnother() {
+        String shops =
+                "placement: {clusterAffinity: {labelSelector: {matchLabels: {kind: shop}}}}, spread: {clusters: All}";
+        fleet.join("s1", "kind=shop");
+        publish(component("till", shops, "till:1"), "web:1");
+        lead().settle();
+        fleet.join("s1", "kind=depot");
+        publish(component("till", shops, "till:2"), "web:2");
+        soak();
+
+        fleet.join("s3", "kind=shop");
+
+        assertThat(lead().states()).contains("till@s1:Retired", "till@s3:Preparing");
+        assertThat(rollout().wave()).isEqualTo(1);
+    }
+
     private void publishWebInThreeClusters(String image) {
         fleet.publish(
                 "rollout: {waves: ['50%'], soak: 20s}",

@@ -173,10 +173,11 @@ final class Wave {
                 && candidates().findAny().isPresent();
     }
 
-    /** Whether the component runs nowhere, so that no version can be tried on it or harm it. */
+    /** Whether the component runs nowhere, so that no version can be tried on it or harm it. A copy that this step stops still counts, because its replacement may start later in the step. */
     boolean isEmpty() {
         return draft.copiesInAllSlots(component).stream()
-                .noneMatch(copy -> copy.state().runs());
+                .noneMatch(copy -> copy.state().runs()
+                        || (copy.before != null && copy.before.state().runs()));
     }
 
     /**
