@@ -288,7 +288,10 @@ final class SpreadConvergenceChecker {
         ComponentKey key = app.component(copy.component());
         SimMemberCluster cluster = world.cluster(copy.cluster());
         report.checkLastCommand(key, copy);
+        // A copy is not replaced before its wave, whatever has broken it.
+        boolean awaitsWave = waitsForACopy() && copy.generation() != wish.generation();
         if (fitsNowhere(component, copy)
+                || (awaitsWave && cluster.objects.isBroken(key))
                 || (copy.generation() == wish.generation() && SpreadVersionFactory.isBad(component.manifests()))) {
             return;
         }

@@ -360,6 +360,14 @@ public final class SimWorkloads {
                 .reduce(Resources.ZERO, Resources::plus);
     }
 
+    /** Whether a component's pods have crashed, have failed to roll out, or have an image that works nowhere. */
+    public boolean isBroken(ComponentKey key) {
+        WorkloadState now = running.get(key);
+        return now != null
+                && !now.available
+                && (now.failed || now.downSince >= 0 || SpreadVersionFactory.isBad(now.command.objects()));
+    }
+
     /** Returns the {@link Stamp} of the command that a component's healthy pods run; null if there are no such pods. */
     public @Nullable Stamp healthyPodsStamp(ComponentKey key) {
         WorkloadState now = running.get(key);
