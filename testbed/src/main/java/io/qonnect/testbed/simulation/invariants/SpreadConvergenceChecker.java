@@ -87,12 +87,12 @@ final class SpreadConvergenceChecker {
         }
     }
 
-    /** Whether a copy that a restore has left without a slot stays, because a halted roll-out keeps a slot from serving. */
+    /** Whether a copy that a restore has left without a slot stays: it is the only one, or a halted roll-out keeps a slot from serving. */
     private boolean keepsStrays(ComponentSpec component, List<Copy> copies) {
-        return world.isRestored()
-                && !component.runsAtAllSites()
+        boolean hasFailedSlot = !component.runsAtAllSites()
                 && SpreadVersionFactory.isBad(component.manifests())
                 && copies.stream().anyMatch(copy -> copy.generation() == wish.generation());
+        return world.isRestored() && (copies.isEmpty() || hasFailedSlot);
     }
 
     private List<Copy> copiesOf(ComponentSpec component) {
@@ -134,7 +134,10 @@ final class SpreadConvergenceChecker {
             return;
         }
         Wish stored = storedBaseline(world, app);
-        Rollout.State expected = !isBad() || skipsWaves(rollout)
+        boolean hasNoWaves = spec.components().stream()
+                .filter(component -> component.spread() != null)
+                .allMatch(this::skipsWaves);
+        Rollout.State expected = !isBad() || hasNoWaves
                 ? Rollout.State.Complete
                 : mayGoBack(stored, rollout) ? Rollout.State.RolledBack : Rollout.State.Halted;
         report.expect(rollout.state() == expected, "%s is not %s: %s", app, expected, rollout);
@@ -145,12 +148,12 @@ final class SpreadConvergenceChecker {
                 rollout);
     }
 
-    /** Whether a version rightly had no waves, because no spread component has ever served, as when its only site is offline. */
-    private boolean skipsWaves(Rollout rollout) {
-        return rollout.components().isEmpty()
-                && spec.components().stream()
-                        .filter(component -> component.spread() != null)
-                        .flatMap(component -> decision.copiesOf(component.name()).stream())
+    /** Whether a component rightly has no waves, because it has never served, as when its only site is offline. */
+    private boolean skipsWaves(ComponentSpec component) {
+        Rollout rollout = decision.rollout();
+        return rollout != null
+                && !rollout.components().contains(component.name())
+                && decision.copiesOf(component.name()).stream()
                         .noneMatch(copy -> copy.state() == CopyState.Serving || copy.wasAvailable());
     }
 
@@ -168,7 +171,8 @@ final class SpreadConvergenceChecker {
                 .filter(copy -> copy.generation() == wish.generation())
                 .count();
         Rollout rollout = decision.rollout();
-        boolean right = !SpreadVersionFactory.isBad(component.manifests())
+        boolean reachesAll = !SpreadVersionFactory.isBad(component.manifests()) || skipsWaves(component);
+        boolean right = reachesAll
                 ? updated == copies.size()
                 : updated <= (rollout != null && rollout.state() == Rollout.State.RolledBack ? 0 : 1);
         report.expect(
@@ -207,8 +211,11 @@ final class SpreadConvergenceChecker {
                             .overrides()
                             .isEmpty()
                     && world.operators.registration(copy.cluster()).labels().containsValue("large");
+            // The overrides come with the version.
+            boolean lacksVersion =
+                    copy.generation() != wish.generation() && (waitsForACopy() || fitsNowhere(component, copy));
             report.expect(
-                    copy.slot().isSite() && copy.replicas() == (large ? 3 : 1),
+                    copy.slot().isSite() && (lacksVersion || copy.replicas() == (large ? 3 : 1)),
                     "%s of %s has %d replicas in %s",
                     copy.slot(),
                     app,
