@@ -152,6 +152,26 @@ class DisturbedRolloutTest {
         assertThat(rollout().wave()).isEqualTo(1);
     }
 
+    @Test
+    void aCopyThatHasMissedTheBaselineGetsItWhileTheRolloutIsHalted() {
+        String sheet = "web a=0.9 b=0.8";
+        fleet.lose("a");
+        fleet.publish("", List.of(component("web", "spread: {clusters: 2}", "web:2")), sheet);
+        lead().settle();
+        fleet.publish(
+                "rollout: {waves: [1], onFailure: Pause}",
+                List.of(component("web", "spread: {clusters: 2}", "web:bad")),
+                sheet);
+        lead().says("web", "b", CopyCondition.Failed);
+
+        lead().unhush("a");
+        lead().says("web", "a", CopyCondition.Available);
+        lead().pass(Duration.ofSeconds(5));
+
+        assertThat(rollout().state()).isEqualTo(Rollout.State.Halted);
+        assertThat(fleet.clustersAt("web", 2)).containsExactly("a");
+    }
+
     private void publishWebInThreeClusters(String image) {
         fleet.publish(
                 "rollout: {waves: ['50%'], soak: 20s}",

@@ -53,7 +53,7 @@ public final class CopyRenewer {
         boolean fitsNowhere = draft.isPending(slot) && !draft.staysForNow(slot);
         // a copy keeps a version that works while another fits nowhere, but never a version that has failed
         boolean kept = copy.is(CopyState.Serving) && fitsNowhere && !draft.slots.isRolledBack(slot);
-        boolean bump = renderable && !kept && !draft.slots.waitsForWave(slot);
+        boolean bump = renderable && !kept && (!draft.slots.waitsForWave(slot) || catchesUp(draft, copy));
         if (bump && draft.isOutdated(copy) && (copy.is(CopyState.Preparing) || copy.is(CopyState.Serving))) {
             draft.update(copy);
             // record the new wish as the cause only if there is no other cause, such as the failure that
@@ -64,5 +64,13 @@ public final class CopyRenewer {
                         "the wish of generation " + draft.input.wish().generation() + " is newer");
             }
         }
+    }
+
+    /** Whether a copy that has missed the baseline, as in a lost cluster, gets it now, because no wave is on its way. */
+    private static boolean catchesUp(DecisionDraft draft, CopyDraft copy) {
+        Slot slot = copy.slot();
+        return !draft.expectsWave(slot)
+                && draft.slots.mayUpdate(slot)
+                && copy.generation() < draft.slots.generation(slot);
     }
 }
