@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -41,6 +42,24 @@ class SpreadAfterUpgradeTest {
         lead().pass(Duration.ofSeconds(2));
         assertThat(lead().decision().copies()).extracting(Copy::cluster).containsExactly("a", "b");
         assertThat(lead().decision().pending()).isEmpty();
+    }
+
+    @Test
+    void newLeadKeepsTheReasonOfASlotThatFitsNowhere() {
+        readRecordOfEarlierRelease();
+        publish("spread: {clusters: 2}");
+        lead().sheet("web a=0.9");
+        lead().pass(lead().settings.siblingDelay().plusSeconds(1));
+        lead().settle();
+        List<PendingComponent> before = lead().decision().pending();
+
+        fleet.shop.lead = new LeadFixture(lead());
+        readRecordOfEarlierRelease();
+        lead().sheet("web a=0.8");
+        lead().pass(lead().settings.siblingDelay().minusSeconds(1));
+
+        assertThat(before).singleElement().matches(pending -> pending.has(PendingComponent.NOT_APART));
+        assertThat(lead().decision().pending()).isEqualTo(before);
     }
 
     @ParameterizedTest

@@ -87,7 +87,10 @@ final class ComponentClusterChooser {
         if (!slot.isFirst()
                 && draft.target(slot) == null
                 && !draft.triggers.hasPassed(input.facts().siblingsAllowedFrom())) {
-            draft.markPending(PendingComponent.spreadAwaited(slot));
+            // a lead that has just started waits again, which is no news for a slot that has found no cluster
+            if (!draft.isPending(slot) || input.newGeneration()) {
+                draft.markPending(PendingComponent.spreadAwaited(slot));
+            }
             return null;
         }
         String home = ComponentData.dataCluster(draft, component.name());
