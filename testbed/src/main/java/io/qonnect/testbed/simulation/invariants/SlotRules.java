@@ -10,6 +10,7 @@ import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.MoveCause;
 import io.qonnect.kb.decision.PendingComponent;
 import io.qonnect.kb.decision.Slot;
+import io.qonnect.testbed.history.CopyTransitionChecker;
 import io.qonnect.testbed.simulation.Invariant;
 import io.qonnect.testbed.simulation.InvariantViolation;
 import io.qonnect.testbed.simulation.SimulatedFederation;
@@ -125,13 +126,18 @@ final class SlotRules {
             }
             InvariantViolation.unless(
                     after.slotsOf(component).stream()
-                            .noneMatch(other -> !other.equals(slot)
-                                    && has(other, CopyState.Preparing)
-                                    && has(other, CopyState.Serving)),
+                            .noneMatch(other ->
+                                    !other.equals(slot) && isStartingIn(other) && has(other, CopyState.Serving)),
                     Invariant.Count,
                     "%s, and a sibling moves too",
                     move.text(after));
         }
+    }
+
+    /** Whether the chosen copy of a slot is starting. Another Preparing copy is only left over from a move that has ended. */
+    private boolean isStartingIn(Slot slot) {
+        return after.copiesOf(slot).stream()
+                .anyMatch(copy -> copy.state() == CopyState.Preparing && CopyTransitionChecker.isChosen(after, copy));
     }
 
     private boolean has(Slot slot, CopyState state) {
