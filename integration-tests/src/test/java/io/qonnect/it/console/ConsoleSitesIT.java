@@ -56,7 +56,7 @@ class ConsoleSitesIT {
     void keepsMarkupAsTextAndRetriesOnlyWithTheRight() {
         try (RecordedGateway gateway = ShopFleet.rolledBack()) {
             for (String cluster : List.of("cloud-cost", ShopFleet.FIRST)) {
-                ShopFleet.label(gateway, cluster, Map.of("zone", MARKUP));
+                ShopFleet.reportLabels(gateway, cluster, Map.of("zone", MARKUP));
             }
             open(gateway, "viewer", "/applications/shops/shops");
             browser.awaitText(".rollout", "Rolled back", ShopFleet.CRASH);
