@@ -1,6 +1,6 @@
 package io.qonnect.agent.link;
 
-/** What the last probes of one provider have shown. Time passes in ticks of one second. Not thread safe. */
+/** The results of the last probes of one provider. Time passes in ticks of one second. Not thread safe. */
 final class ProbeHistory {
     private static final int MISSES = 2;
 

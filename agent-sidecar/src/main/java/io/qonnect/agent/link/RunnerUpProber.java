@@ -22,7 +22,7 @@ public final class RunnerUpProber {
     private static final Logger LOG = LoggerFactory.getLogger(RunnerUpProber.class);
     private static final long TICK_MILLIS = 1_000;
 
-    /** What the prober finds out about the providers. */
+    /** The checks by which the prober learns whether providers answer. */
     public interface Providers {
         /** Returns whether a peer answers. Blocks, for less than a second if the peer is silent. */
         boolean answers(ProbePeers.Peer peer);

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param exceptions one entry for each kind that has a site
  */
 public record SiteChanges(int before, int after, List<Group> exceptions) {
-    /** What sets a site apart from those that stay as they are. */
+    /** The change that sets a site apart from those that stay as they are. */
     public enum Kind {
         Starts("would get a copy"),
         Stops("would lose the copy"),

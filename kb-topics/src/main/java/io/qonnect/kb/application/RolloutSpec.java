@@ -12,7 +12,7 @@ import java.util.List;
  * @param soakSeconds for how long the copies of a wave must be Available before the next wave begins
  */
 public record RolloutSpec(List<Wave> waves, long soakSeconds, OnFailure onFailure) {
-    /** What follows when a copy fails with the new version. */
+    /** The reaction to a copy that fails with the new version. */
     public enum OnFailure {
         /** The copies that have the version keep it, and no others get it. */
         @JsonEnumDefaultValue

@@ -23,7 +23,7 @@ public record Spread(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ReplicaOverride> overrides) {
     public static final int MAX_CLUSTERS = 8;
 
-    /** What a document writes under {@code clusters} for every matching cluster. */
+    /** The value of {@code clusters} in a document that asks for every matching cluster. */
     public static final String ALL = "All";
 
     /** The replicas for the sites that have all of these labels. */

@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** What the planning of links knows of the clusters: their networks, their distances, and whether their reports are read. */
+/** Holds the clusters' networks and distances for the planning of links, and whether their reports are read. */
 final class ClusterNetworkStore {
 
     private final Map<String, ClusterNetwork> networks = new TreeMap<>();

@@ -187,7 +187,7 @@ public final class RestoreCommand extends BaseCommand {
                 Topics.BASELINES, RecordSender.BASELINE, baseline.application().toString(), Json.bytes(baseline)));
         if (!baselines.isEmpty() && view.wishes().isEmpty()) {
             // The baselines have generation 0, and a wish's generation is its offset in specs, which must be higher.
-            // So offset 0 is used up by a record without effect: the deletion of an application that does not exist.
+            // A record without effect therefore takes offset 0: the deletion of an application that does not exist.
             sender.send(
                     Topics.SPECS,
                     RecordSender.SPEC,
