@@ -21,6 +21,7 @@ import io.qonnect.kb.report.ExpiringClaim;
 import io.qonnect.kb.report.Heartbeat;
 import io.qonnect.kb.report.Report;
 import io.qonnect.kb.score.ScoreSheet;
+import io.qonnect.kb.seal.SealingStatus;
 import io.qonnect.kb.tenant.Tenant;
 import io.qonnect.kb.topic.Topics;
 import java.time.Instant;
@@ -35,6 +36,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An in-memory view of all applications, clusters and placement decisions, materialized from the Kafka topics. The
@@ -75,6 +77,7 @@ public final class FederationView {
     private MoveCollector moves = new MoveCollector();
     private final Map<DecisionLogReducer.Verdict, Long> verdicts = new EnumMap<>(DecisionLogReducer.Verdict.class);
     private ReferencedStamp cited = new ReferencedStamp(Stamp.NONE, "nothing");
+    private @Nullable SealingStatus sealing;
     private long unreadable;
 
     /**
@@ -91,6 +94,7 @@ public final class FederationView {
         switch (entry.topic()) {
             case Topics.APPLICATIONS -> read(entry, Wish.class).ifPresent(wish -> store(wish, entry));
             case Topics.TENANTS -> read(entry, Tenant.class).ifPresent(this::store);
+            case Topics.KEYS -> sealing = read(entry, SealingStatus.class).orElse(null);
             case Topics.CLUSTERS -> acceptCluster(entry);
             case Topics.CLUSTER_PROFILES -> acceptProfile(entry);
             case Topics.PLACEMENTS -> acceptPlacement(entry);
@@ -271,6 +275,11 @@ public final class FederationView {
     /** Returns the limits of each namespace that has a {@link Tenant}, including deleted tenants. */
     public Map<String, Tenant> tenants() {
         return Collections.unmodifiableMap(tenants);
+    }
+
+    /** Returns how the federation seals Secrets; empty = it has never done so. */
+    public Optional<SealingStatus> sealing() {
+        return Optional.ofNullable(sealing);
     }
 
     public Map<String, ClusterRegistration> clusters() {

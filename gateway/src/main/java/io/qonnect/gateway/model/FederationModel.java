@@ -73,6 +73,7 @@ public final class FederationModel {
                                 Topics.SCORE_SHEETS,
                                 Topics.EVENTS,
                                 Topics.TENANTS,
+                                Topics.KEYS,
                                 Topics.ORDERS,
                                 Topics.deadLetters(Topics.SPECS))
                         .contains(topic);

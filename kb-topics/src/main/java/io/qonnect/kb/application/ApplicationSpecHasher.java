@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.record.JsonHash;
+import io.qonnect.kb.seal.SecretSealer;
 import java.util.List;
 
 /** Computes the {@link JsonHash} of a normalised specification. Equal hashes mean that the same is to run. */
@@ -26,6 +27,6 @@ public final class ApplicationSpecHasher {
         ((ObjectNode) tree).remove("labels");
         tree.path("components").forEach(component -> ((ObjectNode) component).remove("movedTo"));
         tree.path("components").forEach(component -> ((ObjectNode) component.path("affinity")).remove("writtenNames"));
-        return JsonHash.of(tree);
+        return JsonHash.of(SecretSealer.withoutCiphertext(tree));
     }
 }

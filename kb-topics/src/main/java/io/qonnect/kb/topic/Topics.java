@@ -44,6 +44,9 @@ public final class Topics {
     /** For each application with spread components, the last wish that was rolled out completely. */
     public static final String BASELINES = "qonnect.baselines.v1";
 
+    /** The public key for which Secrets are sealed. The topic is empty in a federation that has never sealed. */
+    public static final String KEYS = "qonnect.keys.v1";
+
     /** The limits of namespaces, after validation. */
     public static final String TENANTS = "qonnect.tenants.v1";
 
@@ -81,9 +84,9 @@ public final class Topics {
         return "qonnect.commands." + DnsLabel.require("cluster", cluster) + ".v1";
     }
 
-    /** Whether processes start without this topic. Only applications with {@code rollout} need {@link #BASELINES}. */
+    /** Whether processes start without this topic. Only {@code rollout} needs {@link #BASELINES}, and only sealing {@link #KEYS}. */
     public static boolean isOptional(String topic) {
-        return topic.equals(BASELINES);
+        return topic.equals(BASELINES) || topic.equals(KEYS);
     }
 
     /** Returns the dead-letter topic of a topic. */
@@ -192,6 +195,7 @@ public final class Topics {
         all.add(new TopicSpec(VERSIONS, "<ns>/<name>/<slot>", "Wish", "Intake", 1, compacted(4 * MIB)));
         all.add(new TopicSpec(TENANTS, "<ns>", "Tenant", "Intake", 1, compacted(MIB)));
         all.add(new TopicSpec(BASELINES, "<ns>/<name>", "Wish", "lead", 1, compacted(4 * MIB)));
+        all.add(new TopicSpec(KEYS, "federation", "SealingStatus", "Intake", 1, compacted(MIB)));
         all.add(deadLetterSpec(SPECS));
         all.add(deadLetterSpec(CLUSTERS));
         return all;

@@ -29,6 +29,8 @@ class ArchitectureTest {
                         "org.apache.kafka.common.header..",
                         "org.immutables.value..",
                         "inet.ipaddr..",
+                        "javax.crypto..",
+                        "org.jose4j..",
                         "org.snakeyaml.engine..")
                 .check(CLASSES);
     }

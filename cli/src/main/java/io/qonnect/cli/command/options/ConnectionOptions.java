@@ -40,7 +40,7 @@ import picocli.CommandLine.Spec;
 public final class ConnectionOptions {
     /** The topics that a {@link FederationView} can read. */
     public enum ViewTopic {
-        /** The accepted applications, with the tenants that limit them. */
+        /** The accepted applications, with the tenants that limit them and the key that seals their Secrets. */
         Applications(Topics.APPLICATIONS),
         Decisions(Topics.DECISIONS),
         Clusters(Topics.CLUSTERS),
@@ -61,7 +61,8 @@ public final class ConnectionOptions {
         public boolean has(String name) {
             return this == Reports
                     ? Topics.clusterOfReports(name).isPresent()
-                    : topic.equals(name) || (this == Applications && name.equals(Topics.TENANTS));
+                    : topic.equals(name)
+                            || (this == Applications && (name.equals(Topics.TENANTS) || name.equals(Topics.KEYS)));
         }
     }
 

@@ -1,0 +1,5 @@
+/** Keys, and the sealed form of Secrets. All encryption is jose4j's JWE; docs/sealing.md describes the formats. */
+@NullMarked
+package io.qonnect.kb.seal;
+
+import org.jspecify.annotations.NullMarked;
