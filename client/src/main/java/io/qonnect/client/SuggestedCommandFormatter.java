@@ -1,5 +1,6 @@
 package io.qonnect.client;
 
+import java.util.function.IntSupplier;
 import java.util.regex.Matcher;
 
 /**
@@ -10,8 +11,27 @@ import java.util.regex.Matcher;
  * @param connection the options that selected the federation, each with a leading space; empty when none were given
  */
 public record SuggestedCommandFormatter(String program, String connection) {
-    /** The name of the program as the user typed it, such as {@code ./qonnect}. */
+
+    /** The name under which this process was started, such as {@code ./qonnect}. */
     public static final String PROGRAM = System.getProperty("qonnect.program", "./qonnect");
+
+    /** The name that the user typed whose command this thread runs. A gateway runs the commands of many users. */
+    private static final ThreadLocal<String> TYPED = ThreadLocal.withInitial(() -> PROGRAM);
+
+    /** Returns the name of the program as the user typed it. */
+    public static String programName() {
+        return TYPED.get();
+    }
+
+    /** Runs a command on this thread, for a user who calls the program by the given name. */
+    public static int runAs(String programName, IntSupplier command) {
+        TYPED.set(programName);
+        try {
+            return command.getAsInt();
+        } finally {
+            TYPED.remove();
+        }
+    }
 
     /** Quotes an argument for a shell, if necessary. */
     public static String shellQuote(String argument) {

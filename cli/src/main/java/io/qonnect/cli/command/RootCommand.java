@@ -1,5 +1,6 @@
 package io.qonnect.cli.command;
 
+import io.qonnect.cli.access.GatewayCall;
 import io.qonnect.cli.command.admin.AclsCommand;
 import io.qonnect.cli.command.admin.AdoptEtcdCommand;
 import io.qonnect.cli.command.admin.BackupCommand;
@@ -35,7 +36,9 @@ import io.qonnect.cli.command.inspect.SavingsReportCommand;
 import io.qonnect.cli.command.inspect.TopCommand;
 import io.qonnect.cli.command.inspect.WhatIfCommand;
 import io.qonnect.cli.console.ExitCode;
+import io.qonnect.cli.console.Terminal;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -58,7 +61,7 @@ import picocli.CommandLine.Option;
             "141:output pipe closed"
         },
         footer = {"", "Example:", "  qonnect demo          # a tour on nine clusters", "  qonnect get apps"})
-public final class RootCommand extends BaseCommand {
+public final class RootCommand extends BaseCommand implements Terminal.Owner, GatewayCall.Owner {
     /** The subcommands, in the order of the help. */
     private static final List<Class<?>> COMMANDS = List.of(
             TestbedCommand.Demo.class,
@@ -114,6 +117,29 @@ public final class RootCommand extends BaseCommand {
             versionHelp = true,
             description = "Show the version.")
     boolean version;
+
+    private final Terminal terminal;
+    private final Optional<GatewayCall> gatewayCall;
+
+    /**
+     * Creates the root of one command line.
+     *
+     * @param gatewayCall empty = the command runs on the user's machine
+     */
+    public RootCommand(Terminal terminal, Optional<GatewayCall> gatewayCall) {
+        this.terminal = terminal;
+        this.gatewayCall = gatewayCall;
+    }
+
+    @Override
+    public Terminal terminal() {
+        return terminal;
+    }
+
+    @Override
+    public Optional<GatewayCall> gatewayCall() {
+        return gatewayCall;
+    }
 
     /**
      * Returns only the subcommands that a command line with this first word needs. Building the parsers of all

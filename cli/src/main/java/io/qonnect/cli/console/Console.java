@@ -17,7 +17,7 @@ import picocli.CommandLine.ParseResult;
  * @param err for progress, warnings and the next command
  * @param commands formats the commands that are suggested next
  */
-public record Console(PrintWriter out, PrintWriter err, SuggestedCommandFormatter commands) {
+public record Console(PrintWriter out, PrintWriter err, SuggestedCommandFormatter commands, Terminal terminal) {
     private static final int NARROWEST = 60;
 
     /** The connection options that are copied into suggested commands, so that those reach the same installation. */
@@ -32,41 +32,28 @@ public record Console(PrintWriter out, PrintWriter err, SuggestedCommandFormatte
                 .map(option -> " " + option + " "
                         + SuggestedCommandFormatter.shellQuote(parseResult.matchedOptionValue(option, "")))
                 .collect(Collectors.joining());
+        Terminal terminal =
+                command.root().userObject() instanceof Terminal.Owner owner ? owner.terminal() : Terminal.ofProcess();
         return new Console(
-                line.getOut(),
-                line.getErr(),
-                new SuggestedCommandFormatter(SuggestedCommandFormatter.PROGRAM, connection));
-    }
-
-    /**
-     * Whether the stream named {@code out} or {@code err} is a terminal. Java cannot check each stream separately, so
-     * the launcher passes the answer in a system property.
-     */
-    private static boolean isTerminal(String stream) {
-        return System.getProperty("qonnect.terminals", "").contains(stream);
+                line.getOut(), line.getErr(), new SuggestedCommandFormatter(terminal.program(), connection), terminal);
     }
 
     /** Colours for what goes to standard output. */
-    public static Colours colours() {
-        return Colours.of(isTerminal("out"), System.getenv());
-    }
-
-    /** Colours for what goes to standard error. */
-    public static Colours errColours() {
-        return Colours.of(isTerminal("err"), System.getenv());
+    public Colours colours() {
+        return new Colours(terminal.outColours());
     }
 
     /** Shows a spinner on standard error until it is closed. */
     public Spinner spinner(String text) {
-        return Spinner.start(err, isTerminal("err"), text);
+        return Spinner.start(err, terminal.errInteractive(), text);
     }
 
     /**
      * Returns the width at which human-readable text is wrapped, which is the terminal width that the launcher passes.
      * In a pipe there is no limit, so that a row or a sentence stays on one line for grep and awk.
      */
-    public static int width() {
-        int columns = Integer.getInteger("qonnect.columns", 0);
+    public int width() {
+        int columns = terminal.columns();
         return columns > 0 ? Math.max(NARROWEST, columns) : Integer.MAX_VALUE;
     }
 

@@ -77,7 +77,7 @@ record ClusterLossQuestion(String subject) implements AdviceQuestion {
                     .filter(move -> cordoned.contains(move.to()))
                     .forEach(move -> commands.put(
                             move.application().component(move.component()),
-                            List.of(SuggestedCommandFormatter.PROGRAM + " uncordon " + move.to())));
+                            List.of(SuggestedCommandFormatter.programName() + " uncordon " + move.to())));
         }
         return new Remedy("A cordoned cluster could take over, if an operator opens it again.", commands);
     }

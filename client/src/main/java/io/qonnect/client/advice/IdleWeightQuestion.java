@@ -147,7 +147,8 @@ record IdleWeightQuestion(Objective objective) implements AdviceQuestion {
                 applications,
                 null,
                 null,
-                "Give the clusters " + missing.noun() + ", from a source or with `" + SuggestedCommandFormatter.PROGRAM
+                "Give the clusters " + missing.noun() + ", from a source or with `"
+                        + SuggestedCommandFormatter.programName()
                         + " set cluster CLUSTER " + missing.field() + "=VALUE`."
                         + (listed.isEmpty() ? "" : " Or take the weight out."),
                 changes.stream().map(WhatIfQuestion.Weights::command).toList(),

@@ -80,7 +80,7 @@ public record MoveByHand(
                     view.clusters().containsKey(cluster)
                             ? cluster + " has joined, but its agent has reported nothing yet. Nothing was changed."
                             : "There is no cluster " + SafeText.quoted(cluster) + ". To list them: "
-                                    + SuggestedCommandFormatter.PROGRAM + " get clusters");
+                                    + SuggestedCommandFormatter.programName() + " get clusters");
         }
         Optional<String> rejection =
                 rejection(view, admitted, profile, places.stream().anyMatch(place -> cluster.equals(place.now())));

@@ -2,6 +2,7 @@ package io.qonnect.client.kafka;
 
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.view.TopicRecord;
+import io.qonnect.client.view.ViewFeed;
 import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import io.qonnect.connections.kafka.topics.PartitionRewinder;
 import io.qonnect.connections.kafka.topics.SizeLimitedConsumer;
@@ -35,7 +36,7 @@ import org.apache.kafka.common.errors.TimeoutException;
  * Reads topics from their beginning to their present end, and then further records as they come. Partitions are
  * assigned manually: there is no consumer group and nothing is committed. Not thread safe.
  */
-public final class TopicFollower implements AutoCloseable {
+public final class TopicFollower implements ViewFeed {
     private static final Duration LONG_READ = Duration.ofSeconds(2);
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
@@ -150,6 +151,7 @@ public final class TopicFollower implements AutoCloseable {
     }
 
     /** Reads up to the ends that the topics have at the time of the call. */
+    @Override
     public void readToEnd() {
         do {
             recordsLost = false;
@@ -201,6 +203,7 @@ public final class TopicFollower implements AutoCloseable {
      * Waits for new records up to a time limit and delivers the first batch. Goes on when brokers return after an
      * outage.
      */
+    @Override
     public void pollMore(Duration atMost) {
         if (System.nanoTime() - searchedNanos > TOPIC_SEARCH_INTERVAL.toNanos()) {
             try {

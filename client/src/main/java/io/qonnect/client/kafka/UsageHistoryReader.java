@@ -28,7 +28,7 @@ public final class UsageHistoryReader {
                 throw RequestFailed.notAccepted(
                         "The Kafka at " + kafka.bootstrapServers() + " shows no topic " + Topics.HISTORY
                                 + ". Either Streams is older than this command, or the Kafka users lack the rights for that topic: see `"
-                                + SuggestedCommandFormatter.PROGRAM + " acls`.");
+                                + SuggestedCommandFormatter.programName() + " acls`.");
             }
         }
         return aggregator.savings();

@@ -147,7 +147,8 @@ public final class IgnoredInput {
         return "The " + MetricNames.of(metric) + " from source " + source + " is ignored in "
                 + DisplayFormatter.firstNames(clusters)
                 + ", because a declared value wins over readings. To use the readings: `"
-                + SuggestedCommandFormatter.PROGRAM + " set cluster " + (one ? clusters.get(0) : "NAME") + " " + metric
+                + SuggestedCommandFormatter.programName() + " set cluster " + (one ? clusters.get(0) : "NAME") + " "
+                + metric
                 + "=`.";
     }
 

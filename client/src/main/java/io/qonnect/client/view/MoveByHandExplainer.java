@@ -43,7 +43,7 @@ public final class MoveByHandExplainer {
 
     private static String handBack(Wish wish, String component) {
         return wish.owner() == null
-                ? SuggestedCommandFormatter.PROGRAM + " " + handBackArguments(wish.application(), component)
+                ? SuggestedCommandFormatter.programName() + " " + handBackArguments(wish.application(), component)
                 : annotateCommand(wish.application(), component, "-");
     }
 

@@ -255,7 +255,7 @@ final class WhatIfScenarioBuilder {
     }
 
     static String command(List<String> words) {
-        return SuggestedCommandFormatter.PROGRAM + " "
+        return SuggestedCommandFormatter.programName() + " "
                 + words.stream().map(SuggestedCommandFormatter::shellQuote).collect(Collectors.joining(" "));
     }
 }

@@ -1,6 +1,7 @@
 package io.qonnect.cli.command.admin;
 
 import io.qonnect.admission.tenant.TenantDocumentCodec;
+import io.qonnect.cli.access.KafkaFederationAccess;
 import io.qonnect.cli.command.base.BaseCommand;
 import io.qonnect.cli.command.options.ArgumentParser;
 import io.qonnect.cli.command.options.ConnectionOptions;
@@ -109,7 +110,7 @@ public final class RestoreCommand extends BaseCommand {
                             RecordSender.SPEC,
                             key.toString(),
                             Json.bytes(document),
-                            backup.headers(key, ConnectionOptions.author())));
+                            backup.headers(key, connection.author())));
             // restore tenants last, because their limits might refuse an application that was accepted before the
             // limits were set
             backup.tenants().stream()
@@ -119,7 +120,7 @@ public final class RestoreCommand extends BaseCommand {
                             RecordSender.SPEC,
                             TenantDocumentCodec.key(tenant.namespace()),
                             Json.bytes(TenantDocumentCodec.of(tenant)),
-                            ChangeHeaders.by(ConnectionOptions.author()).ownedBy(tenant.owner())));
+                            ChangeHeaders.by(connection.author()).ownedBy(tenant.owner())));
         }
         console()
                 .data(plan.published().size() + " of " + DisplayFormatter.count(plan.size(), "application")
@@ -193,7 +194,7 @@ public final class RestoreCommand extends BaseCommand {
                     RecordSender.SPEC,
                     baselines.get(0).application().toString(),
                     null,
-                    ChangeHeaders.by(ConnectionOptions.author()).expecting(ExpectedGeneration.NONE));
+                    ChangeHeaders.by(KafkaFederationAccess.statedAuthor()).expecting(ExpectedGeneration.NONE));
         }
     }
 

@@ -1,13 +1,12 @@
 package io.qonnect.cli.command.admin;
 
+import io.qonnect.cli.access.RecordPosition;
 import io.qonnect.cli.command.base.BaseCommand;
-import io.qonnect.cli.command.cluster.ClusterRegistrationStore;
 import io.qonnect.cli.command.options.ApplicationName;
 import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.console.ExitCode;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.change.HeldDeletions;
-import io.qonnect.client.kafka.RecordSender;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.PlacementBlockers;
@@ -17,12 +16,9 @@ import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.DnsLabel;
 import io.qonnect.kb.order.OperatorOrder;
 import io.qonnect.kb.reader.SafeText;
-import io.qonnect.kb.record.Json;
-import io.qonnect.kb.topic.Topics;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.apache.kafka.clients.producer.RecordMetadata;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -110,11 +106,12 @@ public final class ResumeCommand extends BaseCommand {
         }
         OperatorOrder.Kind kind =
                 namespace == null ? OperatorOrder.Kind.ResumeDeletions : OperatorOrder.Kind.ResumeNamespaceDeletions;
-        RecordMetadata at = send("", new OperatorOrder(kind, null, null, Instant.now(), namespace));
+        RecordPosition at =
+                connection.federation().sendOrder(new OperatorOrder(kind, null, null, Instant.now(), namespace));
         console()
                 .data("The resources " + (namespace == null ? "" : "of " + namespace + " ")
                         + "that are marked for deletion now are deleted with their applications: "
-                        + ClusterRegistrationStore.position(at));
+                        + at);
         console().suggestNext("get apps -w");
         return ExitCode.OK;
     }
@@ -145,8 +142,10 @@ public final class ResumeCommand extends BaseCommand {
                 .orElseThrow(
                         () -> RequestFailed.notAccepted("No mass-failure stop holds: there is nothing to resume."));
         console().message("The stop to end: " + stop);
-        RecordMetadata at = send("", new OperatorOrder(OperatorOrder.Kind.Resume, null, null, Instant.now()));
-        console().data("resume is ordered: " + ClusterRegistrationStore.position(at));
+        RecordPosition at = connection
+                .federation()
+                .sendOrder(new OperatorOrder(OperatorOrder.Kind.Resume, null, null, Instant.now()));
+        console().data("resume is ordered: " + at);
         console().suggestNext("events");
         return ExitCode.OK;
     }
@@ -161,16 +160,11 @@ public final class ResumeCommand extends BaseCommand {
             throw RequestFailed.notAccepted("Nothing of " + shown + " has failed: there is nothing to resume.");
         }
         failed.forEach(l -> console().message("To be tried again: " + l));
-        RecordMetadata at = send(
-                key.toString(), new OperatorOrder(OperatorOrder.Kind.Resume, key, decision.stamp(), Instant.now()));
-        console().data(shown + " is to be tried again: " + ClusterRegistrationStore.position(at));
+        RecordPosition at = connection
+                .federation()
+                .sendOrder(new OperatorOrder(OperatorOrder.Kind.Resume, key, decision.stamp(), Instant.now()));
+        console().data(shown + " is to be tried again: " + at);
         console().suggestNext("get components " + shown + " -w");
         return ExitCode.OK;
-    }
-
-    private RecordMetadata send(String key, OperatorOrder order) {
-        try (RecordSender sender = connection.sender()) {
-            return sender.send(Topics.ORDERS, RecordSender.ORDER, key, Json.bytes(order));
-        }
     }
 }

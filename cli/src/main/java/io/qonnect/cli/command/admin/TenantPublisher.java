@@ -9,7 +9,6 @@ import io.qonnect.cli.command.options.ProgressWaiter;
 import io.qonnect.cli.console.Console;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.change.TenantRefusal;
-import io.qonnect.client.kafka.RecordSender;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.OperationProgress;
 import io.qonnect.client.view.TenantLimitPredictor;
@@ -20,7 +19,6 @@ import io.qonnect.kb.record.ChangeHeaders;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.tenant.Tenant;
 import io.qonnect.kb.tenant.TenantResolver;
-import io.qonnect.kb.topic.Topics;
 import java.time.Duration;
 import java.util.List;
 
@@ -83,7 +81,7 @@ public record TenantPublisher(ConnectionOptions connection, Console console, boo
     }
 
     private ChangeHeaders headers() {
-        return ChangeHeaders.by(ConnectionOptions.author()).takingOver(takeOver);
+        return ChangeHeaders.by(connection.author()).takingOver(takeOver);
     }
 
     private void requireOwnership(FederationView view, String namespace) {
@@ -93,16 +91,10 @@ public record TenantPublisher(ConnectionOptions connection, Console console, boo
     }
 
     private void send(String namespace, JsonNode document) {
-        long offset;
-        try (RecordSender sender = connection.sender()) {
-            offset = sender.send(
-                            Topics.SPECS,
-                            RecordSender.SPEC,
-                            TenantDocumentCodec.key(namespace),
-                            Json.bytes(document),
-                            headers())
-                    .offset();
-        }
+        long offset = connection
+                .federation()
+                .sendTenant(namespace, document, headers())
+                .offset();
         ProgressWaiter.until(connection, console, TIMEOUT, view -> {
             view.refusedSpec(offset).ifPresent(refusal -> {
                 throw RequestFailed.notAccepted(TenantRefusal.sentence(refusal));

@@ -9,7 +9,7 @@ import io.qonnect.client.RequestFailed;
 import io.qonnect.client.SuggestedCommandFormatter;
 import io.qonnect.client.change.ApplicationChange;
 import io.qonnect.client.change.ApplicationChangeService;
-import io.qonnect.client.kafka.RecordSender;
+import io.qonnect.client.change.SentChange;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.kb.application.Wish;
@@ -19,7 +19,6 @@ import io.qonnect.kb.reader.Problem;
 import io.qonnect.kb.reader.ReadResult;
 import io.qonnect.kb.record.ChangeHeaders;
 import io.qonnect.kb.record.ExpectedGeneration;
-import io.qonnect.kb.topic.Topics;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
@@ -47,6 +46,13 @@ final class CommandLineChanges implements ApplicationChangeService.Federation {
 
     ApplicationChangeService service() {
         return service;
+    }
+
+    /** Sends a change, so that the user's next command builds on it. */
+    SentChange send(ApplicationChange change) {
+        SentChange sent = service.send(change);
+        connection.federation().settle(sent);
+        return sent;
     }
 
     /** Returns what Intake would accept for a change, and fails if Intake would refuse it. */
@@ -95,7 +101,8 @@ final class CommandLineChanges implements ApplicationChangeService.Federation {
             case ErrorCodes.GENERATION_CONFLICT ->
                 RequestFailed.notAccepted(withCode(
                         List.of("The change " + first.found() + ". Nothing was changed. To see its versions: "
-                                + SuggestedCommandFormatter.PROGRAM + " history " + DisplayFormatter.app(application)),
+                                + SuggestedCommandFormatter.programName() + " history "
+                                + DisplayFormatter.app(application)),
                         first.code()));
             default ->
                 RequestFailed.refused(
@@ -121,10 +128,7 @@ final class CommandLineChanges implements ApplicationChangeService.Federation {
 
     @Override
     public long send(AppKey application, byte @Nullable [] value, ChangeHeaders headers) {
-        try (RecordSender sender = connection.sender()) {
-            return sender.send(Topics.SPECS, RecordSender.SPEC, application.toString(), value, headers)
-                    .offset();
-        }
+        return connection.federation().sendSpec(application, value, headers).offset();
     }
 
     @Override

@@ -4,11 +4,11 @@ import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.console.Console;
 import io.qonnect.cli.page.DryRunFormatter;
 import io.qonnect.client.dryrun.DryRunSnapshot;
-import io.qonnect.client.kafka.TopicFollower;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.DryRunResult;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.QualifiedNames;
+import io.qonnect.client.view.ViewFeed;
 
 /** Reads the state that dry runs need, and prints their results. */
 public final class DryRunExecutor {
@@ -21,7 +21,7 @@ public final class DryRunExecutor {
 
     static FederationView view(ConnectionOptions connection) {
         FederationView view = new FederationView();
-        try (TopicFollower follower = new TopicFollower(connection.kafka(), DryRunSnapshot::reads, view::accept)) {
+        try (ViewFeed follower = connection.federation().follow(view, DryRunSnapshot::reads)) {
             connection.readToEnd(follower);
         }
         return view;

@@ -7,15 +7,12 @@ import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.command.options.NamespaceOption;
 import io.qonnect.cli.command.options.ProgressWaiter;
 import io.qonnect.client.RequestFailed;
-import io.qonnect.client.kafka.RecordSender;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.OperationProgress;
 import io.qonnect.client.view.PauseProgress;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.order.OperatorOrder;
-import io.qonnect.kb.record.Json;
-import io.qonnect.kb.topic.Topics;
 import java.time.Duration;
 import java.time.Instant;
 import picocli.CommandLine.Mixin;
@@ -55,10 +52,7 @@ abstract class PauseOrderCommand extends BaseCommand {
                 .filter(found -> !found.deleted())
                 .orElseThrow(() -> ApplicationName.notFound(decided, key));
         if ((decision.pause() != null) != paused) {
-            try (RecordSender sender = connection.sender()) {
-                OperatorOrder order = new OperatorOrder(kind, key, decision.stamp(), Instant.now());
-                sender.send(Topics.ORDERS, RecordSender.ORDER, key.toString(), Json.bytes(order));
-            }
+            connection.federation().sendOrder(new OperatorOrder(kind, key, decision.stamp(), Instant.now()));
         }
         OperationProgress end =
                 ProgressWaiter.until(connection, console(), limit, view -> PauseProgress.of(view, key, paused));

@@ -2,6 +2,7 @@ package io.qonnect.cli.command.application;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.admission.application.ApplicationReader;
+import io.qonnect.cli.access.GatewayCall;
 import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.command.options.NamespaceOption;
 import io.qonnect.cli.console.Console;
@@ -20,9 +21,12 @@ import io.qonnect.client.publish.helm.HelmHookFilter;
 import io.qonnect.client.publish.helm.HelmTargetCluster;
 import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.reader.DocumentParseResult;
 import io.qonnect.kb.reader.ReadResult;
+import io.qonnect.kb.reader.StrictDocumentParser;
 import io.qonnect.kb.record.Json;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -31,7 +35,9 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /**
  * The options that name the application to publish. The input is either an application document, or plain manifests
@@ -108,6 +114,10 @@ final class PublishInputOptions {
     @Option(names = "--adopt", description = "Take over existing objects of the same names.")
     boolean adopt;
 
+    @Spec
+    @SuppressWarnings("NullAway.Init") // picocli injects this field before it runs the command
+    private CommandSpec mixin;
+
     private final ManifestBundle bundle = new ManifestBundle();
 
     boolean isStandardInput() {
@@ -154,6 +164,10 @@ final class PublishInputOptions {
      * @param connection used to look up the member clusters if a chart is rendered; null = Kafka must not be used
      */
     PreparedApplication read(Console console, @Nullable ConnectionOptions connection) throws IOException {
+        Optional<GatewayCall> call = Optional.ofNullable(mixin).flatMap(GatewayCall::of);
+        if (call.isPresent()) {
+            return received(call.get());
+        }
         List<ClassifiedInputPath> sources =
                 files.stream().map(ClassifiedInputPath::of).toList();
         sources.forEach(source -> check(source, console));
@@ -181,6 +195,24 @@ final class PublishInputOptions {
                     + console.commands().of("publish -f " + toArguments()));
         }
         throw RequestFailed.refused(sentences);
+    }
+
+    /** Returns the document that the user's command line has prepared. A gateway reads no file and renders no chart. */
+    private PreparedApplication received(GatewayCall call) {
+        String text = call.document();
+        if (text == null || !files.equals(List.of(STANDARD_INPUT)) || hasOptions() || adopt) {
+            throw RequestFailed.usage(
+                    "The gateway reads no files. Send the finished document with the request, and name it with `-f -` alone.");
+        }
+        DocumentParseResult parsed = StrictDocumentParser.inspect(text.getBytes(StandardCharsets.UTF_8));
+        ReadResult<PreparedApplication> read = ApplicationReader.read(parsed)
+                .then(application -> inNamespace(new PreparedApplication(
+                        application, parsed.document().orElseThrow().value(), List.of())));
+        PreparedApplication prepared = read.value()
+                .orElseThrow(() -> RequestFailed.refused(CommandLineChanges.withCode(
+                        read.sentences(), read.problems().get(0).code())));
+        call.federation().requirePreview(prepared.application());
+        return prepared;
     }
 
     boolean hasOptions() {

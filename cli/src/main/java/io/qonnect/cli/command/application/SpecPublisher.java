@@ -82,7 +82,7 @@ final class SpecPublisher {
                 && changes.read(view -> Optional.ofNullable(view.wishes().get(key))
                         .filter(wish -> wish.hash().equals(admitted.wish().hash()))
                         .isPresent());
-        SentChange sent = changes.service().send(change);
+        SentChange sent = changes.send(change);
         reportSent(key, DisplayFormatter.app(key) + " published: " + position(sent) + " = generation " + sent.offset());
         if (!waiting.waits()) {
             console.suggestNext("get components " + DisplayFormatter.app(key) + " -w");
@@ -141,7 +141,7 @@ final class SpecPublisher {
         Map<AppKey, Long> sent = new LinkedHashMap<>();
         deletions.forEach(deletion -> {
             AppKey key = deletion.key();
-            SentChange at = changes.service().send(deletion);
+            SentChange at = changes.send(deletion);
             sent.put(key, at.offset());
             reportSent(key, DisplayFormatter.app(key) + " deleted: " + position(at));
             if (!waiting.waits()) {

@@ -1,9 +1,9 @@
 package io.qonnect.cli.command.cluster;
 
+import io.qonnect.cli.access.KafkaFederationAccess;
+import io.qonnect.cli.access.RecordPosition;
 import io.qonnect.cli.command.options.ConnectionOptions;
-import io.qonnect.cli.console.Spinner;
 import io.qonnect.client.kafka.RecordSender;
-import io.qonnect.client.kafka.RegistrationWriter;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.topic.Topics;
 import java.util.function.UnaryOperator;
@@ -18,15 +18,8 @@ public final class ClusterRegistrationStore {
     }
 
     /** Changes a registration and returns the position of the new record. */
-    RecordMetadata change(String name, UnaryOperator<ClusterRegistration> change) {
-        try (RecordSender sender = connection.sender()) {
-            Spinner spinner = connection.spinner();
-            try {
-                return RegistrationWriter.change(connection.kafka(), sender, name, change, ConnectionOptions.author());
-            } finally {
-                spinner.close();
-            }
-        }
+    RecordPosition change(String name, UnaryOperator<ClusterRegistration> change) {
+        return connection.federation().changeCluster(name, change);
     }
 
     /** Removes a registration. */
@@ -38,6 +31,6 @@ public final class ClusterRegistrationStore {
 
     /** Formats the position of a record. */
     public static String position(RecordMetadata at) {
-        return at.topic() + " partition " + at.partition() + " offset " + at.offset();
+        return KafkaFederationAccess.position(at).toString();
     }
 }

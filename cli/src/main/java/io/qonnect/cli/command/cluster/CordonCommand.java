@@ -23,7 +23,7 @@ public final class CordonCommand extends BaseCommand {
     @Override
     public Integer call() {
         var at = new ClusterRegistrationStore(connection).change(name, ClusterRegistration::asCordoned);
-        console().data(name + " is cordoned: " + ClusterRegistrationStore.position(at));
+        console().data(name + " is cordoned: " + at);
         console().suggestNext("drain " + name + " --wait        # moves away what runs there");
         return ExitCode.OK;
     }

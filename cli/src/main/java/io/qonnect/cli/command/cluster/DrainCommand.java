@@ -50,7 +50,7 @@ public final class DrainCommand extends BaseCommand {
                 .ifPresent(console()::message);
         var at = new ClusterRegistrationStore(connection)
                 .change(name, force ? ClusterRegistration::asForced : ClusterRegistration::asDraining);
-        console().data(name + " drains: " + ClusterRegistrationStore.position(at));
+        console().data(name + " drains: " + at);
         OperationProgress end = waiting.waits()
                 ? ProgressWaiter.until(connection, console(), timeout, this::drainProgress)
                 : drainProgress(connection.view(

@@ -1,5 +1,6 @@
 package io.qonnect.cli.command.cluster;
 
+import io.qonnect.cli.access.RecordPosition;
 import io.qonnect.cli.command.base.BaseCommand;
 import io.qonnect.cli.command.options.ClusterNameConverter;
 import io.qonnect.cli.command.options.ConnectionOptions;
@@ -15,7 +16,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
-import org.apache.kafka.clients.producer.RecordMetadata;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -62,7 +62,7 @@ public final class SetClusterCommand extends BaseCommand {
                 .orElseGet(FederationView::new);
         AtomicReference<ClusterRegistration> declared = new AtomicReference<>();
         AtomicReference<List<String>> ignored = new AtomicReference<>(List.of());
-        RecordMetadata at = new ClusterRegistrationStore(connection).change(name, old -> {
+        RecordPosition at = new ClusterRegistrationStore(connection).change(name, old -> {
             ClusterRegistration changed = ClusterRegistrationEditor.apply(old, changes);
             if (!changed.connectivityOrNone().equals(old.connectivityOrNone())) {
                 declared.set(changed);
@@ -70,7 +70,7 @@ public final class SetClusterCommand extends BaseCommand {
             ignored.set(IgnoredInput.ofDeclaration(old, changed, view));
             return changed;
         });
-        console().data(name + " declared: " + ClusterRegistrationStore.position(at));
+        console().data(name + " declared: " + at);
         Optional.ofNullable(declared.get())
                 .flatMap(changed -> ConnectivityHints.warning(changed, console().commands()))
                 .ifPresent(console()::message);

@@ -25,7 +25,7 @@ public final class UncordonCommand extends BaseCommand {
     @Override
     public Integer call() {
         var at = new ClusterRegistrationStore(connection).change(name, ClusterRegistration::asOpen);
-        console().data(name + " is open: " + ClusterRegistrationStore.position(at));
+        console().data(name + " is open: " + at);
         console().suggestNext("get clusters " + name);
         return ExitCode.OK;
     }

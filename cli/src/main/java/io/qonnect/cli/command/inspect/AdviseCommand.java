@@ -95,7 +95,7 @@ public final class AdviseCommand extends BaseCommand {
                         any
                                 ? AdviceFormatter.summary(report)
                                 : "There is no application to advise. To list them all, run `"
-                                        + SuggestedCommandFormatter.PROGRAM + " get apps`.");
+                                        + SuggestedCommandFormatter.programName() + " get apps`.");
         if (!report.notExamined().isEmpty()) {
             console().message("To examine more, raise --time-limit, or name a namespace or an application.");
         }

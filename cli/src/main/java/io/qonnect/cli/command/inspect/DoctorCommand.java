@@ -1,21 +1,18 @@
 package io.qonnect.cli.command.inspect;
 
 import io.qonnect.admission.tenant.KeptVersions;
+import io.qonnect.cli.access.FederationAccess;
 import io.qonnect.cli.command.base.BaseCommand;
 import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.command.options.EtcdOption;
 import io.qonnect.cli.console.ExitCode;
 import io.qonnect.cli.page.DiagnosisFormatter;
-import io.qonnect.client.RequestFailed;
 import io.qonnect.client.doctor.Diagnosis;
 import io.qonnect.client.doctor.DiagnosisInput;
-import io.qonnect.client.kafka.BootstrapServerProbe;
-import io.qonnect.client.kafka.KafkaInspector;
 import io.qonnect.client.source.LatestReadings;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.versions.ApplicationVersionCollector;
 import io.qonnect.client.view.FederationView;
-import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import io.qonnect.kb.tenant.TenantResolver;
 import java.time.Clock;
 import java.time.Instant;
@@ -99,14 +96,12 @@ public final class DoctorCommand extends BaseCommand {
     }
 
     private DiagnosisInput observe() {
-        KafkaConnectionSettings kafka = connection.kafkaUnchecked();
-        String bootstrap = kafka.bootstrapServers();
+
         FederationView view = new FederationView();
         LatestReadings readings = new LatestReadings();
-        KafkaInspection reading = BootstrapServerProbe.any(bootstrap)
-                ? read(kafka, view, readings)
-                : new KafkaInspection(
-                        KafkaInspector.unreachable(bootstrap, "nothing listens there"), view.highestReferencedStamp());
+        FederationAccess.Inspection reading = connection
+                .federation()
+                .inspect(view, readings, ConnectionOptions.topics(ConnectionOptions.ViewTopic.values()));
         String systemId = view.decisionState().systemId().orElse(DEFAULT_SYSTEM_ID);
         List<DiagnosisInput.Etcd> members = etcd.members(connection, systemId);
         Instant now = Clock.systemUTC().instant();
@@ -119,24 +114,5 @@ public final class DoctorCommand extends BaseCommand {
                 view,
                 reading.cited(),
                 readings.all(now));
-    }
-
-    private record KafkaInspection(DiagnosisInput.Kafka kafka, FederationView.ReferencedStamp cited) {}
-
-    /**
-     * Reads the topics into the view, and inspects the brokers. The topics are read to their end twice: a record from
-     * the first pass may refer to a decision that was written meanwhile, which would otherwise be reported as lost.
-     */
-    private KafkaInspection read(KafkaConnectionSettings kafka, FederationView into, LatestReadings readings) {
-        FederationView.ReferencedStamp cited;
-        try (var follower =
-                connection.followWithReadings(into, readings, List.of(ConnectionOptions.ViewTopic.values()))) {
-            connection.readToEnd(follower);
-            cited = into.highestReferencedStamp();
-            connection.readToEnd(follower);
-        } catch (RequestFailed e) {
-            return new KafkaInspection(KafkaInspector.diagnoseTimeout(kafka), into.highestReferencedStamp());
-        }
-        return new KafkaInspection(KafkaInspector.inspect(kafka, into.clusters().keySet()), cited);
     }
 }

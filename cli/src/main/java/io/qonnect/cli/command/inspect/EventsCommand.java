@@ -9,9 +9,9 @@ import io.qonnect.cli.command.options.SortOption;
 import io.qonnect.cli.console.ExitCode;
 import io.qonnect.cli.page.EventLineFormatter;
 import io.qonnect.client.RequestFailed;
-import io.qonnect.client.kafka.TopicFollower;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.FederationView;
+import io.qonnect.client.view.ViewFeed;
 import io.qonnect.kb.event.Event;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.record.Json;
@@ -98,7 +98,7 @@ public final class EventsCommand extends BaseCommand {
         }
         name = name == null ? subject : name;
         FederationView view = new FederationView();
-        try (TopicFollower follower = name != null || selection.hasSelector()
+        try (ViewFeed follower = name != null || selection.hasSelector()
                 ? connection.follow(view, ConnectionOptions.ViewTopic.Events, ConnectionOptions.ViewTopic.Applications)
                 : connection.follow(view, ConnectionOptions.ViewTopic.Events)) {
             connection.readToEnd(follower);

@@ -4,7 +4,6 @@ import io.qonnect.cli.command.base.BaseCommand;
 import io.qonnect.cli.command.options.ApplicationName;
 import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.command.options.NamespaceOption;
-import io.qonnect.cli.console.Console;
 import io.qonnect.cli.console.ExitCode;
 import io.qonnect.cli.page.PlacementExplanationFormatter;
 import io.qonnect.client.RequestFailed;
@@ -77,7 +76,10 @@ public final class ExplainCommand extends BaseCommand {
                     : ApplicationName.notFound(view, key);
         }
         switch (output) {
-            case text -> console().raw(PlacementExplanationFormatter.text(explanation, Console.width()));
+            case text ->
+                console()
+                        .raw(PlacementExplanationFormatter.text(
+                                explanation, console().width()));
             case json -> console().raw(DisplayFormatter.json(explanation));
             case yaml -> console().raw(DisplayFormatter.yaml(explanation));
         }

@@ -13,7 +13,6 @@ import io.qonnect.cli.page.SiteListing;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.SuggestedCommandFormatter;
 import io.qonnect.client.doctor.DiagnosisInput;
-import io.qonnect.client.kafka.TopicFollower;
 import io.qonnect.client.pods.CopyContents;
 import io.qonnect.client.pods.PodStatus;
 import io.qonnect.client.publish.ApplicationExporter;
@@ -24,6 +23,7 @@ import io.qonnect.client.view.ClaimStatus;
 import io.qonnect.client.view.ComponentStatus;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.RefusedVersion;
+import io.qonnect.client.view.ViewFeed;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.record.Json;
 import java.time.Clock;
@@ -258,8 +258,8 @@ public final class GetCommand extends ListingCommand {
     }
 
     @Override
-    TopicFollower follow() {
-        TopicFollower follower = kind == ResourceType.sources
+    ViewFeed follow() {
+        ViewFeed follower = kind == ResourceType.sources
                 ? connection.followPresent(view, readings, kind.parts())
                 : connection.followPresent(view, kind.parts());
         try {

@@ -5,12 +5,11 @@ import io.qonnect.cli.command.options.ApplicationName;
 import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.command.options.SelectionOptions;
 import io.qonnect.cli.command.options.SortOption;
-import io.qonnect.cli.console.Console;
 import io.qonnect.cli.page.ResourceListing;
 import io.qonnect.client.RequestFailed;
-import io.qonnect.client.kafka.TopicFollower;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.FederationView;
+import io.qonnect.client.view.ViewFeed;
 import io.qonnect.kb.name.AppKey;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -88,7 +87,7 @@ abstract class ListingCommand extends BaseCommand {
     }
 
     /** Reads the present state into the view, and returns a follower for later changes. */
-    abstract TopicFollower follow();
+    abstract ViewFeed follow();
 
     /** Whether {@code --sort-by} puts the largest number first. */
     abstract boolean sortsLargestFirst();
@@ -99,7 +98,7 @@ abstract class ListingCommand extends BaseCommand {
                     "A " + kind.noun()
                             + " has no labels. Clusters have, and so have applications with their components, pods and claims.");
         }
-        try (TopicFollower follower = follow()) {
+        try (ViewFeed follower = follow()) {
             return show(kind, names, () -> follower.pollMore(POLL_TIME));
         }
     }
@@ -165,7 +164,7 @@ abstract class ListingCommand extends BaseCommand {
         boolean isTable = output == Output.table || output == Output.wide;
         if (isTable && !noHeaders) {
             // rows that a watch appends must have the same columns, so its table is not fitted to the terminal
-            printer.printTable(items, watch ? Integer.MAX_VALUE : Console.width(), kind.component() == null ? 1 : 2);
+            printer.printTable(items, watch ? Integer.MAX_VALUE : console().width(), kind.component() == null ? 1 : 2);
         } else if (isTable || output == Output.name || watch) {
             printer.printEach(items);
         } else {

@@ -40,7 +40,7 @@ final class ListingPrinter<T> {
 
     /** Prints the table with its titles. Columns beyond the width continue below, after the first {@code keys} columns. */
     void printTable(List<T> items, int width, int keys) {
-        console.raw(Console.colours().states(table(items).text(width, keys)));
+        console.raw(console.colours().states(table(items).text(width, keys)));
     }
 
     /** Prints one JSON or YAML document. As in kubectl, it is a list unless a single item was asked for by name. */
@@ -57,7 +57,7 @@ final class ListingPrinter<T> {
             case yaml -> items.forEach(item -> console.raw("---\n" + DisplayFormatter.yaml(document.apply(item))));
             case name -> items.forEach(item -> console.data(listing.name().apply(item)));
             case table, wide ->
-                console.raw(Console.colours().states(table(items).rowsOnly()));
+                console.raw(console.colours().states(table(items).rowsOnly()));
         }
     }
 

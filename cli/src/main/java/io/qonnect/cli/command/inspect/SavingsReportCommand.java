@@ -4,15 +4,11 @@ import io.qonnect.cli.command.base.BaseCommand;
 import io.qonnect.cli.command.options.ArgumentParser;
 import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.command.options.SelectionOptions;
-import io.qonnect.cli.console.Console;
 import io.qonnect.cli.console.ExitCode;
-import io.qonnect.cli.console.Spinner;
 import io.qonnect.cli.page.SavingsReportFormatter;
 import io.qonnect.cli.page.SavingsTeamFormatter;
 import io.qonnect.client.history.Savings;
-import io.qonnect.client.kafka.UsageHistoryReader;
 import io.qonnect.client.text.DisplayFormatter;
-import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import io.qonnect.kb.name.AppKey;
 import java.time.Duration;
 import java.time.Instant;
@@ -78,7 +74,9 @@ public final class SavingsReportCommand extends BaseCommand {
         Duration duration = ArgumentParser.parseDuration("--since", since);
         AppKey named = name == null ? null : selection.find(name, connection);
         Predicate<AppKey> wanted = named == null ? selection.applications(connection) : named::equals;
-        Savings savings = read(Instant.now().truncatedTo(ChronoUnit.SECONDS).minus(duration), wanted);
+        Savings savings = connection
+                .federation()
+                .savings(Instant.now().truncatedTo(ChronoUnit.SECONDS).minus(duration), wanted);
         if (savings.applications().isEmpty()) {
             String scopeSuffix = named != null ? " of " + named : selection.describe();
             console()
@@ -93,21 +91,15 @@ public final class SavingsReportCommand extends BaseCommand {
                                 savings.applications().isEmpty()
                                         ? ""
                                         : byMonth
-                                                ? SavingsTeamFormatter.byMonth(savings, Console.width())
-                                                : SavingsReportFormatter.text(savings, name != null, Console.width());
+                                                ? SavingsTeamFormatter.byMonth(
+                                                        savings, console().width())
+                                                : SavingsReportFormatter.text(
+                                                        savings,
+                                                        name != null,
+                                                        console().width());
                             case json -> DisplayFormatter.json(savings);
                             case yaml -> DisplayFormatter.yaml(savings);
                         });
         return ExitCode.OK;
-    }
-
-    private Savings read(Instant from, Predicate<AppKey> wanted) {
-        KafkaConnectionSettings kafka = connection.kafka();
-        Spinner spinner = console().spinner("reading from Kafka");
-        try {
-            return UsageHistoryReader.read(kafka, from, wanted);
-        } finally {
-            spinner.close();
-        }
     }
 }

@@ -4,7 +4,7 @@ import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.command.options.KindConverter;
 import io.qonnect.cli.console.ExitCode;
 import io.qonnect.cli.page.UsageListings;
-import io.qonnect.client.kafka.TopicFollower;
+import io.qonnect.client.view.ViewFeed;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -53,7 +53,7 @@ public final class TopCommand extends ListingCommand {
     }
 
     @Override
-    TopicFollower follow() {
+    ViewFeed follow() {
         return connection.followPresent(
                 view,
                 what.kind() == ResourceType.clusters

@@ -24,7 +24,7 @@ public final class ArgumentParser {
 
     /** The message for an application that does not exist. */
     public static String noApplication(String name) {
-        return "There is no application \"" + name + "\". To list them: " + SuggestedCommandFormatter.PROGRAM
+        return "There is no application \"" + name + "\". To list them: " + SuggestedCommandFormatter.programName()
                 + " get apps";
     }
 

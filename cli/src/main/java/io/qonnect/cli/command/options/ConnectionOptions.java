@@ -1,35 +1,32 @@
 package io.qonnect.cli.command.options;
 
+import io.qonnect.cli.access.FederationAccess;
+import io.qonnect.cli.access.GatewayCall;
+import io.qonnect.cli.access.KafkaFederationAccess;
 import io.qonnect.cli.console.Console;
 import io.qonnect.cli.console.Spinner;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.context.FederationContext;
 import io.qonnect.client.kafka.BootstrapServerProbe;
 import io.qonnect.client.kafka.RecordSender;
-import io.qonnect.client.kafka.TopicFollower;
 import io.qonnect.client.publish.NewestSpecFinder;
 import io.qonnect.client.source.LatestReadings;
 import io.qonnect.client.versions.ApplicationVersionCollector;
 import io.qonnect.client.view.FederationView;
-import io.qonnect.client.view.LatestDecisionFilter;
-import io.qonnect.client.view.TopicRecord;
+import io.qonnect.client.view.ViewFeed;
 import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.name.AppKey;
-import io.qonnect.kb.record.AuthorNameSanitizer;
 import io.qonnect.kb.record.ProductVersion;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.telemetry.Traces;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
@@ -37,7 +34,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** Options that select a federation, and access to its topics. */
-public final class ConnectionOptions {
+public final class ConnectionOptions implements KafkaFederationAccess.Brokers {
     /** The topics that a {@link FederationView} can read. */
     public enum ViewTopic {
         /** The accepted applications, with the tenants that limit them and the key that seals their Secrets. */
@@ -101,6 +98,7 @@ public final class ConnectionOptions {
      *     to another federation
      */
     public FederationContext context() {
+        requireOwnMachine("the files of a federation that `up` started");
         if (!isContext()) {
             throw RequestFailed.usage("Only Kafka is named, by "
                     + (bootstrapServers == null ? "$QONNECT_BOOTSTRAP_SERVERS" : "--bootstrap-servers")
@@ -113,6 +111,7 @@ public final class ConnectionOptions {
      * Returns the Kafka connection settings. If they belong to a local installation that has stopped, fails at once
      * instead of waiting for a client timeout.
      */
+    @Override
     public KafkaConnectionSettings kafka() {
         return isContext() ? requireRunning(context()) : kafkaUnchecked();
     }
@@ -121,6 +120,7 @@ public final class ConnectionOptions {
      * Returns the Kafka connection settings without checking that Kafka is running. They are read on the first call
      * only.
      */
+    @Override
     public KafkaConnectionSettings kafkaUnchecked() {
         KafkaConnectionSettings known = access;
         if (known == null) {
@@ -131,6 +131,7 @@ public final class ConnectionOptions {
     }
 
     private KafkaConnectionSettings read() {
+        requireOwnMachine("a Kafka user");
         if (isContext()) {
             if (kafkaConfig != null) {
                 throw RequestFailed.usage(
@@ -171,7 +172,9 @@ public final class ConnectionOptions {
      */
     public boolean isContext() {
         String fromEnvironment = System.getenv("QONNECT_BOOTSTRAP_SERVERS");
-        return bootstrapServers == null && (context != null || fromEnvironment == null || fromEnvironment.isBlank());
+        return !isServed()
+                && bootstrapServers == null
+                && (context != null || fromEnvironment == null || fromEnvironment.isBlank());
     }
 
     /**
@@ -194,81 +197,11 @@ public final class ConnectionOptions {
         return isContext() ? context().content().path("profile").asText("default") : "default";
     }
 
+    @Override
     public RecordSender sender() {
+        requireOwnMachine("a Kafka user");
         Traces.start(System.getenv(), "cli", ProductVersion.CURRENT).ifPresent(console()::message);
         return new RecordSender(kafka(), "cli", author());
-    }
-
-    /** Returns the author of changes: {@code $QONNECT_AUTHOR}, else the login name; null = neither is known. */
-    public static @Nullable String author() {
-        String stated = AuthorNameSanitizer.of(System.getenv("QONNECT_AUTHOR"));
-        String login = System.getProperty("user.name");
-        // Java reports the name "?" for a user who has no entry in /etc/passwd, as is common in containers
-        return stated != null || "?".equals(login) ? stated : AuthorNameSanitizer.of(login);
-    }
-
-    public Spinner spinner() {
-        return console().spinner("reading from Kafka");
-    }
-
-    /** Returns a follower that reads these topics into the view. */
-    public TopicFollower follow(FederationView view, ViewTopic... parts) {
-        List<ViewTopic> all = Arrays.asList(parts);
-        TopicFollower follower =
-                new TopicFollower(kafka(), topic -> all.stream().anyMatch(p -> p.has(topic)), view::accept);
-        follower.onRecordsLost(view::onRecordsLost);
-        return follower;
-    }
-
-    /**
-     * Reads the present state of these topics into a view, without the history of moves. Returns a follower for what
-     * comes afterwards, which the caller closes.
-     */
-    public TopicFollower followPresent(FederationView view, List<ViewTopic> parts) {
-        LatestDecisionFilter decisionFilter = new LatestDecisionFilter(view);
-        TopicFollower follower =
-                new TopicFollower(kafka(), topic -> parts.stream().anyMatch(part -> part.has(topic)), decisionFilter);
-        follower.onRecordsLost(decisionFilter::onRecordsLost);
-        try {
-            readCurrentState(follower);
-        } catch (RuntimeException failed) {
-            follower.close();
-            throw failed;
-        }
-        decisionFilter.finish();
-        return follower;
-    }
-
-    /** Reads these topics to their ends. */
-    public FederationView view(ViewTopic... parts) {
-        FederationView view = new FederationView();
-        try (TopicFollower follower = follow(view, parts)) {
-            readCurrentState(follower);
-        }
-        return view;
-    }
-
-    /**
-     * Returns the newest version of an application, including one that still waits for validation in the {@code specs}
-     * topic.
-     *
-     * @param view contains the accepted wishes
-     */
-    public NewestSpecFinder.NewestSpec newest(FederationView view, AppKey application) {
-        List<TopicRecord> inbox = new ArrayList<>();
-        Set<String> topics = Set.of(Topics.SPECS, Topics.deadLetters(Topics.SPECS));
-        Consumer<TopicRecord> sink = entry -> {
-            if (entry.topic().equals(Topics.SPECS)) {
-                inbox.add(entry);
-            } else {
-                view.accept(entry);
-            }
-        };
-        try (TopicFollower follower = new TopicFollower(kafka(), topics::contains, sink)) {
-            follower.skipTo(Topics.SPECS, NewestSpecFinder.firstPendingOffset(view, application));
-            readToEnd(follower);
-        }
-        return NewestSpecFinder.newest(view, application, inbox, this::keptVersions);
     }
 
     /**
@@ -284,18 +217,6 @@ public final class ConnectionOptions {
         return collector;
     }
 
-    /** Like {@link #versions}, and does not fail for an unknown application. */
-    public ApplicationVersionCollector versionsIfAny(AppKey application, FederationView view) {
-        ApplicationVersionCollector collector = new ApplicationVersionCollector(application);
-        Consumer<TopicRecord> sink = collector::accept;
-        Predicate<String> topics = topic -> ApplicationVersionCollector.reads(topic) || topic.equals(Topics.TENANTS);
-        try (TopicFollower follower = new TopicFollower(kafka(), topics, sink.andThen(view::accept))) {
-            readToEnd(follower);
-        }
-
-        return collector;
-    }
-
     /** Reads the versions of an application from the topic {@code versions} alone; empty for an unknown application. */
     public List<Wish> keptVersions(AppKey application) {
         return keptVersions(new ApplicationVersionCollector(application)).wishes(application);
@@ -303,52 +224,12 @@ public final class ConnectionOptions {
 
     /** Reads the topic {@code versions} into a collector, and returns that collector. */
     public ApplicationVersionCollector keptVersions(ApplicationVersionCollector collector) {
-        try (TopicFollower follower = new TopicFollower(kafka(), Topics.VERSIONS::equals, collector::accept)) {
-            readToEnd(follower);
-        }
+        federation().readKeptVersions(collector);
         return collector;
-    }
-
-    /** Reads to the end of the topics and shows a spinner meanwhile. */
-    public void readToEnd(TopicFollower follower) {
-        withSpinner(follower::readToEnd);
-    }
-
-    /** Reads like {@link #readToEnd}, but skips superseded records, for a command that shows only the current state. */
-    private void readCurrentState(TopicFollower follower) {
-        withSpinner(follower::readToEndCompacted);
-    }
-
-    private void withSpinner(Runnable read) {
-        Spinner spinner = spinner();
-        try {
-            read.run();
-        } finally {
-            spinner.close();
-        }
     }
 
     private Console console() {
         return Console.of(command);
-    }
-
-    /**
-     * Reads these topics like {@link #view}, for a command that also works without a view. Returns empty if the Kafka
-     * user is not allowed to read.
-     */
-    public Optional<FederationView> viewIfAllowed(ViewTopic... parts) {
-        FederationView view = new FederationView();
-        try (TopicFollower follower = follow(view, parts)) {
-            try {
-                readCurrentState(follower);
-            } catch (RequestFailed failed) {
-                if (follower.isReadingForbidden()) {
-                    return Optional.empty();
-                }
-                throw failed;
-            }
-        }
-        return Optional.of(view);
     }
 
     /** Fails if the Kafka user may not read the state of the federation. */
@@ -356,32 +237,94 @@ public final class ConnectionOptions {
         view();
     }
 
-    /** Returns a follower that fills a view from these topics, and keeps the recent readings too. The caller reads and closes it. */
-    public TopicFollower followWithReadings(FederationView view, LatestReadings readings, List<ViewTopic> parts) {
-        TopicFollower follower = new TopicFollower(
-                kafka(),
-                topic -> topic.equals(Topics.READINGS) || parts.stream().anyMatch(part -> part.has(topic)),
-                record -> {
-                    if (record.topic().equals(Topics.READINGS)) {
-                        readings.accept(record);
-                    } else {
-                        view.accept(record);
-                    }
-                });
-        follower.skipBefore(Topics.READINGS, Instant.now().minus(LatestReadings.WINDOW), LatestReadings.MAX_RECORDS);
-        follower.onRecordsLost(view::onRecordsLost);
-        return follower;
+    /** Whether a gateway runs the command. */
+    public boolean isServed() {
+        return gatewayCall().isPresent();
     }
 
-    /** Like {@link #followPresent}, and keeps the recent readings too. */
-    public TopicFollower followPresent(FederationView view, LatestReadings readings, List<ViewTopic> parts) {
-        TopicFollower follower = followWithReadings(view, readings, parts);
-        try {
-            readCurrentState(follower);
-        } catch (RuntimeException failed) {
-            follower.close();
-            throw failed;
+    private Optional<GatewayCall> gatewayCall() {
+        return Optional.ofNullable(command).flatMap(GatewayCall::of);
+    }
+
+    /** Fails in a gateway, whose credentials, environment and files are not the user's. */
+    private void requireOwnMachine(String needed) {
+        if (isServed()) {
+            throw RequestFailed.notAccepted(
+                    "This needs " + needed
+                            + ", so the gateway cannot do it. Name Kafka with --bootstrap-servers, or another context with --context.");
         }
-        return follower;
+    }
+
+    /** Returns the way to the federation: the gateway that runs the command, or else Kafka. */
+    public FederationAccess federation() {
+        return gatewayCall()
+                .map(GatewayCall::federation)
+                .orElseGet(() -> new KafkaFederationAccess(this, this::spinner));
+    }
+
+    /** Returns the author of changes; null = not known. */
+    public @Nullable String author() {
+        return federation().author();
+    }
+
+    public Spinner spinner() {
+        return console().spinner("reading from Kafka");
+    }
+
+    /** Returns the test for the names of these topics. */
+    public static Predicate<String> topics(ViewTopic... parts) {
+        return topic -> Arrays.stream(parts).anyMatch(part -> part.has(topic));
+    }
+
+    /** Returns a feed that reads these topics into the view. */
+    public ViewFeed follow(FederationView view, ViewTopic... parts) {
+        return federation().follow(view, topics(parts));
+    }
+
+    /** Reads the present state of these topics into a view, without the history of moves. Returns a feed for what comes afterwards, which the caller closes. */
+    public ViewFeed followPresent(FederationView view, List<ViewTopic> parts) {
+        return federation().followPresent(view, topics(parts.toArray(ViewTopic[]::new)));
+    }
+
+    /** Like {@link #followPresent(FederationView, List)}, and keeps the recent readings too. */
+    public ViewFeed followPresent(FederationView view, LatestReadings readings, List<ViewTopic> parts) {
+        return federation().followPresent(view, readings, topics(parts.toArray(ViewTopic[]::new)));
+    }
+
+    /** Reads these topics to their ends. */
+    public FederationView view(ViewTopic... parts) {
+        return federation().view(topics(parts));
+    }
+
+    /** Reads these topics like {@link #view}, for a command that also works without a view. Returns empty if the Kafka user is not allowed to read. */
+    public Optional<FederationView> viewIfAllowed(ViewTopic... parts) {
+        return federation().viewIfAllowed(topics(parts));
+    }
+
+    /**
+     * Returns the newest version of an application, including one that still waits for validation in the {@code specs} topic.
+     *
+     * @param view contains the accepted wishes
+     */
+    public NewestSpecFinder.NewestSpec newest(FederationView view, AppKey application) {
+        return NewestSpecFinder.newest(
+                view, application, federation().pendingSpecs(view, application), this::keptVersions);
+    }
+
+    /** Like {@link #versions}, and does not fail for an unknown application. */
+    public ApplicationVersionCollector versionsIfAny(AppKey application, FederationView view) {
+        ApplicationVersionCollector collector = new ApplicationVersionCollector(application);
+        federation().readVersions(collector, view);
+        return collector;
+    }
+
+    /** Reads to the end of the topics and shows a spinner meanwhile. */
+    public void readToEnd(ViewFeed feed) {
+        Spinner spinner = spinner();
+        try {
+            feed.readToEnd();
+        } finally {
+            spinner.close();
+        }
     }
 }

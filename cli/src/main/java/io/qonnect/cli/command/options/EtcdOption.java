@@ -24,6 +24,9 @@ public final class EtcdOption {
 
     /** Inspects every known member of etcd. */
     public List<DiagnosisInput.Etcd> members(ConnectionOptions connection, String systemId) {
+        if (connection.isServed()) {
+            return List.of();
+        }
         List<String> endpoints = configuredEndpoints.isEmpty() && connection.isContext()
                 ? connection.context().etcdEndpoints()
                 : configuredEndpoints.stream()

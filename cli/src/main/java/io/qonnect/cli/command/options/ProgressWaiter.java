@@ -4,10 +4,10 @@ import io.qonnect.cli.console.Console;
 import io.qonnect.cli.console.ExitCode;
 import io.qonnect.cli.console.Spinner;
 import io.qonnect.client.RequestFailed;
-import io.qonnect.client.kafka.TopicFollower;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.OperationProgress;
+import io.qonnect.client.view.ViewFeed;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -94,7 +94,7 @@ public final class ProgressWaiter {
         long startNanos = System.nanoTime();
         List<String> before = List.of();
         try (Spinner spinner = console.spinner("reading the topics");
-                TopicFollower follower = connection.follow(
+                ViewFeed follower = connection.follow(
                         view,
                         Stream.concat(TOPICS.stream(), further.stream()).toArray(ConnectionOptions.ViewTopic[]::new))) {
             follower.readToEnd();

@@ -1,7 +1,7 @@
 package io.qonnect.cli.command.options;
 
-import io.qonnect.client.kafka.TopicFollower;
 import io.qonnect.client.view.FederationView;
+import io.qonnect.client.view.ViewFeed;
 
 /** Completes what a view knows of refused changes. */
 public final class RefusedVersionReader {
@@ -14,7 +14,7 @@ public final class RefusedVersionReader {
     public static void readEventsIfNeeded(ConnectionOptions connection, FederationView view) {
         if (view.wishes().keySet().stream()
                 .anyMatch(key -> view.refusedVersion(key).isPresent())) {
-            try (TopicFollower events = connection.follow(view, ConnectionOptions.ViewTopic.Events)) {
+            try (ViewFeed events = connection.follow(view, ConnectionOptions.ViewTopic.Events)) {
                 connection.readToEnd(events);
             }
         }
