@@ -34,6 +34,16 @@ cloudEstimates: false
 # Whether only declared labels satisfy the selector of a component with Secrets, and none that a cluster reports (docs/security.md).
 requireDeclaredLabels: false
 
+sealing:
+  # Seals the values of Secrets (docs/sealing.md). A Job makes the keys, in the Secret RELEASE-keys. Keep a copy of it.
+  enabled: false
+  # Refuses applications whose values were not sealed by their writer. Needs sealing.enabled.
+  refuseClear: false
+  # Stores all values in clear again, as an earlier release needs them. Overrides sealing.enabled.
+  undo: false
+  # A Secret of this namespace with your own keys, as keys.json (`qonnect keys create`). No Job runs then.
+  keySecret: ""
+
 lead:
   # One replica leads; the others are hot standbys and take over within seconds.
   replicas: 3

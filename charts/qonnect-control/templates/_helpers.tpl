@@ -18,6 +18,9 @@ helm.sh/chart: {{ .Chart.Name }}-{{ .Chart.Version | replace "+" "_" }}
 {{- if not .Values.image.repository }}
 {{- $missing = append $missing "image.repository is not set; there is no public image. Build and push it (docs/installing.md), and add: --set image.repository=REGISTRY/qonnect-control" }}
 {{- end }}
+{{- if and (.Values.sealing).refuseClear (not (or .Values.sealing.enabled .Values.sealing.undo)) }}
+{{- $missing = append $missing "sealing.refuseClear is set, but nothing is sealed, so every Secret would be refused. Add: --set sealing.enabled=true" }}
+{{- end }}
 {{- if $missing }}
 {{- /* As a part of another chart, this chart has its values under its name. */}}
 {{- $prefix := ternary (printf "%s." .Chart.Name) "" (contains "/charts/" .Template.BasePath) }}
@@ -29,7 +32,7 @@ helm.sh/chart: {{ .Chart.Name }}-{{ .Chart.Version | replace "+" "_" }}
 {{- define "qonnect-control.pod" -}}
 {{- $selector := dict "app.kubernetes.io/component" .component "app.kubernetes.io/instance" .root.Release.Name }}
 {{- with .root.Values }}
-# only a gateway talks to Kubernetes, with a token that it mounts itself
+# only a gateway and the Job that makes keys talk to Kubernetes, with a token that they mount themselves
 automountServiceAccountToken: false
 enableServiceLinks: false
 {{- with .imagePullSecrets }}

@@ -25,6 +25,7 @@ spec:
           resources: {{- toYaml .Values.lead.resources | nindent 12 }}
           env:
             {{- include "qonnect-control.env" . | nindent 12 }}
+            {{- with include "qonnect-control.keysEnv" . }}{{ nindent 12 . }}{{ end }}
             - {name: QONNECT_SYSTEM_ID, value: {{ .Values.systemId | quote }}}
             - {name: QONNECT_ETCD_ENDPOINTS, value: {{ .Values.etcd.endpoints | quote }}}
             {{- if .Values.etcd.caSecret }}
@@ -47,6 +48,7 @@ spec:
             {{- end }}
           volumeMounts:
             {{- include "qonnect-control.mounts" . | nindent 12 }}
+            {{- with include "qonnect-control.keysMount" . }}{{ nindent 12 . }}{{ end }}
             {{- if .Values.etcd.caSecret }}
             - {name: etcd-ca, mountPath: /etc/qonnect/etcd-ca, readOnly: true}
             {{- end }}
@@ -61,6 +63,7 @@ spec:
             {{- end }}
       volumes:
         {{- include "qonnect-control.volumes" . | nindent 8 }}
+        {{- with include "qonnect-control.keysVolume" . }}{{ nindent 8 . }}{{ end }}
         {{- with .Values.etcd.caSecret }}
         - name: etcd-ca
           secret: {secretName: {{ . | quote }}}

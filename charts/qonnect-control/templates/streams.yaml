@@ -27,6 +27,7 @@ spec:
           resources: {{- toYaml .Values.streams.resources | nindent 12 }}
           env:
             {{- include "qonnect-control.env" . | nindent 12 }}
+            {{- with include "qonnect-control.keysEnv" . }}{{ nindent 12 . }}{{ end }}
             - {name: QONNECT_STATE_DIR, value: /var/lib/qonnect/state}
             {{- if .Values.cloudEstimates }}
             - {name: QONNECT_CLOUD_ESTIMATES, value: "true"}
@@ -34,14 +35,24 @@ spec:
             {{- if .Values.requireDeclaredLabels }}
             - {name: QONNECT_REQUIRE_DECLARED_LABELS, value: "true"}
             {{- end }}
+            {{- if (.Values.sealing).undo }}
+            - {name: QONNECT_SEALING, value: undo}
+            {{- else if (.Values.sealing).enabled }}
+            - {name: QONNECT_SEALING, value: "true"}
+            {{- if .Values.sealing.refuseClear }}
+            - {name: QONNECT_REFUSE_CLEAR_SECRETS, value: "true"}
+            {{- end }}
+            {{- end }}
             {{- with .Values.extraEnv }}
             {{- toYaml . | nindent 12 }}
             {{- end }}
           volumeMounts:
             {{- include "qonnect-control.mounts" . | nindent 12 }}
+            {{- with include "qonnect-control.keysMount" . }}{{ nindent 12 . }}{{ end }}
             - {name: state, mountPath: /var/lib/qonnect}
       volumes:
         {{- include "qonnect-control.volumes" . | nindent 8 }}
+        {{- with include "qonnect-control.keysVolume" . }}{{ nindent 8 . }}{{ end }}
         # the state is restored from Kafka at every start
         - name: state
           emptyDir: {}

@@ -35,6 +35,7 @@ import io.qonnect.cli.command.inspect.LogsCommand;
 import io.qonnect.cli.command.inspect.SavingsReportCommand;
 import io.qonnect.cli.command.inspect.TopCommand;
 import io.qonnect.cli.command.inspect.WhatIfCommand;
+import io.qonnect.cli.command.keys.KeysCommand;
 import io.qonnect.cli.console.ExitCode;
 import io.qonnect.cli.console.Terminal;
 import java.util.List;
@@ -99,6 +100,7 @@ public final class RootCommand extends BaseCommand implements Terminal.Owner, Ga
             AdoptEtcdCommand.class,
             BackupCommand.class,
             RestoreCommand.class,
+            KeysCommand.class,
             ContextCommand.class,
             LogsCommand.class,
             CompletionScriptCommand.class,

@@ -20,7 +20,7 @@ public final class KafkaAcls {
         operator,
         /** A user who only publishes applications and follows their state. */
         publisher,
-        /** A user who publishes applications and reads nothing, so that the Secrets of others stay hidden. */
+        /** A user who publishes applications and reads only the public key, so that the Secrets of others stay hidden. */
         submitter,
         /** A source of metric values, such as a price feed, which may only write to the {@code readings} topic. */
         feed,
@@ -103,7 +103,8 @@ public final class KafkaAcls {
                         topic("A hub reports the deletions that it holds.", Topics.EVENTS, "Write"));
             case feed -> List.of(READINGS);
             case publisher -> List.of(topics("What becomes of an application.", ALL, "Read"), WISHES);
-            case submitter -> List.of(WISHES);
+            case submitter ->
+                List.of(topic("The public key for which Secrets are sealed.", Topics.KEYS, "Read"), WISHES);
         };
     }
 
@@ -149,6 +150,7 @@ public final class KafkaAcls {
                 Topics.HISTORY,
                 Topics.VERSIONS,
                 Topics.TENANTS,
+                Topics.KEYS,
                 Topics.deadLetters(Topics.SPECS),
                 Topics.deadLetters(Topics.CLUSTERS))) {
             rights.add(topic("What it finds.", topic, "Write"));

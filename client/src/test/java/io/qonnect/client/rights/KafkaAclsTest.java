@@ -25,9 +25,10 @@ class KafkaAclsTest {
     }
 
     @Test
-    void letSubmitterOnlyWriteSpecs() {
+    void letSubmitterOnlyWriteSpecsAndReadThePublicKey() {
         assertThat(KafkaAcls.script(Role.submitter, "", "User:ci").lines().filter(line -> !line.startsWith("#")))
                 .containsExactly(
+                        "kafka-acls.sh $KAFKA --add --allow-principal 'User:ci' --operation Read --topic qonnect.keys.v1",
                         "kafka-acls.sh $KAFKA --add --allow-principal 'User:ci' --operation Write --topic qonnect.specs.v1");
     }
 

@@ -129,4 +129,19 @@ public final class Keyring {
     public String toString() {
         return "keys " + keyIds();
     }
+
+    /**
+     * Returns a keyring with the keys of both. This keyring's newest key keeps sealing, unless the other keyring is a
+     * later state of this one.
+     */
+    public Keyring mergedWith(Keyring other) {
+        if (other.keyIds().containsAll(keyIds())) {
+            return other;
+        }
+        List<String> own = keyIds();
+        List<SealingKey> all = new ArrayList<>(other.keys);
+        all.removeIf(key -> own.contains(key.publicKey().id()));
+        all.addAll(keys);
+        return new Keyring(all, digestKey);
+    }
 }

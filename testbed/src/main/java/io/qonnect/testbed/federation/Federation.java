@@ -1,5 +1,7 @@
 package io.qonnect.testbed.federation;
 
+import io.qonnect.client.keys.FileKeyringStore;
+import io.qonnect.client.keys.KeyringEditor;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import io.qonnect.testbed.ManagedProcess;
@@ -130,6 +132,9 @@ public final class Federation implements AutoCloseable {
 
     private void startAll(Distribution distribution, ProgressListener progress) {
         Folders.create(options.folder());
+        if (options.sealing()) {
+            new KeyringEditor(new FileKeyringStore(options.keysFile())).create(Optional::empty);
+        }
         ExternalToolProvider tools = ExternalToolProvider.ofUser();
         Path etcdBinary = tools.etcd(progress);
         if (options.clusterKind() == ClusterKind.real) {

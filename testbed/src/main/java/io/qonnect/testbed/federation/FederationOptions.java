@@ -19,6 +19,7 @@ import java.nio.file.Path;
  * @param servers number of Kafka brokers, and of etcd servers for leader election
  * @param cloudEstimates whether Streams estimates power and carbon for the nodes of known clouds
  * @param requireDeclaredLabels whether only declared labels satisfy the selector of a component with Secrets
+ * @param sealing whether Secrets are sealed, with the keys in {@link #keysFile}
  */
 public record FederationOptions(
         Path folder,
@@ -33,7 +34,8 @@ public record FederationOptions(
         boolean links,
         int servers,
         boolean cloudEstimates,
-        boolean requireDeclaredLabels) {
+        boolean requireDeclaredLabels,
+        boolean sealing) {
     public FederationOptions {
         if (members < 1 || leads < 0 || streams < 0) {
             throw new IllegalArgumentException("a federation needs a member, and no number may be negative");
@@ -47,7 +49,7 @@ public record FederationOptions(
      */
     public static FederationOptions paper(Path folder) {
         return new FederationOptions(
-                folder, 9, 3, 2, true, "fast", KubeOptions.TEST, ClusterKind.kube, false, true, 1, false, false);
+                folder, 9, 3, 2, true, "fast", KubeOptions.TEST, ClusterKind.kube, false, true, 1, false, false, false);
     }
 
     public FederationOptions withMembers(int n) {
@@ -64,7 +66,8 @@ public record FederationOptions(
                 links,
                 servers,
                 cloudEstimates,
-                requireDeclaredLabels);
+                requireDeclaredLabels,
+                sealing);
     }
 
     public FederationOptions withLeads(int n) {
@@ -81,7 +84,8 @@ public record FederationOptions(
                 links,
                 servers,
                 cloudEstimates,
-                requireDeclaredLabels);
+                requireDeclaredLabels,
+                sealing);
     }
 
     public FederationOptions withStreams(int n) {
@@ -98,7 +102,8 @@ public record FederationOptions(
                 links,
                 servers,
                 cloudEstimates,
-                requireDeclaredLabels);
+                requireDeclaredLabels,
+                sealing);
     }
 
     public FederationOptions withProfile(String name) {
@@ -115,7 +120,8 @@ public record FederationOptions(
                 links,
                 servers,
                 cloudEstimates,
-                requireDeclaredLabels);
+                requireDeclaredLabels,
+                sealing);
     }
 
     public FederationOptions withKube(KubeOptions options) {
@@ -132,7 +138,8 @@ public record FederationOptions(
                 links,
                 servers,
                 cloudEstimates,
-                requireDeclaredLabels);
+                requireDeclaredLabels,
+                sealing);
     }
 
     public FederationOptions withClusterKind(ClusterKind other) {
@@ -149,7 +156,8 @@ public record FederationOptions(
                 links,
                 servers,
                 cloudEstimates,
-                requireDeclaredLabels);
+                requireDeclaredLabels,
+                sealing);
     }
 
     public FederationOptions withMetrics(boolean served) {
@@ -166,7 +174,8 @@ public record FederationOptions(
                 links,
                 servers,
                 cloudEstimates,
-                requireDeclaredLabels);
+                requireDeclaredLabels,
+                sealing);
     }
 
     public FederationOptions withoutLinks() {
@@ -183,7 +192,8 @@ public record FederationOptions(
                 false,
                 servers,
                 cloudEstimates,
-                requireDeclaredLabels);
+                requireDeclaredLabels,
+                sealing);
     }
 
     /** Returns a copy that starts no agents, so that the caller can. */
@@ -201,7 +211,8 @@ public record FederationOptions(
                 links,
                 servers,
                 cloudEstimates,
-                requireDeclaredLabels);
+                requireDeclaredLabels,
+                sealing);
     }
 
     public FederationOptions withServers(int n) {
@@ -218,7 +229,8 @@ public record FederationOptions(
                 links,
                 n,
                 cloudEstimates,
-                requireDeclaredLabels);
+                requireDeclaredLabels,
+                sealing);
     }
 
     public FederationOptions withCloudEstimates(boolean wanted) {
@@ -235,7 +247,8 @@ public record FederationOptions(
                 links,
                 servers,
                 wanted,
-                requireDeclaredLabels);
+                requireDeclaredLabels,
+                sealing);
     }
 
     public FederationOptions withRequireDeclaredLabels(boolean wanted) {
@@ -252,6 +265,30 @@ public record FederationOptions(
                 links,
                 servers,
                 cloudEstimates,
+                wanted,
+                sealing);
+    }
+
+    public FederationOptions withSealing(boolean wanted) {
+        return new FederationOptions(
+                folder,
+                members,
+                leads,
+                streams,
+                agents,
+                profile,
+                kube,
+                clusterKind,
+                metrics,
+                links,
+                servers,
+                cloudEstimates,
+                requireDeclaredLabels,
                 wanted);
+    }
+
+    /** Returns the file with the federation's keys. With {@link #sealing}, the start creates it unless it exists. */
+    public Path keysFile() {
+        return folder.resolve("keys.json");
     }
 }

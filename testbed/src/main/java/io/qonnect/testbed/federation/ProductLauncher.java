@@ -1,5 +1,6 @@
 package io.qonnect.testbed.federation;
 
+import io.qonnect.connections.KeyringFile;
 import io.qonnect.signals.config.MetricSourceFileReader;
 import io.qonnect.testbed.process.ChildProcessSpec;
 import io.qonnect.testbed.process.Folders;
@@ -55,6 +56,10 @@ record ProductLauncher(Distribution distribution, Path folder, Map<String, Strin
                 ""));
         settings.put("QONNECT_CLOUD_ESTIMATES", Boolean.toString(options.cloudEstimates()));
         settings.put("QONNECT_REQUIRE_DECLARED_LABELS", Boolean.toString(options.requireDeclaredLabels()));
+        settings.put("QONNECT_SEALING", Boolean.toString(options.sealing()));
+        settings.put("QONNECT_REFUSE_CLEAR_SECRETS", "false");
+        settings.put(
+                KeyringFile.VARIABLE, options.sealing() ? options.keysFile().toString() : "");
         settings.putAll(kafka);
         return settings;
     }
@@ -110,6 +115,9 @@ record ProductLauncher(Distribution distribution, Path folder, Map<String, Strin
         environment.put("QONNECT_STATE_DIR", state.toString());
         environment.put("QONNECT_READY_FILE", ready.toString());
         environment.put(ProductProcess.METRICS, metrics ? "127.0.0.1:" + PortAllocator.free() : "");
+        if (!command.equals(distribution.lead()) && !command.equals(distribution.streams())) {
+            environment.put(KeyringFile.VARIABLE, "");
+        }
         environment.putAll(own);
         return ProductProcess.start(
                 new ChildProcessSpec(

@@ -1,10 +1,16 @@
 package io.qonnect.testbed.federation;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.client.keys.FileKeyringStore;
+import io.qonnect.client.keys.KeyringEditor;
+import io.qonnect.client.keys.kubernetes.SecretKeyringStore;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.link.ConnectivityDriverType;
 import io.qonnect.kb.link.ServiceExposureMode;
 import io.qonnect.kb.placement.Placement;
+import io.qonnect.kb.record.Json;
+import io.qonnect.kb.seal.Keyring;
 import io.qonnect.testbed.ManagedProcess;
 import io.qonnect.testbed.ProgressListener;
 import io.qonnect.testbed.TestbedException;
@@ -12,6 +18,7 @@ import io.qonnect.testbed.images.CamelImages;
 import io.qonnect.testbed.images.TestbedImages;
 import io.qonnect.testbed.images.TestbedImages.ProductImage;
 import io.qonnect.testbed.kafka.PlacementFollower;
+import io.qonnect.testbed.kubernetes.ApiResource;
 import io.qonnect.testbed.process.Folders;
 import io.qonnect.testbed.process.ParallelTaskRunner;
 import io.qonnect.testbed.process.ServerLocation;
@@ -40,6 +47,7 @@ import java.util.stream.Stream;
 public final class RealMemberClusters implements AutoCloseable {
     private static final String AGENTS = "qonnect-system";
     private static final String CONTROL = "qonnect";
+    private static final String KEYS = "qonnect-keys";
     private static final int METRICS_PORT = 9464;
 
     private final FederationOptions options;
@@ -290,6 +298,11 @@ public final class RealMemberClusters implements AutoCloseable {
         values.put("etcd.endpoints", etcdEndpoints);
         values.put("lead.replicas", 1);
         values.put("streams.replicas", 1);
+        if (options.sealing()) {
+            createKeySecret(cluster);
+            values.put("sealing.enabled", true);
+            values.put("sealing.keySecret", KEYS);
+        }
         // the release name includes the number, so that pod names differ between clusters: Kafka identifies a Streams
         // instance by its pod name
         install("qonnect-control", CONTROL + "-" + number, CONTROL, cluster, values);
@@ -376,5 +389,17 @@ public final class RealMemberClusters implements AutoCloseable {
             logs.forEach(PodLogCopier::close);
         }
         network.close();
+    }
+
+    /** Copies the keys into a cluster. The leads run in several clusters, in each of which the chart would make other keys. */
+    private void createKeySecret(String cluster) {
+        ObjectNode namespace =
+                Json.mapper().createObjectNode().put("apiVersion", "v1").put("kind", "Namespace");
+        namespace.putObject("metadata").put("name", CONTROL);
+        cluster(cluster).view().create(ApiResource.NAMESPACES, null, namespace);
+        Keyring keys = new KeyringEditor(new FileKeyringStore(options.keysFile())).keys();
+        cluster(cluster)
+                .view()
+                .create(new ApiResource("v1", "secrets"), CONTROL, SecretKeyringStore.manifest(KEYS, keys));
     }
 }

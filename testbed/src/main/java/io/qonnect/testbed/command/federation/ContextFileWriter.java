@@ -43,6 +43,9 @@ final class ContextFileWriter {
         if (options.requireDeclaredLabels()) {
             content.put("requireDeclaredLabels", true);
         }
+        if (options.sealing()) {
+            content.put("keysFile", options.keysFile().toString());
+        }
         if (!sources.isEmpty()) {
             content.put("signals", sources);
         }

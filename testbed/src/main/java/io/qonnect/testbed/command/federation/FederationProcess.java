@@ -1,6 +1,7 @@
 package io.qonnect.testbed.command.federation;
 
 import io.qonnect.cli.console.LocalErrorHints;
+import io.qonnect.client.RequestFailed;
 import io.qonnect.testbed.TestbedException;
 import io.qonnect.testbed.example.ExampleWorld;
 import io.qonnect.testbed.federation.ClusterKind;
@@ -31,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The arguments are, in order: context name, folder, members, leads, profile, cluster kind, whether to start the
  * watchdog, whether to serve metrics, the file of sources or an empty text, whether to add Camel K, whether to start
- * the gateway, whether to start a hub, Streams instances, servers, whether to estimate clouds. The folder says which example to start, if any: see {@link ExampleMark}.
+ * the gateway, whether to start a hub, Streams instances, servers, whether to estimate clouds, to require declared labels, and to seal. The folder says which example to start, if any: see {@link ExampleMark}.
  */
 public final class FederationProcess {
     static final String LOCK_FILE = "keeper.lock";
@@ -82,6 +83,7 @@ public final class FederationProcess {
                 .withServers(Integer.parseInt(args[13]))
                 .withCloudEstimates(Boolean.parseBoolean(args[14]))
                 .withRequireDeclaredLabels(Boolean.parseBoolean(args[15]))
+                .withSealing(Boolean.parseBoolean(args[16]))
                 .withProfile(args[4])
                 .withClusterKind(ClusterKind.valueOf(args[5]))
                 .withMetrics(Boolean.parseBoolean(args[7]));
@@ -114,7 +116,7 @@ public final class FederationProcess {
                             FederationProcess::printLine)
                     : Federation.start(options, Distribution.find(), FederationProcess::printLine);
             startOptionalParts(federation);
-        } catch (TestbedException | UncheckedIOException e) {
+        } catch (TestbedException | UncheckedIOException | RequestFailed e) {
             LocalErrorHints.of(e)
                     .orElse(List.of(String.valueOf(e.getMessage())))
                     .forEach(line -> printLine("failed: " + line));

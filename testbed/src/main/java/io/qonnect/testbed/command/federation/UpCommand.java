@@ -92,6 +92,11 @@ public final class UpCommand extends TestbedCommand.Up {
     boolean requireDeclaredLabels;
 
     @Option(
+            names = "--sealing",
+            description = "Seal the values of Secrets, with keys that are made for this federation.")
+    boolean sealing;
+
+    @Option(
             names = "--signals",
             paramLabel = "FILE",
             description = "Also poll the sources of readings that this YAML file lists.")
@@ -275,7 +280,9 @@ public final class UpCommand extends TestbedCommand.Up {
                 Integer.toString(options.streams()),
                 Integer.toString(options.servers()),
                 Boolean.toString(cloudEstimates),
-                Boolean.toString(requireDeclaredLabels)));
+                Boolean.toString(requireDeclaredLabels),
+                // the data of an earlier run that sealed opens only with its keys
+                Boolean.toString(sealing || Files.exists(options.keysFile()))));
         return new ProcessBuilder(command)
                 .redirectOutput(log.toFile())
                 .redirectErrorStream(true)

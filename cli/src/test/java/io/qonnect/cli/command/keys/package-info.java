@@ -1,0 +1,4 @@
+@NullMarked
+package io.qonnect.cli.command.keys;
+
+import org.jspecify.annotations.NullMarked;
