@@ -1,6 +1,7 @@
 package io.qonnect.agent;
 
 import io.qonnect.agent.inventory.AppInventory;
+import io.qonnect.agent.kafka.CommandOpener;
 import io.qonnect.agent.kafka.CommandReader;
 import io.qonnect.agent.kafka.CommandTracer;
 import io.qonnect.agent.kafka.ReportProducer;
@@ -8,6 +9,8 @@ import io.qonnect.agent.kinds.OperatorDiscovery;
 import io.qonnect.agent.kubernetes.ApiDiscovery;
 import io.qonnect.agent.kubernetes.KubeMemberClusterApi;
 import io.qonnect.agent.kubernetes.client.KubeClients;
+import io.qonnect.agent.kubernetes.client.KubeHttpClient;
+import io.qonnect.agent.kubernetes.stores.AgentKeyStore;
 import io.qonnect.agent.kubernetes.stores.FenceLeaseStore;
 import io.qonnect.agent.kubernetes.watch.KubeEventReader;
 import io.qonnect.agent.kubernetes.watch.MemberClusterWatch;
@@ -24,6 +27,7 @@ import io.qonnect.agent.reconcile.links.ClusterLinkNamespaceManager;
 import io.qonnect.kb.cluster.ServedApi;
 import io.qonnect.kb.record.ProductVersion;
 import io.qonnect.kb.report.Heartbeat;
+import io.qonnect.kb.seal.SealException;
 import io.qonnect.telemetry.ReadyFile;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -90,6 +94,7 @@ final class Agent implements AutoCloseable {
     private final MemberClusterWatch watch;
     private final ClusterLinkTaskRunner links;
     private final @Nullable ProbeServer probePort;
+    private final CommandOpener opener;
     private final CommandReader commands;
     private final ActiveAgentMonitor monitor;
     private boolean active = true;
@@ -144,10 +149,11 @@ final class Agent implements AutoCloseable {
                         new ClusterLinkNamespaceManager(api)));
         InetSocketAddress probeAddress = settings.probeAddress();
         this.probePort = probeAddress == null ? null : new ProbeServer(probeAddress, settings.cluster());
+        this.opener = new CommandOpener(settings.cluster());
         this.commands = new CommandReader(
                 settings.kafka(),
                 settings.cluster(),
-                command -> threads.runInLoop(() -> loop.onCommand(command)),
+                record -> opener.open(record).ifPresent(command -> threads.runInLoop(() -> loop.onCommand(command))),
                 links,
                 (namespace, policy) -> threads.runInLoop(() -> loop.quotas().onPolicy(namespace, policy)),
                 this::takeOver,
@@ -257,6 +263,7 @@ final class Agent implements AutoCloseable {
         }
         try {
             api.inventories();
+            loadKey();
             monitor.takeOver();
             List<AppInventory> stored = api.inventories();
             tookOver = true;
@@ -272,6 +279,25 @@ final class Agent implements AutoCloseable {
             LOG.info("the inventories cannot be read yet, trying again why={}", failure.getMessage());
             var unused = closed.await(1, TimeUnit.SECONDS);
             return false;
+        }
+    }
+
+    /** Loads the agent's key. An agent that cannot have one still runs everything without sealed Secrets. */
+    private void loadKey() throws ApiFailure {
+        String remedy = "this cluster gets no sealed Secrets, because the Secret " + KubeHttpClient.AGENT_NAMESPACE
+                + "/" + AgentKeyStore.NAME;
+        try {
+            opener.setKey(new AgentKeyStore(clients.calls()).loadOrCreate());
+        } catch (SealException malformed) {
+            LOG.error("{} {}. Delete that Secret, and restart the agent", remedy, malformed.getMessage());
+        } catch (ApiFailure failure) {
+            if (failure.isRetriable() && !failure.isServerError()) {
+                throw failure;
+            }
+            LOG.error(
+                    "{} cannot be read or created. Allow that, and restart the agent. why={}",
+                    remedy,
+                    failure.getMessage());
         }
     }
 
@@ -372,7 +398,8 @@ final class Agent implements AutoCloseable {
                 api.missingKinds(),
                 true,
                 ProductVersion.CURRENT,
-                answers ? null : lastAnswered);
+                answers ? null : lastAnswered,
+                opener.publicKey());
     }
 
     @Override

@@ -18,6 +18,7 @@ import io.qonnect.routes.kafka.KafkaSettings;
 import io.qonnect.routes.kafka.ServiceLevelFeed;
 import io.qonnect.routes.kafka.StreamsLagGauges;
 import io.qonnect.routes.kafka.TopicLister;
+import io.qonnect.routes.process.KeyringWatcher;
 import io.qonnect.routes.process.LeadLoop;
 import io.qonnect.routes.process.LeadLoopAdapters;
 import io.qonnect.routes.process.Mailbox;
@@ -65,6 +66,7 @@ public final class LeadReplica implements AutoCloseable {
     private final DecisionLogWriter log;
     private final EventAndRescoreSender outbox;
     private final BaselineSender baselines;
+    private final KeyringWatcher keys;
     private final CamelRuntime camel;
     private final EtcdLease lease;
     private final LeadLoop loop;
@@ -95,6 +97,7 @@ public final class LeadReplica implements AutoCloseable {
         log = new DecisionLogWriter(kafka, mailbox, admin);
         outbox = new EventAndRescoreSender(kafka);
         baselines = new BaselineSender(kafka);
+        keys = new KeyringWatcher(config.keys(), mailbox);
         lease = new EtcdLease(
                 config.etcd(),
                 config.settings().systemId(),
@@ -121,6 +124,7 @@ public final class LeadReplica implements AutoCloseable {
     public void start() throws Exception {
         lease.warmUp();
         checkTopics();
+        keys.start();
         thread.start();
         camel.start();
         lister.start(List.of(reader, members));
@@ -276,6 +280,7 @@ public final class LeadReplica implements AutoCloseable {
         log.close();
         outbox.close();
         baselines.close();
+        keys.close();
         admin.close(Duration.ofSeconds(1));
     }
 

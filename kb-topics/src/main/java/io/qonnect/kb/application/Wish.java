@@ -81,6 +81,11 @@ public record Wish(
         return withOwner(writer);
     }
 
+    /** Whether this is the same version as an earlier record in another form, as after sealing was turned on or off. */
+    public boolean restates(Wish earlier) {
+        return generation == earlier.generation && !hash.equals(earlier.hash);
+    }
+
     public ObjectTransfers transfersOrNone() {
         return transfers == null ? ObjectTransfers.NONE : transfers;
     }

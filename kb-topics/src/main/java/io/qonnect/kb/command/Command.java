@@ -44,6 +44,7 @@ import org.jspecify.annotations.Nullable;
  *     names them, each with the name of that application
  * @param skipped objects that this version marks as skipped, as {@code ObjectIds} names them. If the component has such
  *     an object from an earlier version, the agent leaves the object running and stops managing it
+ * @param sealed the real command if the action is {@link Action#Sealed}; otherwise null
  */
 @Value.Builder
 @RecordStyle
@@ -66,7 +67,8 @@ public record Command(
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean paused,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<IgnoredFields> ignoreDifferences,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> takeOver,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> skipped)
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> skipped,
+        @Nullable SealedCommand sealed)
         implements WithCommand {
 
     /** Creates a command that is not paused, ignores no fields and takes nothing from other applications. */
@@ -99,7 +101,8 @@ public record Command(
                 false,
                 List.of(),
                 Map.of(),
-                List.of());
+                List.of(),
+                null);
     }
 
     /** Creates a command whose lists {@code shared}, {@code keep} and {@code images} are empty. */
@@ -171,6 +174,9 @@ public record Command(
         Stop,
         /** Stop managing the objects, and leave them running. */
         Release,
+        /** Do what {@link Command#sealed} says. An earlier agent ignores this action; for a Run without objects it would delete everything. */
+        Sealed,
+
         /** An action of a newer version. The agent does nothing and reports that. */
         @JsonEnumDefaultValue
         UNKNOWN

@@ -44,6 +44,12 @@ public record PendingComponent(
     /** Reason code: the component has Secrets, and what is declared of the cluster that has or claims it does not allow them there. */
     public static final String SECRETS_WITHHELD = EventReasons.SECRETS_WITHHELD;
 
+    /** Reason code: the component has sealed Secrets, and the lead lacks the key that opens them. */
+    public static final String KEY_MISSING = EventReasons.KEY_MISSING;
+
+    /** Reason code: the component has sealed Secrets, and the cluster's agent has no key to seal its commands for. */
+    public static final String NO_AGENT_KEY = EventReasons.NO_AGENT_KEY;
+
     /** Reason code: the component should move, and waits until its Job has finished. */
     public static final String JOB_RUNS = "JobRuns";
 

@@ -31,6 +31,8 @@ public final class EventReasons {
     public static final String DATA_FOUND = "DataFound";
     public static final String FENCE_AWAITED = "FenceAwaited";
     public static final String SECRETS_WITHHELD = "SecretsWithheld";
+    public static final String KEY_MISSING = "KeyMissing";
+    public static final String NO_AGENT_KEY = "NoAgentKey";
     public static final String SERVICE_LEVEL_MISSED = "ServiceLevelMissed";
     public static final String SERVICE_LEVEL_IMPROVED = "ServiceLevelImproved";
     public static final String PLACE_NOT_THE_CAUSE = "PlaceNotTheCause";

@@ -1,6 +1,7 @@
 package io.qonnect.kb.report;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.qonnect.kb.seal.PublicSealingKey;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  *     agents of earlier releases, which are not sent such records
  * @param version version of the agent; null = too old to report it
  * @param unansweredSince when the last heartbeat with an answering API server was made, by the agent's clock, because compaction removes that heartbeat; null = the API server answers, never did, or the agent is too old to say
+ * @param publicKey the key for which commands to this agent are sealed; null = the agent cannot open any
  */
 public record Heartbeat(
         long intervalMillis,
@@ -30,7 +32,30 @@ public record Heartbeat(
         @Nullable List<String> missingKinds,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean takesLinks,
         @Nullable String version,
-        @Nullable Instant unansweredSince) {
+        @Nullable Instant unansweredSince,
+        @Nullable PublicSealingKey publicKey) {
+    /** Creates a heartbeat of an agent without a key. */
+    public Heartbeat(
+            long intervalMillis,
+            boolean apiServerReachable,
+            boolean stopping,
+            @Nullable Long fenceMillis,
+            @Nullable List<String> missingKinds,
+            boolean takesLinks,
+            @Nullable String version,
+            @Nullable Instant unansweredSince) {
+        this(
+                intervalMillis,
+                apiServerReachable,
+                stopping,
+                fenceMillis,
+                missingKinds,
+                takesLinks,
+                version,
+                unansweredSince,
+                null);
+    }
+
     /** Creates a heartbeat that does not say since when the API server has not answered. */
     public Heartbeat(
             long intervalMillis,

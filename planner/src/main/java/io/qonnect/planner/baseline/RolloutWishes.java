@@ -20,6 +20,9 @@ public final class RolloutWishes {
     private final TreeMap<Long, Wish> byGeneration = new TreeMap<>();
     private @Nullable Wish stored;
 
+    /** The last wish with spread components that was read from the topic {@code applications}. */
+    private @Nullable Wish newest;
+
     /** The highest generation that was read from the topic. A starting replica may read it before the decision that names it. */
     private long highestStored = Long.MIN_VALUE;
 
@@ -32,6 +35,7 @@ public final class RolloutWishes {
             byGeneration.put(wish.generation(), wish);
             forgetUnneeded();
         }
+        newest = hasSpread(wish) ? wish : null;
     }
 
     /** Takes a record of the topic {@code baselines}; null = a tombstone. */
@@ -73,7 +77,10 @@ public final class RolloutWishes {
 
     /** Returns the wish of a generation; null = it is not held. */
     public @Nullable Wish find(long generation) {
-        return stored != null && stored.generation() == generation ? stored : byGeneration.get(generation);
+        if (stored == null || stored.generation() != generation) {
+            return byGeneration.get(generation);
+        }
+        return newest != null && newest.restates(stored) ? newest : stored;
     }
 
     /** Returns the wish that a decision names as its baseline; null = it names none, or that wish is not held. */
@@ -92,15 +99,15 @@ public final class RolloutWishes {
      * Whether the stored baseline must be deleted, because the application was deleted or has lost its last spread
      * component since. A restore stores a baseline ahead of its wish, and that baseline is not obsolete.
      *
-     * @param newest the newest wish; null = none was read
+     * @param wish the newest wish; null = none was read
      * @param effective the newest effective decision; null = there is none
      */
-    public boolean isStoredObsolete(@Nullable Wish newest, @Nullable Decision effective) {
+    public boolean isStoredObsolete(@Nullable Wish wish, @Nullable Decision effective) {
         if (stored == null || (effective != null && effective.rollout() != null && !effective.deleted())) {
             return false;
         }
         return (effective != null && effective.deleted() && stored.generation() < effective.generation())
-                || (newest != null && !hasSpread(newest) && stored.generation() < newest.generation());
+                || (wish != null && !hasSpread(wish) && stored.generation() < wish.generation());
     }
 
     private static boolean hasSpread(Wish wish) {

@@ -8,6 +8,7 @@ import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.score.ScoreSheet;
 import io.qonnect.planner.baseline.RolloutWishes;
 import io.qonnect.planner.copies.input.AwaitedChange;
+import io.qonnect.planner.copies.input.SealedComponents;
 import io.qonnect.planner.copies.input.StateTimestamps;
 import io.qonnect.planner.copies.input.StrayCopy;
 import io.qonnect.planner.servicelevel.ServiceReadings;
@@ -33,6 +34,8 @@ final class AppState {
     /** The claims that the components of {@link #wish} use; null = the wish is a deletion, or there is none. */
     @Nullable
     ClaimUsage claims;
+
+    SealedComponents sealed = SealedComponents.NONE;
 
     /** Monotonic time at which the wish was read. */
     long wishReadAt;

@@ -120,7 +120,7 @@ final class BaselineReconciler {
         }
         Wish named = state.rolloutWishes.namedBy(decision);
         Wish stored = state.rolloutWishes.stored();
-        return named == null || (stored != null && stored.generation() == named.generation())
+        return named == null || (stored != null && stored.generation() == named.generation() && !named.restates(stored))
                 ? null
                 : new LeadEffect.WriteBaseline(key, named);
     }

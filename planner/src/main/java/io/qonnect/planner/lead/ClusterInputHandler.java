@@ -17,6 +17,7 @@ import io.qonnect.kb.report.ExpiringClaim;
 import io.qonnect.kb.report.Heartbeat;
 import io.qonnect.kb.report.LinkReport;
 import io.qonnect.planner.copies.input.AwaitedChange;
+import io.qonnect.planner.copies.input.HeartbeatGap;
 import io.qonnect.planner.copies.input.StrayCopy;
 import io.qonnect.planner.lead.events.CopyEventFactory;
 import io.qonnect.planner.lead.events.DecisionEventFactory;
@@ -261,6 +262,12 @@ final class ClusterInputHandler {
 
     private List<Event> heartbeat(InputArrival arrival, LeadInput.ReportRead read, Heartbeat heartbeat) {
         String cluster = read.cluster();
+        HeartbeatGap before = clusters.silence(cluster);
+        boolean hadKey = before != null && before.last().publicKey() != null;
+        if (hadKey != (heartbeat.publicKey() != null)) {
+            applications.markDirtyOn(cluster);
+            applications.markWaitingDirty(cluster);
+        }
         if (clusters.silences().recordHeartbeat(cluster, heartbeat, arrival.nanos())) {
             applications.markWaitingDirty(cluster);
         }

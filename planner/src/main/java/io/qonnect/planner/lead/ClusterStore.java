@@ -61,6 +61,9 @@ final class ClusterStore implements PlanningContext {
 
     private final Map<String, Long> attributesSince = new HashMap<>();
 
+    /** The ids of the private keys that this process has; null = all are assumed. */
+    private @Nullable Set<String> keyIds;
+
     private long nanos;
 
     /** Time until which decisions wait for the reports of live clusters. */
@@ -79,6 +82,15 @@ final class ClusterStore implements PlanningContext {
     @Override
     public long siblingsAllowedFrom() {
         return siblings.opensAt(nanos);
+    }
+
+    void setKeys(Set<String> ids) {
+        keyIds = Set.copyOf(ids);
+    }
+
+    @Override
+    public boolean hasKey(String keyId) {
+        return keyIds == null || keyIds.contains(keyId);
     }
 
     ClusterLivenessTracker liveness() {

@@ -1,6 +1,7 @@
 package io.qonnect.planner.lead;
 
 import io.qonnect.kb.application.ClaimUsage;
+import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.DecisionLogReducer;
 import io.qonnect.kb.decision.DecisionLogReducer.Verdict;
@@ -11,6 +12,7 @@ import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.reading.ServiceReading;
 import io.qonnect.kb.reading.TrafficMetric;
+import io.qonnect.planner.copies.input.SealedComponents;
 import io.qonnect.planner.lead.events.DecisionEventFactory;
 import io.qonnect.planner.lead.events.LivenessEventFactory;
 import io.qonnect.planner.leadership.LeadershipStateMachine;
@@ -82,6 +84,9 @@ public final class LeadCore {
             onWish(arrival, read);
         } else if (input instanceof LeadInput.BaselineRead read) {
             onBaseline(arrival, read);
+        } else if (input instanceof LeadInput.KeysRead read) {
+            clusters.setKeys(read.keyIds());
+            applications.markAllDirty();
         } else if (input instanceof LeadInput.SheetRead read) {
             onSheet(arrival, read);
         } else if (input instanceof LeadInput.RegistrationRead read) {
@@ -154,13 +159,20 @@ public final class LeadCore {
             clusterInputs.findStrays(read.wish(), arrival.nanos());
         }
         if (state.wish == null || state.wish.generation() < read.wish().generation()) {
-            state.wish = read.wish();
-            state.claims = read.wish().wanted().map(ClaimUsage::new).orElse(null);
-            ReservationUpdater.followWish(clusters.ledger(), state).forEach(applications::markWaitingDirty);
             state.failures = Map.of();
             state.omittedClusters = Map.of();
-            touch(state, arrival);
+            setWish(state, read.wish(), arrival);
+        } else if (read.wish().restates(state.wish)) {
+            setWish(state, read.wish(), arrival);
         }
+    }
+
+    private void setWish(AppState state, Wish wish, InputArrival arrival) {
+        state.wish = wish;
+        state.claims = wish.wanted().map(ClaimUsage::new).orElse(null);
+        state.sealed = SealedComponents.of(wish);
+        ReservationUpdater.followWish(clusters.ledger(), state).forEach(applications::markWaitingDirty);
+        touch(state, arrival);
     }
 
     private void onBaseline(InputArrival arrival, LeadInput.BaselineRead read) {

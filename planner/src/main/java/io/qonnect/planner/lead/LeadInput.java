@@ -12,6 +12,7 @@ import io.qonnect.kb.reading.ServiceReading;
 import io.qonnect.kb.report.Report;
 import io.qonnect.kb.score.ScoreSheet;
 import java.time.Instant;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +25,9 @@ public sealed interface LeadInput {
 
     /** The last wish of an application that was rolled out completely, read from the {@code baselines} topic; null = there is none. */
     record BaselineRead(AppKey application, @Nullable Wish baseline) implements LeadInput {}
+
+    /** The ids of the federation's private keys that this process has. A lead that is never told, as in a dry run, assumes that it has all. */
+    record KeysRead(Set<String> keyIds) implements LeadInput {}
 
     /** A cluster's registration, read from the {@code clusters} topic; null = the cluster was removed. */
     record RegistrationRead(String cluster, @Nullable ClusterRegistration registration) implements LeadInput {}

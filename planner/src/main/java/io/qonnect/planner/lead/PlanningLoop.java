@@ -277,6 +277,7 @@ final class PlanningLoop {
                         state.wish,
                         state.baseline(),
                         state.claims,
+                        state.sealed,
                         state.decision,
                         sheet,
                         state.failures,

@@ -2,6 +2,7 @@ package io.qonnect.planner.output;
 
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.SealedSpecs;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.decision.Copy;
@@ -9,6 +10,7 @@ import io.qonnect.kb.decision.CopyObjects;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.seal.SealException;
 import io.qonnect.planner.baseline.RolloutWishes;
 import io.qonnect.planner.render.CommandRenderer;
 import io.qonnect.planner.render.CopyCommandRenderer;
@@ -37,7 +39,7 @@ final class ApplicationOutputs {
     /** Takes a record of the topic {@code applications}, and returns whether more commands can be rendered now. */
     boolean onWish(Wish wish) {
         rolloutWishes.onWish(wish);
-        if (newest == null || newest.generation() < wish.generation()) {
+        if (newest == null || newest.generation() < wish.generation() || wish.restates(newest)) {
             newest = wish;
             return true;
         }
@@ -94,6 +96,11 @@ final class ApplicationOutputs {
         return new OutputKey(key.component(component), cluster);
     }
 
+    /** Whether a wish is the newest one in another form, so that the commands in the topics have the wrong form. */
+    boolean isRestatedBy(Wish wish) {
+        return newest != null && wish.restates(newest);
+    }
+
     /** Whether a newer wish than the copy's is known. */
     boolean isSuperseded(Copy copy) {
         return newest != null && newest.generation() > copy.generation();
@@ -104,16 +111,14 @@ final class ApplicationOutputs {
      * wish nor one of the roll-out, so that its manifests are not available.
      */
     @Nullable
-    Command render(Copy copy) {
+    Command render(Copy copy, CommandSealer sealer) throws SealException {
         CopyObjects own = objects.getOrDefault(
                 outputKey(copy.component(), copy.cluster()), CopyObjects.unknown(copy.component(), copy.cluster()));
         if (copy.state() == CopyState.Retired) {
             Command stop = CopyCommandRenderer.retire(key, copy, own);
             return newest == null ? stop : CopyCommandRenderer.withSkippedObjects(stop, newest);
         }
-        Wish wish = newest != null && newest.generation() == copy.generation() && !newest.deleted()
-                ? newest
-                : rolloutWishes.find(copy.generation());
+        Wish wish = wishOf(copy);
         if (wish == null || wish.spec() == null) {
             return null;
         }
@@ -122,8 +127,28 @@ final class ApplicationOutputs {
         if (component == null) {
             return null;
         }
+        ApplicationSpec clear = isSealed(copy) ? sealer.open(spec, component, key.namespace()) : spec;
         Command run = CopyCommandRenderer.run(
-                spec, component, own, whole -> CommandRenderer.run(key, copy, whole, spec.isExclusive()));
+                clear,
+                clear.component(copy.component()).orElseThrow(),
+                own,
+                whole -> CommandRenderer.run(key, copy, whole, spec.isExclusive()));
         return CopyCommandRenderer.withOutsideObjects(run, wish, own);
+    }
+
+    /** Whether the command that {@link #render} makes for a copy has values that its wish has sealed. */
+    boolean isSealed(Copy copy) {
+        Wish wish = copy.state() == CopyState.Retired ? null : wishOf(copy);
+        ApplicationSpec spec = wish == null ? null : wish.spec();
+        return spec != null
+                && spec.component(copy.component())
+                        .filter(component -> SealedSpecs.hasSealedValues(spec, component))
+                        .isPresent();
+    }
+
+    private @Nullable Wish wishOf(Copy copy) {
+        return newest != null && newest.generation() == copy.generation() && !newest.deleted()
+                ? newest
+                : rolloutWishes.find(copy.generation());
     }
 }

@@ -1,7 +1,6 @@
 package io.qonnect.planner.output;
 
 import io.qonnect.kb.application.Wish;
-import io.qonnect.kb.command.Command;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.name.AppKey;
@@ -9,16 +8,18 @@ import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.placement.Placement;
 import io.qonnect.kb.record.Json;
-import io.qonnect.planner.render.CronJobCommandEditor;
-import io.qonnect.planner.render.EntryCommandEditor;
+import io.qonnect.kb.seal.Keyring;
+import io.qonnect.kb.seal.PublicSealingKey;
+import io.qonnect.kb.seal.SealException;
 import io.qonnect.planner.render.PlacementRenderer;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>A command to run a component waits until the spec of its wish has been read.
  *   <li>A command for a superseded version is sent only if that version is the baseline of a roll-out, or to
  *       suspend or resume CronJobs.
+ *   <li>A command with sealed values waits until the lead and the agent have their keys.
  *   <li>A key gets a tombstone once the newest decision no longer lists the component in that cluster.
  * </ul>
  */
@@ -64,8 +66,11 @@ public final class OutputReconciler {
      */
     private final Map<OutputKey, Stamp> verified = new HashMap<>();
 
-    /** The last command of each key, if it has CronJobs or is an entry. A move must suspend the CronJobs in the old cluster, and hide the entry there. If the spec has changed since, their manifests are available only from this command. */
-    private final Map<OutputKey, Command> amendable = new HashMap<>();
+    /** The keys whose command cannot be made until the lead or the cluster's agent has its private key. */
+    private final Set<OutputKey> awaitingKeys = new HashSet<>();
+
+    private final CommandSealer sealer = new CommandSealer();
+    private final CommandFactory commands = new CommandFactory(sealer);
 
     /**
      * The trace context of a deleted application's last decision, for each of its keys that is still in a topic. The
@@ -76,6 +81,9 @@ public final class OutputReconciler {
     /** Stores a version of an application, from which its commands are rendered, and rechecks its keys. */
     public void onWish(Wish wish) {
         ApplicationOutputs subject = subject(wish.application());
+        if (subject.isRestatedBy(wish)) {
+            verified.keySet().removeAll(subject.keys());
+        }
         if (subject.onWish(wish)) {
             dirty.addAll(subject.keys());
         }
@@ -88,6 +96,23 @@ public final class OutputReconciler {
         subject.onBaseline(baseline);
         dirty.addAll(subject.keys());
         dropIfUnused(key, subject);
+    }
+
+    /** Takes the private keys of the federation, and makes the commands that have waited for them. */
+    public void onKeys(Keyring keys) {
+        sealer.setKeys(keys);
+        dirty.addAll(awaitingKeys);
+    }
+
+    /** Takes the key from a cluster's heartbeat. After a change, the cluster's sealed commands are sealed again; null = it has none. */
+    public void onAgentKey(String cluster, @Nullable PublicSealingKey key) {
+        if (sealer.setAgentKey(cluster, key)) {
+            List<OutputKey> affected = Stream.concat(awaitingKeys.stream(), verified.keySet().stream())
+                    .filter(outputKey -> outputKey.cluster().equals(cluster))
+                    .toList();
+            affected.forEach(verified::remove);
+            dirty.addAll(affected);
+        }
     }
 
     private ApplicationOutputs subject(AppKey key) {
@@ -142,7 +167,7 @@ public final class OutputReconciler {
     public void onCommandTail(String cluster, ComponentKey key, byte @Nullable [] value) {
         OutputKey outputKey = new OutputKey(key, cluster);
         if (value == null) {
-            amendable.remove(outputKey);
+            commands.forget(outputKey);
             onTail(outputKey, null);
             return;
         }
@@ -153,20 +178,7 @@ public final class OutputReconciler {
             onTail(outputKey, awaited);
             return;
         }
-        Optional<Command> command = Json.tryRead(value, Command.class);
-        command.ifPresent(read -> remember(outputKey, read));
-        onTail(outputKey, new RecordFingerprint(command.map(Command::stamp).orElse(Stamp.NONE), hash));
-    }
-
-    private void remember(OutputKey outputKey, Command command) {
-        Command known = amendable.get(outputKey);
-        if (known == null || !command.stamp().isBelow(known.stamp())) {
-            amendable.compute(
-                    outputKey,
-                    (key, earlier) -> CronJobCommandEditor.hasCronJobs(command) || EntryCommandEditor.isEntry(command)
-                            ? command
-                            : null);
-        }
+        onTail(outputKey, commands.onRead(outputKey, value));
     }
 
     /**
@@ -350,6 +362,7 @@ public final class OutputReconciler {
             @Nullable Decision decision,
             @Nullable String trace) {
         Copy copy = copy(outputKey);
+        awaitingKeys.remove(outputKey);
         if (subject == null || copy == null) {
             return tombstone(outputKey, decision, trace);
         }
@@ -357,23 +370,20 @@ public final class OutputReconciler {
         if (copy.stamp().isBelow(seen.stamp()) || copy.stamp().equals(verified.get(outputKey))) {
             return null;
         }
-        Command command = subject.render(copy);
-        Command last = amendable.get(outputKey);
-        if (command != null && last != null) {
-            command = CronJobCommandEditor.withKeptCronJobs(command, last, copy);
-        } else if (last != null && copy.stamp().isAbove(seen.stamp())) {
-            command = CronJobCommandEditor.hasCronJobs(last)
-                    ? CronJobCommandEditor.amend(last, copy, subject.isSuperseded(copy))
-                    : EntryCommandEditor.amend(last, copy);
-        }
-        if (command == null) {
+        try {
+            CommandFactory.Encoded wanted = commands.create(outputKey, subject, copy, seen.stamp());
+            if (wanted == null) {
+                return null;
+            }
+            verified.put(outputKey, wanted.fingerprint().stamp());
+            return wanted.fingerprint().equals(seen)
+                    ? null
+                    : send(outputKey, wanted.fingerprint(), wanted.value(), trace);
+        } catch (SealException missingKey) {
+            // the decision says which key is missing: the planner asks SealedComponents
+            awaitingKeys.add(outputKey);
             return null;
         }
-        remember(outputKey, command);
-        byte[] value = Json.bytes(command);
-        RecordFingerprint wanted = new RecordFingerprint(command.stamp(), RecordFingerprint.hash(value));
-        verified.put(outputKey, wanted.stamp());
-        return wanted.equals(seen) ? null : send(outputKey, wanted, value, trace);
     }
 
     private RecordFingerprint seen(OutputKey outputKey) {
@@ -394,7 +404,7 @@ public final class OutputReconciler {
             return null;
         }
         sent.put(outputKey, RecordFingerprint.NONE);
-        amendable.remove(outputKey);
+        commands.forget(outputKey);
         verified.remove(outputKey);
         Stamp stamp = decision == null ? seen.stamp() : decision.stamp();
         return new ComponentOutputRecord(outputKey.clusterOrNull(), outputKey.key(), stamp, null, trace);

@@ -27,6 +27,7 @@ import io.qonnect.kb.score.ClusterRejection;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.kb.score.RescoreRequest;
 import io.qonnect.kb.score.ScoreSheet;
+import io.qonnect.kb.seal.PublicSealingKey;
 import io.qonnect.qos.sheet.ScoreRequest;
 import io.qonnect.qos.sheet.Scorer;
 import java.time.Duration;
@@ -65,6 +66,9 @@ public final class LeadFixture {
 
     /** Clusters with a watchdog, with the milliseconds after the last heartbeat at which it stops exclusive copies. */
     private final Map<String, Long> watchdogs = new TreeMap<>();
+
+    /** The keys that the heartbeats of clusters announce. */
+    final Map<String, PublicSealingKey> agentKeys = new TreeMap<>();
 
     /** Missing kinds reported by clusters. */
     private final Map<String, List<String>> missingKinds = new TreeMap<>();
@@ -118,6 +122,7 @@ public final class LeadFixture {
         agents.putAll(dead.agents);
         beating.addAll(dead.beating);
         watchdogs.putAll(dead.watchdogs);
+        agentKeys.putAll(dead.agentKeys);
         missingKinds.putAll(dead.missingKinds);
         beats.putAll(dead.beats);
         wish = dead.wish;
@@ -307,7 +312,9 @@ public final class LeadFixture {
                                 watchdogs.get(cluster),
                                 missingKinds.get(cluster),
                                 true,
-                                null)));
+                                null,
+                                null,
+                                agentKeys.get(cluster))));
     }
 
     /** Reports that a cluster routes the calls for a component to another cluster. */

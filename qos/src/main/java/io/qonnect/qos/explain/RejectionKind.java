@@ -10,6 +10,10 @@ import java.util.Arrays;
  * users should read them: first what an operator can change now, last what the application itself excludes.
  */
 public enum RejectionKind {
+    KEY_MISSING(
+            PendingComponent.KEY_MISSING,
+            "cannot be sent its Secrets, whose key the lead lacks",
+            "cannot be sent its Secrets, whose key the lead lacks"),
     CORDONED(RejectionCode.CORDONED.text(), "is cordoned", "are cordoned"),
     NOT_READY(RejectionCode.NOT_READY.text(), "is not ready", "are not ready"),
     NO_ROOM(RejectionCode.INSUFFICIENT_CAPACITY.text(), "has no room", "have no room"),
@@ -20,6 +24,10 @@ public enum RejectionKind {
     NO_OPERATOR("NoOperator", "lacks an operator that it needs", "lack an operator that it needs"),
     NO_KAMELET("NoKamelet", "lacks a Kamelet that it needs", "lack a Kamelet that it needs"),
     NO_WATCHDOG("NoWatchdog", "has no watchdog that can stop it", "have no watchdog that can stop it"),
+    NO_AGENT_KEY(
+            PendingComponent.NO_AGENT_KEY,
+            "has an agent that cannot open sealed Secrets",
+            "have agents that cannot open sealed Secrets"),
     LABEL_NOT_DECLARED(
             RejectionCode.LABEL_NOT_DECLARED.text(),
             "matches only by a label that nobody declared",

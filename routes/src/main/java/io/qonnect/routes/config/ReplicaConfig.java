@@ -1,5 +1,6 @@
 package io.qonnect.routes.config;
 
+import io.qonnect.connections.KeyringFile;
 import io.qonnect.connections.TimeoutProfile;
 import io.qonnect.connections.etcd.EtcdConnectionSettings;
 import io.qonnect.connections.kafka.KafkaConnectionSettings;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param partitions partition count of the topics that are partitioned by application; used only in a new installation
  * @param readyFile file to create when the replica is a hot standby; null = none
  * @param routesFolder folder with users' Camel routes; null = none
+ * @param keys file with the private keys of the federation; null = none
  */
 public record ReplicaConfig(
         KafkaConnectionSettings kafka,
@@ -25,4 +27,5 @@ public record ReplicaConfig(
         TimeoutProfile profile,
         int partitions,
         @Nullable Path readyFile,
-        @Nullable Path routesFolder) {}
+        @Nullable Path routesFolder,
+        @Nullable KeyringFile keys) {}

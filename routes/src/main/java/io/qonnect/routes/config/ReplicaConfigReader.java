@@ -1,6 +1,7 @@
 package io.qonnect.routes.config;
 
 import io.qonnect.connections.EnvironmentReader;
+import io.qonnect.connections.KeyringFile;
 import io.qonnect.connections.PartitionCountSetting;
 import io.qonnect.connections.TimeoutProfile;
 import io.qonnect.connections.etcd.EtcdConnectionSettings;
@@ -55,13 +56,15 @@ public final class ReplicaConfigReader {
         Path routes = folder(ROUTES);
         TrimLimits trim = trim();
         Path ready = environment.readyFile();
+        KeyringFile keys = KeyringFile.of(environment).orElse(null);
         int partitions = PartitionCountSetting.read(environment);
         if (!problems.isEmpty()) {
             return Optional.empty();
         }
         LeadCoreSettings settings =
                 profile.choose(LeadCoreSettings.defaults(system, name), LeadCoreSettings.fast(system, name));
-        return Optional.of(new ReplicaConfig(kafka, etcd, settings.withTrim(trim), profile, partitions, ready, routes));
+        return Optional.of(
+                new ReplicaConfig(kafka, etcd, settings.withTrim(trim), profile, partitions, ready, routes, keys));
     }
 
     private TrimLimits trim() {

@@ -4,6 +4,7 @@ import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.DecisionTrigger;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.Stamp;
+import io.qonnect.kb.seal.Keyring;
 import io.qonnect.planner.lead.InputArrival;
 import io.qonnect.planner.lead.LeadCore;
 import io.qonnect.planner.lead.LeadCoreSettings;
@@ -20,6 +21,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -178,6 +180,8 @@ public final class LeadLoop {
             quotas.onTail(tail.cluster(), tail.namespace(), tail.value());
         } else if (item instanceof LeadLoopMessage.TenantRead read) {
             quotas.onTenant(read.tenant());
+        } else if (item instanceof LeadLoopMessage.KeysLoaded loaded) {
+            onKeys(loaded.keys());
         } else if (item instanceof LeadLoopMessage.PlacementTail tail) {
             reconciler.onPlacementTail(tail.key(), tail.value());
         } else if (item instanceof LeadLoopMessage.SendResult sendResult) {
@@ -198,6 +202,13 @@ public final class LeadLoop {
                 && core.view().hasSheet(read.sheet().application(), read.sheet().generation());
     }
 
+    private void onKeys(@Nullable Keyring keys) {
+        if (keys != null) {
+            reconciler.onKeys(keys);
+        }
+        dispatch(now(), new LeadInput.KeysRead(keys == null ? Set.of() : Set.copyOf(keys.keyIds())));
+    }
+
     private void dispatch(InputArrival arrived, LeadInput input) {
         InputArrival arrival =
                 arrived.nanos() >= lastNanos ? arrived : new InputArrival(lastNanos, arrived.at(), arrived.trace());
@@ -210,6 +221,8 @@ public final class LeadLoop {
             reconciler.onWish(read.wish());
         } else if (input instanceof LeadInput.BaselineRead read) {
             reconciler.onBaseline(read.application(), read.baseline());
+        } else if (input instanceof LeadInput.ReportRead read && read.report().heartbeat() != null) {
+            reconciler.onAgentKey(read.cluster(), read.report().heartbeat().publicKey());
         }
         LinkInputForwarder.forward(input, links);
         metrics.before(arrival, input);

@@ -1,6 +1,7 @@
 package io.qonnect.routes.process;
 
 import io.qonnect.kb.name.ComponentKey;
+import io.qonnect.kb.seal.Keyring;
 import io.qonnect.kb.tenant.Tenant;
 import io.qonnect.planner.lead.InputArrival;
 import io.qonnect.planner.lead.LeadInput;
@@ -59,4 +60,7 @@ public sealed interface LeadLoopMessage {
 
     /** A record of the topic {@code tenants}. No decision depends on tenants, only the policies sent to the agents. */
     record TenantRead(Tenant tenant) implements LeadLoopMessage {}
+
+    /** The private keys of the federation, at the start and after each change of their file; null = the process has none. */
+    record KeysLoaded(@Nullable Keyring keys) implements LeadLoopMessage {}
 }

@@ -78,7 +78,9 @@ final class SimulatedAgent {
                 last.fenceMillis(),
                 last.missingKinds(),
                 last.takesLinks(),
-                last.version());
+                last.version(),
+                null,
+                last.publicKey());
     }
 
     private static NetworkReport aged(NetworkReport report, Instant written, Instant now) {
@@ -138,7 +140,9 @@ final class SimulatedAgent {
                     heartbeat.fenceMillis(),
                     heartbeat.missingKinds(),
                     heartbeat.takesLinks(),
-                    heartbeat.version());
+                    heartbeat.version(),
+                    null,
+                    heartbeat.publicKey());
         }
     }
 

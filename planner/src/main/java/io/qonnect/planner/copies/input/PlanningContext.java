@@ -91,6 +91,9 @@ public interface PlanningContext {
     /** Returns the names of the registered clusters, sorted. */
     Set<String> registered();
 
+    /** Whether this process has the private key of the federation that has this id. */
+    boolean hasKey(String keyId);
+
     /** Whether the cluster was removed for good. */
     boolean forgotten(String cluster);
 

@@ -14,6 +14,7 @@ import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.kb.report.MissingKindMessage;
 import io.qonnect.kb.score.ScoreSheet;
 import io.qonnect.planner.liveness.ClusterState;
+import io.qonnect.planner.selection.ExclusionReason;
 import io.qonnect.planner.servicelevel.ServiceReadings;
 import io.qonnect.planner.traffic.CountedTraffic;
 import java.time.Instant;
@@ -29,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param wish the newest accepted version of the application
  * @param baseline the stored wish that was last rolled out completely; null = there is none
  * @param claimUsage the claims that the components of that version use; null = the application is deleted
+ * @param sealed the components of that version that have sealed values
  * @param current the newest decision; null = none
  * @param sheet the newest ranking of clusters for each component; null = none yet
  * @param failures clusters on which this version failed, with the reason, by component
@@ -48,6 +50,7 @@ public record PlanningInput(
         Wish wish,
         @Nullable Wish baseline,
         @Nullable ClaimUsage claimUsage,
+        SealedComponents sealed,
         @Nullable Decision current,
         @Nullable ScoreSheet sheet,
         Map<String, Map<String, Failure>> failures,
@@ -92,6 +95,11 @@ public record PlanningInput(
     /** Returns the claims that the components use. The application must not be deleted. */
     public ClaimUsage claims() {
         return Objects.requireNonNull(claimUsage);
+    }
+
+    /** Returns why a missing key keeps the commands of a component from a cluster; empty = none does. */
+    public Optional<ExclusionReason> missingKey(String component, String cluster) {
+        return sealed.obstacle(component, cluster, facts);
     }
 
     public SecretClearance secrets() {
@@ -159,6 +167,7 @@ public record PlanningInput(
      */
     public Optional<Failure> breakage(Copy copy) {
         return Optional.ofNullable(seen(copy))
+                .filter(seen -> !isCutOffByKey(copy))
                 .filter(seen -> seen.present()
                         && seen.condition() != CopyCondition.Available
                         && seen.history().breaks() > 0)
@@ -173,6 +182,9 @@ public record PlanningInput(
 
     /** Returns why the copy is not expected to become Available; empty = the copy may still become Available. */
     public Optional<Failure> startFailure(Copy copy) {
+        if (isCutOffByKey(copy)) {
+            return Optional.empty();
+        }
         ObservedCopy seen = seen(copy);
         CopyCondition condition = seen == null ? CopyCondition.Progressing : seen.condition();
         boolean ended = condition == CopyCondition.Failed || condition == CopyCondition.Blocked;
@@ -194,6 +206,11 @@ public record PlanningInput(
                 seen == null
                         ? copy.cluster() + " has said nothing of it for " + seconds + " s"
                         : "not Available in " + copy.cluster() + " after " + seconds + " s" + detailOf(seen)));
+    }
+
+    /** Whether a copy's command may not have been sent or read. What its agent then reports, or fails to, says nothing about the copy. */
+    private boolean isCutOffByKey(Copy copy) {
+        return missingKey(copy.component(), copy.cluster()).isPresent();
     }
 
     private static String detailOf(ObservedCopy seen) {

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  *
  * <p>A cluster is cleared by the component's declaration: its tiers, its affinity and its tenant's clusters. Outside the
  * declaration, a cluster is cleared only while a copy there has Secrets from an earlier decision, as when data keeps a
- * component in a tier that it no longer lists. No report of running copies, claims or Jobs clears a cluster.
+ * component in a tier that it no longer lists. No report of running copies, claims or Jobs clears a cluster. Sealed Secrets also need the keys of the lead and of the cluster's agent.
  */
 public record SecretClearance(PlanningInput input) {
     public boolean allows(ComponentSpec component, String cluster) {
@@ -32,7 +32,8 @@ public record SecretClearance(PlanningInput input) {
     /** Returns why a cluster must not get a component's Secrets; empty = it may, or the component has none. */
     public Optional<ExclusionReason> refusal(ComponentSpec component, String cluster) {
         return mismatch(component, cluster)
-                .filter(reason -> ComponentSecrets.hasAny(component) && !isEntrusted(component, cluster));
+                .filter(reason -> ComponentSecrets.hasAny(component) && !isEntrusted(component, cluster))
+                .or(() -> input.missingKey(component.name(), cluster));
     }
 
     private Optional<ExclusionReason> mismatch(ComponentSpec component, String cluster) {

@@ -132,7 +132,12 @@ public final class DecisionEventFactory {
         if (pending.has(PendingComponent.IN_FORCE) || pending.has(PendingComponent.PAUSED)) {
             return EventReasons.MOVE_WAITS;
         }
-        return Stream.of(PendingComponent.SECRETS_WITHHELD, PendingComponent.FENCE_AWAITED, PendingComponent.DATA_KEPT)
+        return Stream.of(
+                        PendingComponent.KEY_MISSING,
+                        PendingComponent.NO_AGENT_KEY,
+                        PendingComponent.SECRETS_WITHHELD,
+                        PendingComponent.FENCE_AWAITED,
+                        PendingComponent.DATA_KEPT)
                 .filter(pending::has)
                 .findFirst()
                 .orElse(EventReasons.UNSCHEDULABLE);

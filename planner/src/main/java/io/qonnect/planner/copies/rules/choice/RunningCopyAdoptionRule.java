@@ -15,6 +15,7 @@ import io.qonnect.planner.copies.input.PlanningContext;
 import io.qonnect.planner.copies.input.PlanningInput;
 import io.qonnect.planner.copies.input.StrayCopy;
 import io.qonnect.planner.selection.ClusterSelector;
+import io.qonnect.planner.selection.ExclusionReason;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -142,7 +143,10 @@ public final class RunningCopyAdoptionRule {
         draft.slots.of(copy.component()).forEach(draft::settle);
         draft.removeChoice(Slot.first(copy.component()));
         draft.data.setHome(copy.component(), copy.cluster());
-        draft.markPending(Slot.first(copy.component()), PendingComponent.SECRETS_WITHHELD, message);
+        ExclusionReason reason = draft.input
+                .missingKey(copy.component(), copy.cluster())
+                .orElse(new ExclusionReason(PendingComponent.SECRETS_WITHHELD, message));
+        draft.markPending(Slot.first(copy.component()), reason.code(), reason.text());
     }
 
     /**

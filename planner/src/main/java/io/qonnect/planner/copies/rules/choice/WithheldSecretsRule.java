@@ -8,6 +8,7 @@ import io.qonnect.planner.copies.facts.WithheldSecrets;
 import io.qonnect.planner.copies.input.AwaitedChange;
 import io.qonnect.planner.selection.ExclusionReason;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -23,8 +24,16 @@ public final class WithheldSecretsRule {
             if (target != null
                     && !draft.isDone(slot)
                     && draft.input.facts().attributes(target).isPresent()) {
+                Optional<ExclusionReason> missingKey = draft.input.missingKey(slot.component(), target);
+                missingKey.ifPresent(reason -> markPending(
+                        draft, slot, reason.code(), reason.text() + " What runs in " + target + " stays as it is."));
                 WithheldSecrets.from(draft, slot, target)
-                        .ifPresent(refusal -> markPending(draft, slot, target, refusal));
+                        .filter(refusal -> !missingKey.equals(Optional.of(refusal)))
+                        .ifPresent(refusal -> markPending(
+                                draft,
+                                slot,
+                                PendingComponent.SECRETS_WITHHELD,
+                                withheld(slot.component(), target, refusal)));
             }
             if (draft.isPending(slot) && ComponentSecrets.hasAny(draft.slots.spec(slot))) {
                 draft.triggers.await(AwaitedChange.CLUSTER_ATTRIBUTES);
@@ -32,17 +41,18 @@ public final class WithheldSecretsRule {
         }
     }
 
-    /** Adds the reason to those that the component has. Other rules and readers look for their codes. */
-    private static void markPending(DecisionDraft draft, Slot slot, String cluster, ExclusionReason refusal) {
-        String component = slot.component();
+    private static void markPending(DecisionDraft draft, Slot slot, String code, String message) {
         PendingComponent earlier = draft.pending(slot);
         Map<String, Integer> reasons = new TreeMap<>(earlier == null ? Map.of() : earlier.reasons());
-        if (reasons.put(PendingComponent.SECRETS_WITHHELD, 1) == null) {
-            String message = "The newest version of " + component + " has Secrets, and is not sent to " + cluster + ". "
-                    + refusal.text() + " To send it, allow " + cluster + " for " + component
-                    + ", or declare its tier or labels.";
+        if (reasons.putIfAbsent(code, 1) == null) {
             draft.markPending(new PendingComponent(
                     slot, reasons, earlier == null ? message : message + " Besides, " + earlier.message()));
         }
+    }
+
+    private static String withheld(String component, String cluster, ExclusionReason refusal) {
+        return "The newest version of " + component + " has Secrets, and is not sent to " + cluster + ". "
+                + refusal.text() + " To send it, allow " + cluster + " for " + component
+                + ", or declare its tier or labels.";
     }
 }

@@ -8,6 +8,7 @@ import io.qonnect.kb.decision.Slot;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.record.JsonHash;
 import io.qonnect.kb.report.CopyCondition;
+import io.qonnect.kb.seal.SecretSealer;
 import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionCause;
 import io.qonnect.planner.copies.draft.DecisionDraft;
@@ -32,7 +33,14 @@ public final class CompletedJobRule {
                 continue;
             }
             if (choice.done() != null && !choice.done().equals(manifests(component))) {
-                draft.setChoice(choice.withDone(null));
+                // within one generation, the manifests differ only if their Secrets were sealed or opened
+                boolean restated = !draft.input.newGeneration();
+                draft.setChoice(choice.withDone(restated ? manifests(component) : null));
+                if (restated) {
+                    draft.addCause(
+                            DecisionCause.CopyReported,
+                            "the Secrets of " + component.name() + " are stored in another form");
+                }
             } else if (choice.done() == null && isComplete(draft, component)) {
                 draft.setChoice(choice.withDone(manifests(component)));
                 draft.addCause(
@@ -92,6 +100,7 @@ public final class CompletedJobRule {
     }
 
     private static String manifests(ComponentSpec component) {
-        return JsonHash.of(Json.mapper().createArrayNode().addAll(component.manifests()));
+        return JsonHash.of(
+                SecretSealer.withoutCiphertext(Json.mapper().createArrayNode().addAll(component.manifests())));
     }
 }

@@ -8,6 +8,7 @@ import io.qonnect.kb.application.Spread;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.Rollout;
+import io.qonnect.kb.seal.SecretSealer;
 import io.qonnect.planner.copies.draft.DecisionDraft;
 import io.qonnect.planner.copies.draft.SlotVersion;
 import java.util.List;
@@ -54,8 +55,12 @@ final class Baselines {
 
     private static List<Object> contentOf(ApplicationSpec application, ComponentSpec component) {
         return List.of(
-                component.manifests(),
-                application.sharedManifests(component),
+                component.manifests().stream()
+                        .map(SecretSealer::withoutCiphertext)
+                        .toList(),
+                application.sharedManifests(component).stream()
+                        .map(SecretSealer::withoutCiphertext)
+                        .toList(),
                 component.replicas(),
                 overridesOf(component),
                 component.connectivity().stream()
