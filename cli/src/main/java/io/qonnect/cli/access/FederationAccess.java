@@ -40,6 +40,9 @@ public interface FederationAccess {
     /** Like {@link #view}; empty = the user may only write. */
     Optional<FederationView> viewIfAllowed(Predicate<String> topics);
 
+    /** Returns the state that a dry run needs. A gateway lets the caller wait for its turn. */
+    FederationView viewForDryRun();
+
     /** Returns a feed of some topics that has read nothing yet. */
     ViewFeed follow(FederationView view, Predicate<String> topics);
 

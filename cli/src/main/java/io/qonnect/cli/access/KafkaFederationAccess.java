@@ -5,6 +5,7 @@ import io.qonnect.admission.tenant.TenantDocumentCodec;
 import io.qonnect.cli.console.Spinner;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.change.SentChange;
+import io.qonnect.client.dryrun.DryRunSnapshot;
 import io.qonnect.client.history.Savings;
 import io.qonnect.client.kafka.BootstrapServerProbe;
 import io.qonnect.client.kafka.KafkaInspector;
@@ -94,6 +95,15 @@ public final class KafkaFederationAccess implements FederationAccess {
             }
         }
         return Optional.of(view);
+    }
+
+    @Override
+    public FederationView viewForDryRun() {
+        FederationView view = new FederationView();
+        try (TopicFollower follower = follow(view, DryRunSnapshot::reads)) {
+            withSpinner(follower::readToEnd);
+        }
+        return view;
     }
 
     @Override

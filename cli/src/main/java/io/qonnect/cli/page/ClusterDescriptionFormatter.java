@@ -7,6 +7,7 @@ import io.qonnect.client.view.ClusterDrainStatus;
 import io.qonnect.client.view.ClusterStatus;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.NetworkView;
+import io.qonnect.client.view.VisibleDrainProgress;
 import io.qonnect.kb.link.Connectivity;
 import io.qonnect.kb.link.LoadBalancerSettings;
 import io.qonnect.kb.report.NetworkReport;
@@ -43,7 +44,12 @@ public final class ClusterDescriptionFormatter {
                 .section("Facts", ClusterMetricsFormatter.lines(cluster, now))
                 .section("Node pools", NodePoolsFormatter.lines(cluster))
                 .section("Connections", connections(view, cluster.cluster()))
-                .section("Copies", leaving ? copies.drainProgress().sentences() : copies.lines())
+                .section(
+                        "Copies",
+                        leaving
+                                ? VisibleDrainProgress.of(view, cluster.cluster())
+                                        .sentences()
+                                : copies.lines())
                 .section(
                         "Expiring claims",
                         ResourceListings.claimLines(ClaimStatus.expiring(view).stream()

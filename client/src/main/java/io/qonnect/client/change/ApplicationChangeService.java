@@ -103,8 +103,9 @@ public final class ApplicationChangeService {
     private AdmissionResult predict(ChangeRequest request, Optional<NamespaceState> known) {
         String name = request.key().namespace();
         record Limits(List<Wish> wishes, Map<String, Tenant> tenants) {}
-        Limits limits = federation.read(
-                view -> new Limits(TenantLimitPredictor.wishesOf(view, name).toList(), Map.copyOf(view.tenants())));
+        Limits limits = federation.read(view -> new Limits(
+                TenantLimitPredictor.wishesOf(view, name).toList(),
+                Map.copyOf(view.withHiddenNamespaces().tenants())));
         NamespaceState namespace = known.orElseGet(() -> NamespaceState.of(limits.wishes().stream()));
         long offset = namespace.versions().stream()
                         .mapToLong(CurrentVersion::generation)

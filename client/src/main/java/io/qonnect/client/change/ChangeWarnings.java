@@ -37,7 +37,7 @@ public final class ChangeWarnings {
         }
         warnings.addAll(ofHandovers(admitted));
         warnings.addAll(PublishWarnings.ofExpiringClaims(wish.application(), spec, view));
-        warnings.addAll(UnroutedCallDetector.unlinked(wish.application(), spec, view.wishes()));
+        warnings.addAll(UnroutedCallDetector.unlinkedInView(wish.application(), spec, view));
         warnings.addAll(IgnoredInput.ofApplication(spec, view));
         return warnings;
     }

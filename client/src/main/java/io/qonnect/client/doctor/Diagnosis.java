@@ -3,6 +3,7 @@ package io.qonnect.client.doctor;
 import io.qonnect.admission.tenant.KeptVersions;
 import io.qonnect.client.doctor.Finding.Level;
 import io.qonnect.client.view.AppStatus;
+import io.qonnect.client.view.FederationView;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
 import java.time.Instant;
@@ -10,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -36,18 +38,44 @@ public record Diagnosis(List<Finding> findings) {
             List<AppStatus> applications = AppStatus.all(snapshot.view());
             List<Finding> workloads = ofWorkloads(snapshot, applications, application -> true, true);
             findings.addAll(workloads);
-            if (workloads.stream()
-                    .noneMatch(finding -> finding.area() == Finding.Area.applications || finding.impact() != null)) {
-                findings.add(Finding.ok(
+            allServe(applications, workloads).ifPresent(findings::add);
+            ApplicationStatusChecks.expiringClaims(snapshot).ifPresent(findings::add);
+        }
+        return new Diagnosis(findings);
+    }
+
+    /**
+     * Runs the checks for the reader of a view that hides namespaces.
+     *
+     * @param allClusters whether to report also the clusters whose faults have hit none of the reader's applications
+     */
+    public static Diagnosis ofVisible(DiagnosisInput snapshot, boolean allClusters) {
+        FederationView view = snapshot.view();
+        List<AppStatus> applications = AppStatus.all(view);
+        DiagnosisInput whole = new DiagnosisInput(
+                snapshot.commands(),
+                snapshot.started(),
+                snapshot.at(),
+                snapshot.kafka(),
+                snapshot.etcd(),
+                view.withHiddenNamespaces(),
+                snapshot.cited(),
+                snapshot.readings());
+        List<Finding> workloads = ofWorkloads(whole, applications, view.visibility()::shows, allClusters);
+        return new Diagnosis(Stream.concat(workloads.stream(), allServe(applications, workloads).stream())
+                .toList());
+    }
+
+    private static Optional<Finding> allServe(List<AppStatus> applications, List<Finding> workloads) {
+        return workloads.stream()
+                        .anyMatch(finding -> finding.area() == Finding.Area.applications || finding.impact() != null)
+                ? Optional.empty()
+                : Optional.of(Finding.ok(
                         Finding.Area.applications,
                         "Components that serve: "
                                 + applications.stream()
                                         .mapToInt(AppStatus::serving)
                                         .sum() + "; nothing is down or stuck."));
-            }
-            ApplicationStatusChecks.expiringClaims(snapshot).ifPresent(findings::add);
-        }
-        return new Diagnosis(findings);
     }
 
     /** Runs the checks that inspect Kafka and etcd, or read all applications. Their findings may name any application. */

@@ -45,8 +45,11 @@ public record DryRunSnapshot(DryRunInput situation, Map<String, Tenant> tenants,
         this(situation, Map.of(), complete);
     }
 
-    /** Creates the state from a view. Only references are copied; nothing is computed. */
-    public static DryRunSnapshot of(FederationView view) {
+    /** Creates the state from a view. Only references are copied; nothing is computed. All applications compete for the same room, so the state also has
+     * those that the view hides, and whoever shows a result must leave them out.
+     */
+    public static DryRunSnapshot of(FederationView visible) {
+        FederationView view = visible.withHiddenNamespaces();
         DecisionLogReducer reducer = view.decisionState();
         return new DryRunSnapshot(
                 new DryRunInput(

@@ -37,4 +37,10 @@ public final class HealthChangeCollector {
         return Optional.ofNullable(changes.get(new Place(cluster, Report.COMPONENT_KEY + component)))
                 .map(Change::at);
     }
+
+    /** Replaces what this collector knows with what another knows. Nothing lists the copies, so none has to be hidden. */
+    public void copyFrom(HealthChangeCollector source) {
+        changes.clear();
+        changes.putAll(source.changes);
+    }
 }

@@ -51,6 +51,17 @@ public final class SilenceCollector {
 
         /** The newest time from which a decision counts an outage because the cluster was lost. */
         long outageSince;
+
+        void copyFrom(Signs source) {
+            heardAt = source.heardAt;
+            allowedMillis = source.allowedMillis;
+            answers = source.answers;
+            hasNodes = source.hasNodes;
+            answeredAt = source.answeredAt;
+            unreadyAt = source.unreadyAt;
+            lostAt = source.lostAt;
+            outageSince = source.outageSince;
+        }
     }
 
     private Signs signs(String cluster) {
@@ -149,5 +160,13 @@ public final class SilenceCollector {
         Map<String, Silence> all = new TreeMap<>();
         clusters.keySet().forEach(cluster -> of(cluster).ifPresent(silence -> all.put(cluster, silence)));
         return all;
+    }
+
+    /** Replaces what this collector knows with what another knows. */
+    public void copyFrom(SilenceCollector source) {
+        clusters.clear();
+        source.clusters.forEach((cluster, known) -> signs(cluster).copyFrom(known));
+        newest = source.newest;
+        readsEvents = source.readsEvents;
     }
 }

@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -73,6 +74,17 @@ public final class LatestReadings {
                 .map(Supplier::get)
                 .filter(one -> one.at().plus(WINDOW).isAfter(now))
                 .toList();
+    }
+
+    /** Replaces the series with some of those that another instance has. */
+    public void copyFrom(LatestReadings source, Predicate<ReceivedReading> wanted) {
+        latest.clear();
+        source.latest.forEach((series, unparsed) -> {
+            ReceivedReading reading = unparsed.get();
+            if (wanted.test(reading)) {
+                latest.put(series, () -> reading);
+            }
+        });
     }
 
     private static final class UnparsedReading implements Supplier<ReceivedReading> {

@@ -113,4 +113,13 @@ public final class ApplicationVersionCollector {
     public List<Wish> wishes(AppKey application) {
         return kept(application).map(CompressedApplicationVersion::unpack).toList();
     }
+
+    /** Adds the versions that another collector has of the applications that this one collects and a reader may see. */
+    public void copyFrom(ApplicationVersionCollector source, Predicate<AppKey> shown) {
+        source.wishes.forEach((application, kept) -> {
+            if (wanted.test(application) && shown.test(AppKey.parse(application))) {
+                wishes.put(application, new HashMap<>(kept));
+            }
+        });
+    }
 }

@@ -90,4 +90,11 @@ public final class SecretValueMasker {
             }
         });
     }
+
+    /** Returns a copy of a document with its Secrets masked, and its fields in the same order. */
+    public static ObjectNode masked(ObjectNode document) {
+        ObjectNode copy = document.deepCopy();
+        values(copy).values().forEach(value -> hide(value, HIDDEN));
+        return copy;
+    }
 }

@@ -65,4 +65,11 @@ final class ClusterRecordCollector {
                                 changedValues.getOrDefault(name, Set.of()))));
         return all;
     }
+
+    void copyFrom(ClusterRecordCollector source) {
+        reports.clear();
+        source.reports.forEach((cluster, all) -> reports.put(cluster, new LinkedHashMap<>(all)));
+        changedValues.clear();
+        source.changedValues.forEach((cluster, metrics) -> changedValues.put(cluster, new TreeSet<>(metrics)));
+    }
 }

@@ -31,4 +31,8 @@ final class ControlPlaneVersions {
         newest.forEach((writer, entry) -> versions.put(writer, Objects.requireNonNullElse(entry.version(), "")));
         return versions;
     }
+
+    void copyFrom(ControlPlaneVersions source) {
+        MapCopier.replace(newest, source.newest);
+    }
 }

@@ -80,6 +80,14 @@ public final class FederationView {
     private @Nullable SealingStatus sealing;
     private long unreadable;
 
+    /** The position of the first of {@link #events} among all that were read, and in a copy the position after its last. */
+    private long eventPosition;
+
+    private Visibility visibility = Visibility.ALL;
+
+    /** In a copy that hides namespaces, the copy of the same moment that hides none. */
+    private @Nullable FederationView whole;
+
     /**
      * The newest decision that an agent's report or a record in the {@code placements} topic refers to.
      *
@@ -126,12 +134,110 @@ public final class FederationView {
      * @param max the number of events to keep; a tenth as many dead letters are kept
      */
     public void trim(Instant before, int max) {
-        events.subList(0, Math.max(0, events.size() - max)).clear();
+        int dropped = Math.max(0, events.size() - max);
+        events.subList(0, dropped).clear();
+        eventPosition += dropped;
         while (refusedSpecs.size() > max / 10) {
             refusedSpecs.pollFirstEntry();
         }
         refusals.trim(wishes::containsKey, max / 10);
         moves.forgetBefore(before);
+    }
+
+    /**
+     * Replaces what this view knows of some topics with what another view knows and a reader may see. Events are only appended.
+     * The copy shares only immutable records with its source, and is to accept no records itself.
+     */
+    public void copyFrom(FederationView source, Predicate<String> topics, Visibility reader) {
+        visibility = reader;
+        if (reader.showsAll()) {
+            whole = null;
+        } else {
+            whole = Objects.requireNonNullElseGet(whole, FederationView::new);
+            whole.copyFrom(source, topics, Visibility.ALL);
+        }
+        writers.copyFrom(source.writers);
+        silences.copyFrom(source.silences);
+        unreadable = source.unreadable;
+        if (reader.showsAll()) {
+            cited = source.cited;
+            clusterLog.copyFrom(source.clusterLog);
+        }
+        copyApplications(source, topics);
+        if (topics.test(Topics.CLUSTERS)) {
+            MapCopier.replace(clusters, source.clusters);
+        }
+        if (topics.test(Topics.CLUSTER_PROFILES)) {
+            MapCopier.replace(profiles, source.profiles);
+        }
+        if (topics.test(Topics.DECISIONS)) {
+            reducer = source.reducer.copy(reader::shows);
+            terms = source.terms.copy();
+            moves = source.moves.copy(reader);
+            MapCopier.replace(verdicts, source.verdicts);
+        }
+        if (source.lastReports.keySet().stream().map(Topics::reports).anyMatch(topics)) {
+            copyReports(source);
+        }
+        if (topics.test(Topics.EVENTS)) {
+            int known = (int) Math.max(0, eventPosition - source.eventPosition);
+            source.events.stream().skip(known).filter(reader::showsEvent).forEach(events::add);
+            eventPosition = source.eventPosition + source.events.size();
+        }
+    }
+
+    private void copyApplications(FederationView source, Predicate<String> topics) {
+        if (topics.test(Topics.APPLICATIONS)) {
+            MapCopier.replace(wishes, source.wishes, (application, any) -> visibility.shows(application));
+            MapCopier.replace(acceptedAt, source.acceptedAt, (application, any) -> visibility.shows(application));
+        }
+        if (topics.test(Topics.TENANTS)) {
+            // a namespace without a tenant inherits the default one
+            MapCopier.replace(
+                    tenants,
+                    source.tenants,
+                    (name, any) -> name.equals(Tenant.DEFAULT) || visibility.showsNamespace(name));
+        }
+        if (topics.test(Topics.KEYS)) {
+            sealing = source.sealing;
+        }
+        if (topics.test(Topics.SCORE_SHEETS)) {
+            MapCopier.replace(sheets, source.sheets, (application, any) -> visibility.shows(application));
+        }
+        if (topics.test(Topics.deadLetters(Topics.SPECS))) {
+            MapCopier.replace(
+                    refusedSpecs,
+                    source.refusedSpecs,
+                    (offset, letter) -> RefusalCollector.isShown(letter, visibility));
+            refusals.copyFrom(source.refusals, visibility);
+        }
+    }
+
+    private void copyReports(FederationView source) {
+        reports.clear();
+        source.reports.forEach((cluster, all) -> MapCopier.replace(
+                reports.computeIfAbsent(cluster, none -> new HashMap<>()),
+                all,
+                (key, report) -> visibility.shows(report.component().application())));
+        MapCopier.replace(expiringClaims, source.expiringClaims);
+        expiringClaims.replaceAll((cluster, claims) -> claims.stream()
+                .filter(claim -> visibility.shows(claim.application()))
+                .toList());
+        MapCopier.replace(heartbeats, source.heartbeats);
+        MapCopier.replace(servedApis, source.servedApis);
+        MapCopier.replace(lastReports, source.lastReports);
+        network.copyFrom(source.network, visibility);
+        healthChanges.copyFrom(source.healthChanges);
+    }
+
+    /** Returns the namespaces that this view has. Only a copy lacks any. */
+    public Visibility visibility() {
+        return visibility;
+    }
+
+    /** Returns the view of all namespaces, for a derivation that needs them and keeps to {@link #visibility} in what it says. */
+    public FederationView withHiddenNamespaces() {
+        return whole == null ? this : whole;
     }
 
     private void acceptOther(TopicRecord entry) {

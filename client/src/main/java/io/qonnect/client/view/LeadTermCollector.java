@@ -35,4 +35,10 @@ public final class LeadTermCollector {
     List<Term> all() {
         return List.copyOf(terms);
     }
+
+    LeadTermCollector copy() {
+        LeadTermCollector copy = new LeadTermCollector();
+        copy.terms.addAll(terms);
+        return copy;
+    }
 }

@@ -181,4 +181,18 @@ public final class MoveCollector {
             }
         }
     }
+
+    /** Returns the moves that a reader may see, in a collector that is to accept no decision. */
+    MoveCollector copy(Visibility reader) {
+        MoveCollector copy = new MoveCollector();
+        histories.forEach((application, history) -> {
+            if (reader.shows(application)) {
+                copy.histories
+                        .computeIfAbsent(application, none -> new MoveHistory())
+                        .moves
+                        .addAll(history.moves);
+            }
+        });
+        return copy;
+    }
 }

@@ -65,4 +65,22 @@ public final class NetworkView {
                 ? DisplayFormatter.plain(String.valueOf(connection.failure()))
                 : String.format(Locale.ROOT, "%.1f ms", connection.millis());
     }
+
+    /** Copies what a reader may see. Any application may have named an address to test, so those tests need the right to view all. */
+    void copyFrom(NetworkView source, Visibility reader) {
+        links.clear();
+        source.links.forEach((cluster, all) -> MapCopier.replace(
+                links.computeIfAbsent(cluster, none -> new TreeMap<>()),
+                all,
+                (application, any) -> reader.shows(application)));
+        MapCopier.replace(networks, source.networks);
+        if (!reader.showsAll()) {
+            networks.replaceAll((cluster, report) -> new NetworkReport(
+                    report.probe(),
+                    report.podRanges(),
+                    report.connections().stream()
+                            .filter(one -> !one.peer().namedByApplication())
+                            .toList()));
+        }
+    }
 }

@@ -25,7 +25,7 @@ public final class PlacementBlockers {
      * the last change of leader are ignored, because each new leader reports the pause again.
      */
     public static Optional<String> massFailure(FederationView view) {
-        List<Event> events = view.events().stream()
+        List<Event> events = view.withHiddenNamespaces().events().stream()
                 .filter(e -> e.reason().startsWith(EventReasons.MASS_FAILURE)
                         || e.reason().equals(EventReasons.LEADER_CHANGED))
                 .toList();

@@ -92,4 +92,19 @@ final class RefusalCollector {
                 .forEach(newest::remove);
         confirmedAt.keySet().removeIf(application -> !exists.test(application) && !newest.containsKey(application));
     }
+
+    void copyFrom(RefusalCollector source, Visibility reader) {
+        MapCopier.replace(newest, source.newest, (application, any) -> reader.shows(application));
+        MapCopier.replace(confirmedAt, source.confirmedAt, (application, any) -> reader.shows(application));
+        newestWithoutName = reader.showsAll() ? source.newestWithoutName : null;
+    }
+
+    /** Whether a reader may see a refusal. One that names no application may quote any name. */
+    static boolean isShown(DeadLetter letter, Visibility reader) {
+        return reader.showsAll()
+                || parseKey(letter.application())
+                        .or(() -> parseKey(letter.key()))
+                        .filter(reader::shows)
+                        .isPresent();
+    }
 }

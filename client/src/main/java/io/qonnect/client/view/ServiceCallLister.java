@@ -104,8 +104,9 @@ public final class ServiceCallLister {
 
     /** Returns an application's calls as a reader may see them who may view only some namespaces. */
     public static List<Call> of(FederationView view, AppKey key, Visibility visibility) {
-        return ServiceReachabilityCheck.of(view, key)
-                .map(own -> mergeSites(own, new ServiceCallLister(view, own, visibility).all()))
+        FederationView whole = view.withHiddenNamespaces();
+        return ServiceReachabilityCheck.of(view.visibility().shows(key) ? whole : view, key)
+                .map(own -> mergeSites(own, new ServiceCallLister(whole, own, visibility.and(view.visibility())).all()))
                 .orElse(List.of());
     }
 

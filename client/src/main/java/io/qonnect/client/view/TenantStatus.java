@@ -19,6 +19,7 @@ public record TenantStatus(Tenant tenant, QuotaUsage used) {
     public static List<TenantStatus> all(FederationView view) {
         Map<String, List<Wish>> running = runningByNamespace(view);
         return tenants(view, running.keySet()).stream()
+                .filter(tenant -> view.visibility().showsNamespace(tenant.namespace()))
                 .map(tenant -> of(tenant, running.getOrDefault(tenant.namespace(), List.of())))
                 .toList();
     }

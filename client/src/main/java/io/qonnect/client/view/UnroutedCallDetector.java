@@ -114,6 +114,11 @@ public final class UnroutedCallDetector {
                 .toList();
     }
 
+    /** Returns the warnings of {@link #unlinkedInPreview} for the reader of a view. */
+    public static List<String> unlinkedInView(AppKey application, ApplicationSpec spec, FederationView view) {
+        return unlinkedInPreview(application, spec, view.withHiddenNamespaces().wishes(), view.visibility());
+    }
+
     /** Returns the calls that appear in an application's spec or manifests but are not routed between clusters. */
     static List<UnlinkedCall> find(
             AppKey application, ApplicationSpec spec, Map<AppKey, Wish> others, Visibility visibility) {

@@ -32,4 +32,9 @@ public record Rights(NamespaceSet view, NamespaceSet change, boolean operate) im
     public boolean showsNamespace(String namespace) {
         return mayView(namespace);
     }
+
+    @Override
+    public boolean showsAll() {
+        return view.all();
+    }
 }

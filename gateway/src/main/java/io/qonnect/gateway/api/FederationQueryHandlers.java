@@ -216,17 +216,11 @@ final class FederationQueryHandlers {
                         event.at(), event.reason() + event.application() + event.component() + event.message())));
     }
 
-    /**
-     * Whether a request may show an event. An event without an application needs the right to view all namespaces,
-     * because its message may name any application.
-     */
     private static boolean isVisible(ApiRequest request, Event event) {
         String application = event.application();
-        if (application == null) {
-            return request.rights().view().all() && request.text("namespace").isEmpty();
-        }
-        String namespace = application.split("/", 2)[0];
-        return request.rights().mayView(namespace) && request.matchesFilter("namespace", namespace);
+        return request.rights().showsEvent(event)
+                && request.matchesFilter(
+                        "namespace", application == null ? null : application.split("/", 2)[0]);
     }
 
     ApiReply search(ApiRequest request) {

@@ -5,6 +5,7 @@ import io.qonnect.client.path.PastValues;
 import io.qonnect.client.source.LatestReadings;
 import io.qonnect.client.source.ReceivedReading;
 import io.qonnect.client.view.TopicRecord;
+import io.qonnect.client.view.Visibility;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.history.HistoryRecord;
 import io.qonnect.kb.reading.ReadingParser;
@@ -88,5 +89,10 @@ public final class HistoryModel {
     /** Returns the last record of each series of readings, oldest first. */
     public synchronized List<ReceivedReading> readings(Instant now) {
         return readings.all(now);
+    }
+
+    /** Replaces the readings in {@code target} with those that a reader may see. */
+    public synchronized void copyReadings(LatestReadings target, Visibility reader) {
+        target.copyFrom(readings, one -> reader.showsReading(one.reading()));
     }
 }

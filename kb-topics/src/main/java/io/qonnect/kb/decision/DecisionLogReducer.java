@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -173,5 +174,20 @@ public final class DecisionLogReducer {
     /** Offset after the last record processed. */
     public long nextOffset() {
         return nextOffset;
+    }
+
+    /** Returns an independent copy with the decisions of some applications. */
+    public DecisionLogReducer copy(Predicate<AppKey> wanted) {
+        DecisionLogReducer copy = new DecisionLogReducer();
+        copy.newest.putAll(newest);
+        copy.newest.keySet().removeIf(wanted.negate());
+        copy.spread.copyFrom(spread, wanted);
+        copy.epoch = epoch;
+        copy.seq = seq;
+        copy.term = term;
+        copy.systemId = systemId;
+        copy.nextOffset = nextOffset;
+        copy.behind = behind;
+        return copy;
     }
 }

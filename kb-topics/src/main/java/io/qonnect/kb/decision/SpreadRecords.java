@@ -4,6 +4,7 @@ import io.qonnect.kb.name.AppKey;
 import java.util.Collections;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /**
  * Tracks the records of the decision log that keep leads of releases without {@code spread} from leading
@@ -37,5 +38,10 @@ public final class SpreadRecords {
     /** Returns the offset of the newest such record; -1 = none was read. */
     public long lastOffset() {
         return lastOffset;
+    }
+
+    void copyFrom(SpreadRecords source, Predicate<AppKey> wanted) {
+        source.applications.stream().filter(wanted).forEach(applications::add);
+        lastOffset = source.lastOffset;
     }
 }

@@ -12,8 +12,10 @@ import io.qonnect.client.dryrun.ServerDryRun;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.IgnoredInput;
 import io.qonnect.client.view.PublishWarnings;
+import io.qonnect.client.view.UnroutedCallDetector;
 import io.qonnect.client.whatif.ConsumptionEstimator;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /** Prints what a version of an application would do, before it is published. */
@@ -41,7 +43,11 @@ final class ChangePreviewPrinter {
                 .forEach(console::message);
         IgnoredInput.ofApplication(admitted.wish().wanted().orElseThrow(), view).forEach(console::message);
         answer.replacements().forEach(console::message);
-        answer.unlinked().forEach(console::message);
+        List<String> unlinked = view.visibility().showsAll()
+                ? answer.unlinked()
+                : UnroutedCallDetector.unlinkedInView(
+                        change.key(), admitted.wish().wanted().orElseThrow(), view);
+        unlinked.forEach(console::message);
         answer.uncheckedKinds().ifPresent(console::message);
     }
 }

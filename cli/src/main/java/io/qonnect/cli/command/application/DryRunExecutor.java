@@ -8,7 +8,6 @@ import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.DryRunResult;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.QualifiedNames;
-import io.qonnect.client.view.ViewFeed;
 
 /** Reads the state that dry runs need, and prints their results. */
 public final class DryRunExecutor {
@@ -20,11 +19,7 @@ public final class DryRunExecutor {
     }
 
     static FederationView view(ConnectionOptions connection) {
-        FederationView view = new FederationView();
-        try (ViewFeed follower = connection.federation().follow(view, DryRunSnapshot::reads)) {
-            connection.readToEnd(follower);
-        }
-        return view;
+        return connection.federation().viewForDryRun();
     }
 
     static void show(Console console, PublishCommand.Output output, DryRunResult dryRun) {

@@ -8,6 +8,7 @@ import io.qonnect.cli.command.options.WaitOptions;
 import io.qonnect.client.view.ClusterDrainStatus;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.OperationProgress;
+import io.qonnect.client.view.VisibleDrainProgress;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import java.time.Duration;
 import picocli.CommandLine.Command;
@@ -69,7 +70,7 @@ public final class DrainCommand extends BaseCommand {
     }
 
     private OperationProgress drainProgress(FederationView view) {
-        return ClusterDrainStatus.of(view, name).drainProgress();
+        return VisibleDrainProgress.of(view, name);
     }
 
     private void printStuckAdvice() {

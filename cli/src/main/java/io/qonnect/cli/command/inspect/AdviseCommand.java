@@ -39,6 +39,8 @@ import picocli.CommandLine.Parameters;
             "  qonnect advise -n shop -o json"
         })
 public final class AdviseCommand extends BaseCommand {
+    private static final Duration LONGEST_IN_GATEWAY = Duration.ofMinutes(1);
+
     @Parameters(index = "0", arity = "0..1", paramLabel = "APP", description = "Only the advice for this application.")
     @Nullable
     String name;
@@ -69,6 +71,11 @@ public final class AdviseCommand extends BaseCommand {
     @Override
     public Integer call() {
         Duration limit = ArgumentParser.parseDuration("--time-limit", timeLimit);
+        if (connection.isServed() && limit.compareTo(LONGEST_IN_GATEWAY) > 0) {
+            throw RequestFailed.usage(
+                    "--time-limit is at most " + DisplayFormatter.span(LONGEST_IN_GATEWAY)
+                            + " in the gateway, where the dry runs of others wait meanwhile. Name a namespace or an application, or use a Kafka user.");
+        }
         Predicate<AppKey> wanted =
                 name != null ? selection.find(name, connection)::equals : selection.applications(connection);
         DryRunSnapshot state = DryRunExecutor.state(connection);
@@ -108,7 +115,9 @@ public final class AdviseCommand extends BaseCommand {
             Instant now = Instant.now();
             Advisor advisor = new Advisor();
             advisor.plan(state, wanted, now);
-            while (advisor.hasWork() && Duration.between(now, Instant.now()).compareTo(limit) < 0) {
+            while (advisor.hasWork()
+                    && !Thread.currentThread().isInterrupted()
+                    && Duration.between(now, Instant.now()).compareTo(limit) < 0) {
                 advisor.examineNext();
             }
             return advisor.report(wanted);

@@ -86,6 +86,9 @@ public final class DoctorCommand extends BaseCommand {
 
     private Diagnosis diagnose() {
         DiagnosisInput snapshot = observe();
+        if (snapshot.kafka().fault() == null && !snapshot.view().visibility().showsAll()) {
+            return Diagnosis.ofVisible(snapshot, connection.federation().mayOperate());
+        }
         boolean hasTenants = snapshot.kafka().fault() == null
                 && TenantResolver.allDeclared(snapshot.view().tenants())
                         .findAny()

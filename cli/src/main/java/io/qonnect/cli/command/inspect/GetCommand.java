@@ -296,7 +296,9 @@ public final class GetCommand extends ListingCommand {
         }
         List<DiagnosisInput.Etcd> members = etcd.members(connection, systemId.get());
         Long leaseEpoch = EtcdOption.leaseEpoch(members);
-        whyUnknown = leaseEpoch == null ? EtcdOption.whyUnknown(members) : "";
+        whyUnknown = leaseEpoch != null
+                ? ""
+                : connection.isServed() ? "the gateway does not ask it" : EtcdOption.whyUnknown(members);
         return leaseEpoch;
     }
 

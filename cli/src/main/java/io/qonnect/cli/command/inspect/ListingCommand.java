@@ -1,5 +1,6 @@
 package io.qonnect.cli.command.inspect;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.cli.command.base.BaseCommand;
 import io.qonnect.cli.command.options.ApplicationName;
 import io.qonnect.cli.command.options.ConnectionOptions;
@@ -8,6 +9,7 @@ import io.qonnect.cli.command.options.SortOption;
 import io.qonnect.cli.page.ResourceListing;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.text.DisplayFormatter;
+import io.qonnect.client.versions.SecretValueMasker;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.ViewFeed;
 import io.qonnect.kb.name.AppKey;
@@ -116,7 +118,7 @@ abstract class ListingCommand extends BaseCommand {
         Predicate<T> wanted = item -> kind.isSelected(view, item, selection)
                 && (matches.isEmpty()
                         || matches.stream().anyMatch(match -> match.test().test(item)));
-        Function<T, Object> document = item -> GetCommand.document(view, item);
+        Function<T, Object> document = this::document;
         List<T> items = order.sort(
                 listing, listing.items().apply(view).stream().filter(wanted).toList(), document, sortsLargestFirst());
         List<String> missing = new ArrayList<>();
@@ -140,6 +142,14 @@ abstract class ListingCommand extends BaseCommand {
             throw RequestFailed.notAccepted(missing);
         }
         return new Listed<>(items, matches);
+    }
+
+    /** Returns what JSON and YAML show of an item. A gateway gives nobody the values of Secrets. */
+    private Object document(Object item) {
+        Object document = GetCommand.document(view, item);
+        return connection.isServed() && document instanceof ObjectNode application
+                ? SecretValueMasker.masked(application)
+                : document;
     }
 
     /** Whether pods were asked of an application that exists. It is no error that it has none, or that its agent lists none. */

@@ -2,11 +2,13 @@ package io.qonnect.cli.command.inspect;
 
 import io.qonnect.cli.command.application.DryRunExecutor;
 import io.qonnect.cli.command.base.BaseCommand;
+import io.qonnect.cli.command.options.ApplicationName;
 import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.command.options.SelectionOptions;
 import io.qonnect.cli.console.ExitCode;
 import io.qonnect.cli.console.Spinner;
 import io.qonnect.cli.page.WhatIfAnswerFormatter;
+import io.qonnect.client.RequestFailed;
 import io.qonnect.client.dryrun.DryRunSnapshot;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.whatif.WhatIfAnswer;
@@ -57,6 +59,13 @@ public final class WhatIfCommand extends BaseCommand {
     @Override
     public Integer call() {
         WhatIfQuestion request = whatIfOptions.question();
+        request.changedApplications()
+                .map(AppKey::parse)
+                .filter(key -> !connection.federation().visibility().shows(key))
+                .findFirst()
+                .ifPresent(key -> {
+                    throw RequestFailed.notAccepted(ApplicationName.hidden(key));
+                });
         Predicate<AppKey> wanted = selection.applications(connection);
         DryRunSnapshot state = DryRunExecutor.state(connection);
         Spinner spinner = console().spinner("planning all applications");

@@ -179,6 +179,12 @@ public final class ApplicationName {
         String name = DisplayFormatter.app(key);
         return RequestFailed.notAccepted(elsewhere(view, key)
                 .map(hint -> "There is no application \"" + name + "\". " + hint)
-                .orElseGet(() -> ArgumentParser.noApplication(name)));
+                .orElseGet(() -> view.visibility().shows(key) ? ArgumentParser.noApplication(name) : hidden(key)));
+    }
+
+    /** Returns the message for an application in a namespace that the user may not view. It is the same whether the application exists or not. */
+    public static String hidden(AppKey key) {
+        return "There is no application \"" + DisplayFormatter.app(key)
+                + "\" that you may view. Check the name, or ask an operator for the right.";
     }
 }

@@ -5,6 +5,7 @@ import io.qonnect.client.select.LabelSelector;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.PublishWarnings;
+import io.qonnect.client.view.Visibility;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.name.AppKey;
 import java.util.Map;
@@ -71,7 +72,8 @@ public final class SelectionOptions {
     public Predicate<AppKey> applications(ConnectionOptions connection) {
         FederationView view =
                 hasSelector() ? connection.view(ConnectionOptions.ViewTopic.Applications) : new FederationView();
-        return application -> matches(view, application);
+        Visibility visibility = connection.federation().visibility();
+        return application -> visibility.shows(application) && matches(view, application);
     }
 
     /** Returns the application that a name stands for, which need not exist. Fails if the name is that of others in several namespaces. */
@@ -82,8 +84,9 @@ public final class SelectionOptions {
         ApplicationName typed = namespace().parse(name);
         FederationView view = connection.view(ConnectionOptions.ViewTopic.Applications);
         AppKey key = typed.toRead(view).application();
-        if (!ApplicationName.isKnown(view, key)
-                && ApplicationName.elsewhere(view, key).isPresent()) {
+        if (!view.visibility().shows(key)
+                || (!ApplicationName.isKnown(view, key)
+                        && ApplicationName.elsewhere(view, key).isPresent())) {
             throw ApplicationName.notFound(view, key);
         }
         return key;
