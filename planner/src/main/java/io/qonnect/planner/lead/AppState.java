@@ -50,8 +50,7 @@ final class AppState {
     /** Why the newest wish failed to run, by component and then by cluster. */
     Map<String, Map<String, Failure>> failures = Map.of();
 
-    /** Whether an operator asked to retry components that were given up. Reset by the next decision. */
-    boolean resumed;
+    final ResumeOrders resumeOrders = new ResumeOrders();
 
     /**
      * The changes after which the application is planned again, such as room in a cluster that would have been chosen.

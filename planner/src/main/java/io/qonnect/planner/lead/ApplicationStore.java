@@ -201,6 +201,7 @@ final class ApplicationStore {
         state.decision = decision;
         sites.replace(old, decision);
         state.pauseOrders.onDecision(old, decision);
+        state.resumeOrders.onDecision(decision);
         state.strays.removeIf(state::isDecided);
         maybeDeleted.add(state.key);
         state.timestamps.update(decision, arrival.nanos(), arrival.at());

@@ -213,15 +213,14 @@ public final class LeadCore {
             emit(clusterInputs.resume(arrival));
             return;
         }
-        AppState state = applications.find(key);
+        AppState state = applications.state(key, arrival.nanos());
         Stamp seen = read.seen();
-        boolean meant = state != null
-                && state.decision != null
-                && seen != null
-                && state.decision.stamp().equals(seen);
-        if (state != null && meant) {
+        if (seen == null) {
+            return;
+        }
+        state.resumeOrders.onOrder(seen);
+        if (state.decision != null && state.decision.stamp().equals(seen)) {
             state.failures = Map.of();
-            state.resumed = true;
             emit(decisionEvents.resumed(arrival.at(), key, read.author()));
             touch(state, arrival);
         }
@@ -266,10 +265,6 @@ public final class LeadCore {
             unconfirmed.remove(decision.seq());
         } else if (verdict == Verdict.Effective && key != null) {
             adopt(key, arrival);
-            if (decision.kind().isChange()) {
-                // an order is meant for one decision; a standby must not carry it out on a later one
-                applications.state(key, arrival.nanos()).resumed = false;
-            }
             emit(clusterInputs.decided(arrival.at(), before, decision));
         }
         endIf(arrival, leadership.onDecisionRead(decision, verdict));

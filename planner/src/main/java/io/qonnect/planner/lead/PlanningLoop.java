@@ -202,7 +202,7 @@ final class PlanningLoop {
                 reportTooLarge(arrival, state, tooLarge, effects);
                 return;
             }
-            state.resumed = false;
+
             Decision old = state.decision;
             effects.add(new LeadEffect.Append(decision, state.trace));
             recordAppend(arrival, state, leadership, unconfirmed, decision);
@@ -283,7 +283,7 @@ final class PlanningLoop {
                         state.failures,
                         state.omittedClusters,
                         Set.copyOf(state.strays),
-                        state.resumed,
+                        state.resumeOrders.isOrderedFor(state.decision),
                         state.pauseOrders.wanted(state.decision),
                         others(state.wish),
                         state.timestamps,

@@ -9,6 +9,8 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class FailingCopyTest {
     private final LeadFixture lead = new LeadFixture();
@@ -297,5 +299,32 @@ class FailingCopyTest {
 
         assertThat(lead.log).hasSize(decisions);
         assertThat(lead.decision().pending().get(0).reasons()).containsEntry("RepeatedlyFailed", 3);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void newLeadCarriesOutAResumeWhetherItReadsTheOrderOrTheDecisionsFirst(boolean orderFirst) {
+        leftAlone();
+        lead.endTerm();
+        lead.give(new LeadInput.ResumeRequested(LeadFixture.APP, lead.decision().stamp()));
+        lead.give(new LeadInput.ResumeRequested(LeadFixture.APP, new Stamp(1, 1)));
+
+        LeadFixture next = new LeadFixture(lead, record -> orderFirst);
+        next.pass(Duration.ofSeconds(3));
+
+        assertThat(next.states()).containsExactly("front@a:Serving", "front@b:Preparing");
+    }
+
+    @Test
+    void newLeadDoesNotRepeatAResumeThatWasCarriedOut() {
+        leftAlone();
+        lead.give(new LeadInput.ResumeRequested(LeadFixture.APP, lead.decision().stamp()));
+        lead.drain();
+        lead.says("front", "b", CopyCondition.Failed);
+
+        LeadFixture next = new LeadFixture(lead);
+        next.pass(Duration.ofSeconds(3));
+
+        assertThat(next.decision().failures().get("front")).containsKey("b");
     }
 }

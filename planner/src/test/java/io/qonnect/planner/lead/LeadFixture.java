@@ -203,6 +203,7 @@ public final class LeadFixture {
         if (input instanceof LeadInput.WishRead
                 || input instanceof LeadInput.BaselineRead
                 || input instanceof LeadInput.SheetRead
+                || (input instanceof LeadInput.ResumeRequested order && order.application() != null)
                 || input instanceof LeadInput.RegistrationRead
                 || input instanceof LeadInput.ReportRead) {
             records.add(input);
