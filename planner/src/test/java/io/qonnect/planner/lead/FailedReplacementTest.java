@@ -2,11 +2,16 @@ package io.qonnect.planner.lead;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.qonnect.kb.cluster.ClusterRegistration;
+import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;
+import io.qonnect.kb.report.ObjectNote;
 import io.qonnect.planner.leadership.SiblingGate;
 import io.qonnect.planner.liveness.ClusterLivenessTracker;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -142,5 +147,63 @@ class FailedReplacementTest {
 
         assertThat(lead.state("back", "a")).isEqualTo(CopyState.Serving);
         assertThat(lead.the("front", "c").bindings().get(0).cluster()).isEqualTo("a");
+    }
+
+    /** Lets back serve in b, loses its old copy in a before the caller has left that copy, and lets the copy in b fail with a version. */
+    private void successorFailsWhileOldCopyIsLost(long generation) {
+        lead.cluster("d");
+        lead.wish(ShopWishes.wish(ShopWishes.two(), 1));
+        lead.sheet("front d=0.9", "back a=0.9 b=0.5 c=0.1");
+        lead.settle();
+        lead.register("b", "b.example.org", false);
+        lead.sheet("front d=0.9", "back b=0.9 a=0.5 c=0.1");
+        lead.lasts("back", "b");
+        lead.hush("a");
+        lead.pass(lead.suspectedAfter().plusMillis(100));
+        lead.wish(ShopWishes.wish(ShopWishes.two(), generation));
+        lead.sheet("front d=0.9", "back b=0.9 a=0.5 c=0.1");
+        lead.report(
+                "b",
+                new ComponentReport(
+                                LeadFixture.APP.component("back"),
+                                lead.the("back", "b").stamp(),
+                                generation,
+                                CopyCondition.Failed,
+                                true,
+                                0,
+                                1,
+                                null,
+                                null)
+                        .withNotes(List.of(new ObjectNote(
+                                ObjectNote.Kind.FieldChanged, "Deployment/back", "it was scaled by hand"))));
+        lead.pass(lead.lostAfter().minus(lead.suspectedAfter()).plusMillis(100));
+        assertThat(lead.states()).contains("back@a:Stranded", "back@b:Serving");
+    }
+
+    @Test
+    void recordsTheFailureOfASuccessorFromWhichALostCopyTakesOver() {
+        successorFailsWhileOldCopyIsLost(1);
+
+        lead.heal("a");
+        lead.says("back", "a", CopyCondition.Available);
+
+        assertThat(lead.state("back", "a")).isEqualTo(CopyState.Serving);
+        assertThat(lead.decision().failures().get("back")).containsOnlyKeys("b");
+    }
+
+    @Test
+    void changedFieldOfAFailedSuccessorWithdrawsNoMove() {
+        successorFailsWhileOldCopyIsLost(2);
+        lead.sheet("front d=0.9", "back c=0.9 b=0.5 a=0.1");
+        lead.declare("a", ClusterRegistration::asDraining);
+        lead.heal("a");
+        lead.says("back", "a", CopyCondition.Available);
+
+        assertThat(lead.states()).contains("back@a:Serving", "back@c:Preparing");
+        assertThat(lead.log.stream()
+                        .flatMap(decision -> decision.copies().stream())
+                        .filter(copy -> copy.cluster().equals("c")))
+                .extracting(Copy::state)
+                .containsOnly(CopyState.Preparing);
     }
 }

@@ -1,5 +1,6 @@
 package io.qonnect.planner.copies.rules.failure;
 
+import io.qonnect.kb.decision.ClusterChoice;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Failure;
@@ -53,6 +54,8 @@ public final class CopyDeadlineRule {
                     && !losesProvider(draft, copy)
                     && !hasOnlyAddress(draft, copy)) {
                 failureOf(draft, before).ifPresent(failure -> giveUp(draft, copy, failure));
+            } else if (before != null && yieldsToReturnedCopy(draft, copy)) {
+                late(draft, before).ifPresent(failure -> draft.failures.add(copy.component, copy.cluster, failure));
             }
         }
         draft.all().forEach(copy -> fallBackIfBroken(draft, copy));
@@ -208,6 +211,24 @@ public final class CopyDeadlineRule {
                         .filter(c -> c != copy && (c.is(CopyState.Serving) || c.is(CopyState.Draining)))
                         .filter(c -> ComponentData.hasData(draft, c))
                         .anyMatch(works);
+    }
+
+    /**
+     * Whether a serving copy loses its slot in this step to a copy whose lost cluster has returned. That happens because the
+     * serving copy fails, and without a record of the failure the slot could choose that copy again.
+     */
+    private static boolean yieldsToReturnedCopy(DecisionDraft draft, CopyDraft copy) {
+        CopyDraft target = draft.targetCopy(copy.slot());
+        ClusterChoice choice = draft.choice(copy.slot());
+        boolean hasReturned = target != null
+                && target.is(CopyState.Serving)
+                && target.before != null
+                && target.before.state() == CopyState.Stranded;
+        return hasReturned
+                && copy != target
+                && copy.is(CopyState.Serving)
+                && choice != null
+                && copy.cluster.equals(choice.previous());
     }
 
     /** Whether a copy that may recover has an address, and the copies that could take over from it have none. */
