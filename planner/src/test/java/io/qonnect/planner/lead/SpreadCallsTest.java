@@ -15,6 +15,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests how moves wait for the calls to spread components. All clusters are in one network, and {@code a} is the only site. */
 class SpreadCallsTest {
@@ -115,5 +117,35 @@ class SpreadCallsTest {
         shop.publish("", List.of(TILL, component("api", AT_SHOPS, "api:1")), "api b=0.9");
         lead.pass(Duration.ofSeconds(31));
         allLast();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"b", "c"})
+    void copyTakesOverASlotOnlyOnceCallersCanSwitchToIt(String called) {
+        shop.publish("", List.of(TILL, component("api", "spread: {clusters: 2}", "api:1")), "api b=0.9 c=0.8 d=0.7");
+        lead.pass(Duration.ofSeconds(31));
+        allLast();
+        List.of("b", "c").forEach(cluster -> links(cluster, Map.of("api", READY)));
+        links("a", Map.of(), new ServiceRoute("api", "api", called, "pod addresses"));
+
+        drain("c");
+        assertThat(lead.states()).contains("api@c:Serving", "api@d:Preparing");
+
+        links("d", Map.of("api", READY));
+        assertThat(lead.states()).contains("api@d:Serving");
+    }
+
+    @Test
+    void moveDoesNotWaitForACallerThatUsesAnotherSlotAndHasNoPathToTheNewCopy() {
+        shop.publish("", List.of(TILL, component("api", "spread: {clusters: 2}", "api:1")), "api b=0.9 c=0.8 d=0.7");
+        shop.declare("d", open -> open.withConnectivity(new Connectivity(null, "other", null, Map.of())));
+        lead.pass(Duration.ofSeconds(31));
+        allLast();
+        List.of("b", "c").forEach(cluster -> links(cluster, Map.of("api", READY)));
+        links("a", Map.of(), new ServiceRoute("api", "api", "b", "pod addresses"));
+
+        drain("c");
+
+        assertThat(lead.states()).contains("api@d:Serving");
     }
 }

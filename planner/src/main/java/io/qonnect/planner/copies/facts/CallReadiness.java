@@ -190,7 +190,7 @@ public final class CallReadiness {
         return graph.services().stream()
                 .filter(service -> provides(draft, successor.component, service))
                 .flatMap(service -> callerClusters(service)
-                        .filter(from -> routesTo(from, service, old))
+                        .filter(from -> routesTo(from, service, old) || maySwitchTo(from, service, old))
                         .flatMap(from -> (reachability.findsEndpoints(from)
                                         ? reachability.whyNoPath(service, from, successor.cluster)
                                         : reachability.whyUnreachable(service, from, successor.cluster, 1))
@@ -216,7 +216,18 @@ public final class CallReadiness {
     }
 
     /**
-     * Returns a message for each call that the old copy can make and the new copy cannot. A cluster without a
+     * Whether callers that use another slot could switch to the old copy, and have a path to the new one. A new copy that they
+     * cannot reach would leave them without this slot when their own fails.
+     */
+    private boolean maySwitchTo(String from, ProvidedService service, CopyDraft old) {
+        return SlotSet.siblingsOf(draft, old.slot()).findAny().isPresent()
+                && reachability.routes(from, service.name()).stream()
+                        .anyMatch(route -> route.component().equals(old.component))
+                && wasReachable(service, from, old.cluster)
+                && reachability.whyNoPath(service, from, successor.cluster).isEmpty();
+    }
+
+    /** Returns a message for each call that the old copy can make and the new copy cannot. A cluster without a
      * connectivity driver is not checked, because the cluster may be connected by means that QONNECT does not know.
      */
     private Stream<String> missingProviders(CopyDraft old) {
