@@ -365,4 +365,22 @@ class RolloutTest {
                 LeadFixture.APP, lead().decision().stamp()));
         lead().drain();
     }
+
+    @Test
+    void sitesThatMissedTheirStopAreNotAllGivenANewVersionWhenTheyReturn() {
+        List<String> sites = List.copyOf(fleet.clustersAt("till", 1));
+        lead().silence(sites.toArray(String[]::new));
+        lead().pass(Duration.ofSeconds(5));
+        sites.forEach(fleet::drain);
+        sites.forEach(site -> fleet.declare(site, open -> open));
+        assertThat(lead().states()).hasSize(6).allMatch(state -> state.endsWith("Retired"));
+
+        publish(ROLLBACK, "till:2");
+        assertThat(rollout().state()).isEqualTo(Rollout.State.Progressing);
+
+        sites.forEach(lead()::heal);
+        lead().pass(Duration.ofSeconds(3));
+        assertThat(updated()).hasSize(1);
+        assertThat(fleet.clustersAt("till", 1)).hasSize(5);
+    }
 }

@@ -2,6 +2,7 @@ package io.qonnect.planner.copies.facts;
 
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.cluster.Tier;
+import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionDraft;
@@ -78,5 +79,15 @@ public final class Sites {
                 || current == null
                 || draft.triggers.hasPassed(
                         draft.input.clocks().decidedAt() + current.copies().size() * GATHER_NANOS_PER_COPY);
+    }
+
+    /**
+     * Whether a stopped copy is wanted again before its site has reported it gone. A site that has been offline since the stop
+     * still runs the copy.
+     */
+    public static boolean awaitsRestart(DecisionDraft draft, CopyDraft copy) {
+        return copy.is(CopyState.Retired)
+                && copy.slot().isSite()
+                && draft.slots.of(copy.component).contains(copy.slot());
     }
 }

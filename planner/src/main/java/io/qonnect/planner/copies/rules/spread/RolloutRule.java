@@ -11,6 +11,7 @@ import io.qonnect.kb.decision.Slot;
 import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionCause;
 import io.qonnect.planner.copies.draft.DecisionDraft;
+import io.qonnect.planner.copies.facts.Sites;
 import io.qonnect.planner.copies.facts.WorkingCopies;
 import java.util.List;
 import java.util.Optional;
@@ -83,7 +84,7 @@ public final class RolloutRule {
     private static boolean hasWorked(DecisionDraft draft, CopyDraft copy) {
         return copy.is(CopyState.Preparing)
                 ? WorkingCopies.answers(draft, copy)
-                : copy.state().runs();
+                : copy.state().runs() || Sites.awaitsRestart(draft, copy);
     }
 
     private void advance(@Nullable Rollout ongoing) {

@@ -11,6 +11,7 @@ import io.qonnect.kb.decision.Slot;
 import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionDraft;
 import io.qonnect.planner.copies.facts.MoveHold;
+import io.qonnect.planner.copies.facts.Sites;
 import io.qonnect.planner.copies.facts.SlotSet;
 import io.qonnect.planner.copies.input.ObservedCopy;
 import io.qonnect.planner.copies.input.PlanningInput;
@@ -177,7 +178,8 @@ final class Wave {
     boolean isEmpty() {
         return draft.copiesInAllSlots(component).stream()
                 .noneMatch(copy -> copy.state().runs()
-                        || (copy.before != null && copy.before.state().runs()));
+                        || (copy.before != null && copy.before.state().runs())
+                        || Sites.awaitsRestart(draft, copy));
     }
 
     /**
