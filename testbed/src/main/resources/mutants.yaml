@@ -450,6 +450,14 @@
       find: 'private void stopIfDrained(CopyDraft copy) {'
       put: 'private void stopIfDrained(CopyDraft copy) { if (draft.input.lostFor(copy.cluster, 0)) { stop(copy, DecisionCause.ClusterLost, "lost"); return; }'
 
+- name: restore-forgets-addresses
+  breaks: 'after a restore, a caller gets the address of the nearest copy instead of the one that it has'
+  scenario: spread
+  patches:
+    - source: io/qonnect/planner/copies/rules/lifecycle/ProviderBindingRule.java
+      find: 'found == null ? Map.of() : found.providers()'
+      put: 'Map.of()'
+
 - name: waves-do-not-soak
   breaks: 'a wave passes as soon as its copies are Available'
   scenario: spread

@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param boundClaims the claims that the component lists or that its StatefulSets create, by name
  * @param notes the notes that only requests to the API server reveal. A restarted agent reports them from its first
  *     report on
+ * @param providers the {@link Command#providers} of the command, which a restarted agent reports although Kafka has lost the command
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @Value.Builder
@@ -40,10 +41,11 @@ public record EntryDetails(
         Set<String> handedOver,
         Map<String, OperatorClaim> operatorClaims,
         Map<String, BoundClaim> boundClaims,
-        List<ObjectNote> notes)
+        List<ObjectNote> notes,
+        Map<String, String> providers)
         implements WithEntryDetails {
     public static final EntryDetails NONE =
-            new EntryDetails(Map.of(), Set.of(), Map.of(), Set.of(), Map.of(), Map.of(), List.of());
+            new EntryDetails(Map.of(), Set.of(), Map.of(), Set.of(), Map.of(), Map.of(), List.of(), Map.of());
 
     public EntryDetails {
         digests = sorted(digests);
@@ -52,6 +54,7 @@ public record EntryDetails(
         handedOver = sorted(handedOver);
         operatorClaims = sorted(operatorClaims);
         boundClaims = sorted(boundClaims);
+        providers = sorted(providers);
         notes = notes == null
                 ? List.of()
                 : notes.stream()

@@ -207,7 +207,8 @@ public final class ComponentReconciler {
         boolean sameVersion = running != null && running.generation() == command.generation();
         return changes.record(command, running, details)
                 .withEntriesSince(DroppedObjectInspector.entriesSince(command, details))
-                .withHandedOver(sameVersion ? details.handedOver() : Set.of());
+                .withHandedOver(sameVersion ? details.handedOver() : Set.of())
+                .withProviders(command.providers());
     }
 
     private CommandOutcome failed(ApiFailure failure, AppInventory current, Command command) {

@@ -45,6 +45,8 @@ import org.jspecify.annotations.Nullable;
  * @param skipped objects that this version marks as skipped, as {@code ObjectIds} names them. If the component has such
  *     an object from an earlier version, the agent leaves the object running and stops managing it
  * @param sealed the real command if the action is {@link Action#Sealed}; otherwise null
+ * @param providers for each called component, the cluster of the copy whose address is filled in. The agent only reports
+ *     them back. Empty in an application without {@code spread}
  */
 @Value.Builder
 @RecordStyle
@@ -68,7 +70,8 @@ public record Command(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<IgnoredFields> ignoreDifferences,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> takeOver,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> skipped,
-        @Nullable SealedCommand sealed)
+        @Nullable SealedCommand sealed,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> providers)
         implements WithCommand {
 
     /** Creates a command that is not paused, ignores no fields and takes nothing from other applications. */
@@ -102,7 +105,8 @@ public record Command(
                 List.of(),
                 Map.of(),
                 List.of(),
-                null);
+                null,
+                Map.of());
     }
 
     /** Creates a command whose lists {@code shared}, {@code keep} and {@code images} are empty. */
@@ -190,6 +194,7 @@ public record Command(
         images = images == null ? List.of() : List.copyOf(images);
         ignoreDifferences = ignoreDifferences == null ? List.of() : List.copyOf(ignoreDifferences);
         takeOver = takeOver == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(takeOver));
+        providers = providers == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(providers));
     }
 
     /** Returns a copy with new values for {@link #objects}, {@link #shared} and {@link #keep}, in that order. */

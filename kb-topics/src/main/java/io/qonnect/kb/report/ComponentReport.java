@@ -45,6 +45,8 @@ import org.jspecify.annotations.Nullable;
  *     or is too old to do so
  * @param details the objects and pods of the copy; null = the copy is gone, or the agent is too old to report them
  * @param troubledSince since when the copy has had its present {@linkplain #hasTrouble trouble}, by the agent's clock. Compaction removes the report that first showed the trouble; null = it has none, or the agent is too old to say
+ * @param providers the {@code providers} of the last command that the agent recorded, from which a lead without decisions learns
+ *     whose addresses the copy has
  */
 @Value.Builder
 @RecordStyle
@@ -71,7 +73,8 @@ public record ComponentReport(
         @Nullable Resources requests,
         @Nullable QuotaEnforcement quota,
         @Nullable CopyDetails details,
-        @Nullable Instant troubledSince)
+        @Nullable Instant troubledSince,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> providers)
         implements WithComponentReport {
     /**
      * Reason code of a component that is starting normally. Nothing is wrong, but the time counts towards its start
@@ -92,6 +95,7 @@ public record ComponentReport(
         claims = claims == null ? List.of() : claims.stream().sorted().toList();
         notes = notes == null ? List.of() : List.copyOf(notes);
         actions = actions == null ? List.of() : List.copyOf(actions);
+        providers = providers == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(providers));
     }
 
     /** Creates a report without the optional fields, for a component that has not completed. */
@@ -128,7 +132,8 @@ public record ComponentReport(
                 null,
                 null,
                 null,
-                null);
+                null,
+                Map.of());
     }
 
     /** Returns this report, marked to say that the component consists only of Jobs, all of which have completed. */

@@ -475,6 +475,7 @@ final class ClusterStore implements PlanningContext {
                 report.workOrNone(),
                 report.entries(),
                 report.images(),
+                report.providers(),
                 report.requests(),
                 entry.history(),
                 entry.recent());

@@ -133,7 +133,7 @@ final class ApplicationOutputs {
                 clear.component(copy.component()).orElseThrow(),
                 own,
                 whole -> CommandRenderer.run(key, copy, whole, spec.isExclusive()));
-        return CopyCommandRenderer.withOutsideObjects(run, wish, own);
+        return CopyCommandRenderer.withOutsideObjects(CopyCommandRenderer.withProviders(run, spec, copy), wish, own);
     }
 
     /** Whether the command that {@link #render} makes for a copy has values that its wish has sealed. */

@@ -99,4 +99,15 @@ public final class CopyCommandRenderer {
         return command.withSkipped(
                 wish.wanted().map(ApplicationSpec::skippedObjects).orElse(List.of()));
     }
+
+    /** Notes in a command whose addresses it has. Only a spread component has several copies among which a restore must choose. */
+    public static Command withProviders(Command command, ApplicationSpec spec, Copy copy) {
+        Map<String, String> providers = new TreeMap<>();
+        if (spec.hasSpread()) {
+            copy.bindings().stream()
+                    .filter(binding -> !binding.cluster().isEmpty())
+                    .forEach(binding -> providers.put(binding.provider(), binding.cluster()));
+        }
+        return command.withProviders(providers);
+    }
 }

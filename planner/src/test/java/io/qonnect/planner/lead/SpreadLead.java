@@ -108,6 +108,11 @@ final class SpreadLead {
     /** Replaces the lead by one that has the clusters' reports and no decision, as after a restore. */
     void restore() {
         LeadFixture old = lead();
+        Map<Copy, Map<String, String>> providers = old.decision().copies().stream()
+                .filter(copy -> !copy.bindings().isEmpty())
+                .collect(Collectors.toMap(
+                        copy -> copy,
+                        copy -> shop.command(copy.component(), copy.cluster()).providers()));
         shop.lead = new LeadFixture();
         Map.copyOf(labels)
                 .forEach((cluster, own) -> join(
@@ -119,15 +124,16 @@ final class SpreadLead {
             lead().report(
                             copy.cluster(),
                             new ComponentReport(
-                                    LeadFixture.APP.component(copy.component()),
-                                    new Stamp(1, 1),
-                                    copy.generation(),
-                                    CopyCondition.Available,
-                                    true,
-                                    1,
-                                    1,
-                                    null,
-                                    null));
+                                            LeadFixture.APP.component(copy.component()),
+                                            new Stamp(1, 1),
+                                            copy.generation(),
+                                            CopyCondition.Available,
+                                            true,
+                                            1,
+                                            1,
+                                            null,
+                                            null)
+                                    .withProviders(providers.getOrDefault(copy, Map.of())));
         }
     }
 

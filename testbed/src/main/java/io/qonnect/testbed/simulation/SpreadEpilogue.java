@@ -7,7 +7,10 @@ import io.qonnect.testbed.simulation.model.SimBackup;
 import io.qonnect.testbed.simulation.model.SimLead;
 import io.qonnect.testbed.simulation.model.SimMemberCluster;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** The steps that the scenario {@code spread} adds after the faults, where the right outcome is known exactly: the loss of a provider while no lead acts, a bad version, a restore into empty topics, and the return of a site that was offline for all of that. */
 final class SpreadEpilogue {
@@ -70,6 +73,7 @@ final class SpreadEpilogue {
                         && rollout.state() != Rollout.State.Complete
                         && rollout.state() != Rollout.State.RolledBack);
 
+        Set<String> withoutVersion = clustersWithUnstoredVersion();
         SimBackup backup = new SimBackup(world);
         world.loseDerivedTopics();
         backup.restore();
@@ -88,8 +92,7 @@ final class SpreadEpilogue {
                     Invariant.Site,
                     "the restore has stopped %s",
                     place);
-            // No backup says which copy of a provider a placeholder named, so a caller may get another address.
-            if (now == null || !now.bindings().equals(old.bindings())) {
+            if (now == null || withoutVersion.contains(old.cluster())) {
                 changes.remove(old.cluster());
             }
         });
@@ -99,6 +102,22 @@ final class SpreadEpilogue {
                 "the restore has restarted pods: the changes by cluster went from %s to %s",
                 changes,
                 changes());
+    }
+
+    /** Returns the clusters with a copy that the newest wish rules out and that has kept an earlier version, which no backup has. */
+    private Set<String> clustersWithUnstoredVersion() {
+        return world.checker.reducer.decisions().values().stream()
+                .flatMap(decision -> decision.copies().stream().filter(copy -> isUnstored(decision, copy)))
+                .map(Copy::cluster)
+                .collect(Collectors.toSet());
+    }
+
+    private static boolean isUnstored(Decision decision, Copy copy) {
+        Rollout rollout = decision.rollout();
+        boolean hasBaseline = rollout != null
+                && rollout.components().contains(copy.component())
+                && Objects.equals(rollout.baseline(), copy.generation());
+        return decision.pending(copy.slot()) != null && copy.generation() != decision.generation() && !hasBaseline;
     }
 
     /** Returns the copies in connected clusters, by component and cluster. */

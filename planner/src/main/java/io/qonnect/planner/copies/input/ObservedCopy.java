@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param work CronJobs and unfinished Jobs of the copy
  * @param entries addresses at which users reach the copy, by object; an empty list = none yet
  * @param images images that an operator has built for the copy
+ * @param providers for each called component, the cluster of the copy whose address the copy has; empty = none, or not reported
  * @param requests what the pods request together; null = not known at the moment
  * @param history what earlier reports on the same command showed
  * @param recent what the reports on all commands showed lately
@@ -42,6 +43,7 @@ public record ObservedCopy(
         BatchJobStatus work,
         Map<String, List<String>> entries,
         List<BuiltImage> images,
+        Map<String, String> providers,
         @Nullable Resources requests,
         CopyHistory history,
         RecentReports recent) {

@@ -119,7 +119,15 @@ final class SpreadConvergenceChecker {
         return untried.containsAll(rollout.components())
                 || untried.stream()
                         .flatMap(name -> decision.copiesOf(name).stream())
-                        .anyMatch(copy -> copy.state().runs());
+                        .anyMatch(copy -> copy.state().runs() || hasMissedItsStop(copy));
+    }
+
+    /** Whether a copy was stopped at a site that is offline, and is wanted there again. */
+    private boolean hasMissedItsStop(Copy copy) {
+        return copy.slot().isSite()
+                && world.fleet.isOffline(copy.cluster())
+                && !world.operators.registration(copy.cluster()).closed()
+                && !fitsNowhere(spec.component(copy.component()).orElseThrow(), copy);
     }
 
     /** Whether a copy stays in a cluster that the wish rules out, for want of another. It then keeps its command. */
@@ -194,7 +202,12 @@ final class SpreadConvergenceChecker {
                 .toList();
     }
 
-    private void checkSites(ComponentSpec component, List<Copy> copies) {
+    private void checkSites(ComponentSpec component, List<Copy> all) {
+        // A copy from before the component had sites stays until a site serves.
+        boolean served = all.stream().anyMatch(copy -> copy.slot().isSite() && copy.state() == CopyState.Serving);
+        List<Copy> copies = all.stream()
+                .filter(copy -> served || copy.slot().isSite() || !fitsNowhere(component, copy))
+                .toList();
         List<String> sites = copies.stream().map(Copy::cluster).toList();
         // Nothing is stopped while no cluster at all matches, because that is most likely a mistake.
         boolean noneMatches = world.clusters.keySet().stream()

@@ -306,8 +306,9 @@ public final class SimMemberCluster {
 
         boolean scheduled = objects.isScheduled(key);
         Stamp stamp = last.stamp();
-        ComponentReport report =
-                new ComponentReport(key, stamp, last.generation(), condition, scheduled, 0, 1, reason, null);
+        ComponentReport report = new ComponentReport(
+                        key, stamp, last.generation(), condition, scheduled, 0, 1, reason, null)
+                .withProviders(last.providers());
         boolean left = condition == CopyCondition.Gone
                 && inventory.withData(key.application()).filter(key::equals).isPresent();
         report = left ? report.withKeptClaims("data") : objects.pulls(key) ? report.withDeadlinePaused() : report;

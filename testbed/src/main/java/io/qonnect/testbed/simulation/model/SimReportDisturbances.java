@@ -138,7 +138,8 @@ final class SimReportDisturbances {
                         null,
                         truth.quota(),
                         truth.details(),
-                        null)
+                        null,
+                        truth.providers())
                 .withWork(new BatchJobStatus(work.schedules(), ofCronJobs));
     }
 }

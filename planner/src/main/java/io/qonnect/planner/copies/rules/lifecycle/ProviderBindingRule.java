@@ -21,6 +21,7 @@ import io.qonnect.planner.selection.ClusterSelector;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -229,7 +230,18 @@ public final class ProviderBindingRule {
 
     private @Nullable CopyDraft bound(Dependency dependency, CopyDraft consumer) {
         ProviderBinding binding = bindingTo(dependency, consumer);
-        return binding == null ? null : draft.copy(dependency.target(), binding.cluster());
+        String cluster = binding == null ? reportedProviders(consumer).get(dependency.target()) : binding.cluster();
+        return cluster == null ? null : draft.copy(dependency.target(), cluster);
+    }
+
+    /** Returns whose addresses a copy has that was found running, as after a restore. Other addresses would restart its pods. */
+    private Map<String, String> reportedProviders(CopyDraft consumer) {
+        ObservedCopy found = consumer.before != null
+                ? null
+                : draft.input
+                        .facts()
+                        .observed(consumer.cluster, draft.input.application().component(consumer.component));
+        return found == null ? Map.of() : found.providers();
     }
 
     private static @Nullable ProviderBinding bindingTo(Dependency dependency, CopyDraft consumer) {
