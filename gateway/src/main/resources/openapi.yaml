@@ -1520,6 +1520,14 @@ components:
         cluster: {type: string, description: name of the cluster; absent when it is about none}
         message: {type: string, description: one sentence with names and values}
         author: {type: string, description: "who made the change that the event is about; absent = it is about none, or the change named nobody"}
+        unchanged: {$ref: "#/components/schemas/Unchanged", description: "the record that a `SpecUnchanged` answers; absent in other events, and in a federation that does not seal"}
+    Unchanged:
+      description: Says that a published document equals a stored version.
+      type: object
+      required: [offset, generation]
+      properties:
+        offset: {type: integer, description: "the offset of the document in `specs`"}
+        generation: {type: integer, description: the version that stays in force}
     EventPage:
       type: object
       required: [items, total]

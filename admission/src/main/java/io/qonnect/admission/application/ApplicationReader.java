@@ -4,6 +4,7 @@ import io.qonnect.admission.kubernetes.ManifestValueConverter;
 import io.qonnect.admission.manifest.HookFilter;
 import io.qonnect.admission.manifest.Manifest;
 import io.qonnect.admission.manifest.NodeRequirementCheck;
+import io.qonnect.admission.manifest.SealedValueCheck;
 import io.qonnect.admission.manifest.ServerFieldRemover;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.ApplicationSpec;
@@ -67,12 +68,12 @@ public final class ApplicationReader {
         if (manifest.isPresent()) {
             return ReadResult.refused(List.of(manifest.get()));
         }
+        List<Problem> problems = new ArrayList<>(inspected.problems());
+        problems.addAll(SealedValueCheck.problems(document, keyOf(inspected).map(AppKey::namespace)));
         if (!PaperFormatConverter.is(document)) {
-            return new ApplicationReader(ManifestValueConverter.inApplication(document), null)
-                    .read(inspected.problems());
+            return new ApplicationReader(ManifestValueConverter.inApplication(document), null).read(problems);
         }
         PaperFormatConverter paper = PaperFormatConverter.convert(document);
-        List<Problem> problems = new ArrayList<>(inspected.problems());
         problems.addAll(paper.problems());
         return new ApplicationReader(ManifestValueConverter.inApplication(paper.document()), paper).read(problems);
     }

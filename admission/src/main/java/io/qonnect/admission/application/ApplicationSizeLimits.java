@@ -12,8 +12,10 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /** Size limits that keep every record of an application below the brokers' maximum. */
-final class ApplicationSizeLimits {
-    private static final int MAX_WISH_BYTES = 1024 * 1024;
+public final class ApplicationSizeLimits {
+    /** The largest normal form. A larger one could not be published again, as a rollback and a restore do. */
+    public static final int MAX_WISH_BYTES = 1024 * 1024;
+
     private static final int MAX_COMMAND_BYTES = 3 * 1024 * 1024;
 
     /**

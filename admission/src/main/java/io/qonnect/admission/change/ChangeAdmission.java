@@ -59,7 +59,7 @@ public final class ChangeAdmission {
     }
 
     /**
-     * Runs every {@link ChangeCheck} on a change.
+     * Runs every {@link ChangeCheck} on a change. A change that may repeat the current version, because they differ at most in sealed values, gets the benefit of the doubt.
      *
      * @param namespace the state of the application's namespace, which is not changed
      * @param tenants returns the tenant of any namespace
@@ -73,7 +73,18 @@ public final class ChangeAdmission {
             KeptVersions kept,
             long offset,
             @Nullable Instant at) {
-        return new ChangeAdmission(request, namespace, tenants, kept, offset, at).decide();
+        return new ChangeAdmission(request, namespace, tenants, kept, offset, at).decide(true);
+    }
+
+    /** Decides as Intake does, which has brought the values of the request into the form of the stored ones. */
+    public static AdmissionResult decideFinally(
+            ChangeRequest request,
+            NamespaceState namespace,
+            Function<String, Optional<Tenant>> tenants,
+            KeptVersions kept,
+            long offset,
+            @Nullable Instant at) {
+        return new ChangeAdmission(request, namespace, tenants, kept, offset, at).decide(false);
     }
 
     /** Decides on a change as if no other namespace had a tenant. Those tenants never cause a refusal. */
@@ -130,18 +141,21 @@ public final class ChangeAdmission {
                 .ownedBy(request.headers().owner());
     }
 
-    private AdmissionResult decide() {
+    private AdmissionResult decide(boolean predicts) {
         Optional<String> ignored = whyIgnored();
         if (ignored.isPresent()) {
             return new AdmissionResult(wish, List.of(), List.of(), ignored.get());
         }
-        boolean unchanged = current.filter(version -> version.hash().equals(wish.hash())
-                        && isUnchanged(version.wish().get()))
-                .isPresent();
+        Optional<Wish> sameContent = current.filter(
+                        version -> version.hash().equals(wish.hash()) || (predicts && mayHaveSameContent(version)))
+                .map(version -> version.wish().get());
+        Optional<Wish> repeated = sameContent.filter(stored -> isUnchanged(stored.withHash(wish.hash())));
+        boolean unchanged =
+                repeated.filter(stored -> stored.hash().equals(wish.hash())).isPresent();
         List<Problem> problems = new ArrayList<>();
         for (ChangeCheck check : ChangeCheck.values()) {
             if (problems.isEmpty() || !check.isAboutWriter()) {
-                problems.addAll(run(check, unchanged));
+                problems.addAll(run(check, sameContent.isPresent(), repeated.isPresent()));
             }
         }
         return new AdmissionResult(
@@ -159,7 +173,14 @@ public final class ChangeAdmission {
                         .equals(wish.wanted().map(ApplicationSpec::callsNeedingConsent));
     }
 
-    private List<Problem> run(ChangeCheck check, boolean unchanged) {
+    private boolean mayHaveSameContent(CurrentVersion version) {
+        return wish.wanted()
+                .flatMap(asked ->
+                        version.wish().get().wanted().filter(stored -> SealedVersionMatcher.mayBeEqual(stored, asked)))
+                .isPresent();
+    }
+
+    private List<Problem> run(ChangeCheck check, boolean sameContent, boolean unchanged) {
         ChangeHeaders headers = request.headers();
         Optional<ApplicationSpec> spec = Optional.ofNullable(request.spec());
         return switch (check) {
@@ -174,8 +195,9 @@ public final class ChangeAdmission {
                                         version -> version.wish().get().wanted())
                                 .map(before -> SpreadHandoverCheck.problems(before, after)))
                         .orElse(List.of());
+            // content that is in force, or whose hand-over has begun, has passed the limits before
             case TenantLimits ->
-                limits.filter(any -> !hasPassedLimits())
+                limits.filter(any -> !sameContent && !handover.hasBegun())
                         .map(own -> own.problems(wish, kept))
                         .orElse(List.of());
             case ApplicationOwner ->
@@ -213,12 +235,6 @@ public final class ChangeAdmission {
         return writer == null || owns || current.get().deleted()
                 ? Optional.empty()
                 : Optional.of(key + " stays, because it does not belong to its deleted resource in " + writer + ".");
-    }
-
-    /** Whether the content is in force already, or its hand-over has begun. */
-    private boolean hasPassedLimits() {
-        return handover.hasBegun()
-                || current.filter(version -> version.hash().equals(wish.hash())).isPresent();
     }
 
     /**

@@ -4,6 +4,7 @@ import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.reader.ErrorCodes;
 import io.qonnect.kb.reader.Problem;
 import io.qonnect.kb.reader.SafeText;
+import io.qonnect.kb.seal.SealedValue;
 import java.util.List;
 import java.util.Optional;
 
@@ -45,7 +46,15 @@ final class MaskedSecretCheck {
         return spec.components().stream()
                 .flatMap(component -> component.manifests().stream())
                 .flatMap(manifest -> SecretValue.allIn(manifest).stream())
-                .filter(SecretValue::isMask)
+                .filter(value -> value.isMask() || isSealedMask(value))
                 .toList();
+    }
+
+    /** Whether a sealed value holds a mask, which Intake notes among its references. */
+    private static boolean isSealedMask(SecretValue value) {
+        return value.section().equals("data")
+                && SealedValue.of(value.content())
+                        .filter(found -> found.references().contains(SecretValue.MASK))
+                        .isPresent();
     }
 }

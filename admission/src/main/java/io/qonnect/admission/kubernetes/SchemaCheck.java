@@ -7,6 +7,7 @@ import io.qonnect.kb.reader.ErrorCodes;
 import io.qonnect.kb.reader.LocatedValue;
 import io.qonnect.kb.reader.SafeText;
 import io.qonnect.kb.reader.ValueChecks;
+import io.qonnect.kb.seal.SealedValue;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
@@ -20,6 +21,9 @@ import java.util.regex.Pattern;
 public final class SchemaCheck {
     /** Error code for data of a Secret or ConfigMap that is not valid base64. */
     public static final String BASE64 = "BASE64";
+
+    /** The start of every text that is shown in place of a value of a Secret. */
+    private static final String MASK = "***";
 
     /** Fields of every object, which are checked or removed elsewhere. */
     private static final Set<String> COMMON_FIELDS = Set.of("apiVersion", "kind", "metadata", "status");
@@ -56,7 +60,7 @@ public final class SchemaCheck {
             case BOOLEAN -> checkBoolean(at);
             case INT -> checkInteger(at, value.isInt(), 32);
             case LONG -> checkInteger(at, value.isInt() || value.isLong(), 64);
-            case BYTES -> checks.text(at).ifPresent(text -> checkBase64(at, text));
+            case BYTES -> checks.text(at).filter(text -> !isSealed(at)).ifPresent(text -> checkBase64(at, text));
             case QUANTITY -> checkQuantity(at);
             case INT_OR_STRING -> checkIntOrString(at);
             case LIST -> checks.items(at).forEach(item -> check(item, type.elementType()));
@@ -162,6 +166,14 @@ public final class SchemaCheck {
         if (data.length() % 4 == 0 && ENCODED.matcher(data).matches()) {
             return;
         }
+        if (at.isSecret() && text.startsWith(MASK)) {
+            checks.add(at.problem(
+                    ErrorCodes.MASKED_SECRET,
+                    "is a mask",
+                    "that mask only stands for a hidden value",
+                    "Write the real value"));
+            return;
+        }
         checks.add(at.problem(
                 BASE64,
                 "is not base64",
@@ -177,5 +189,10 @@ public final class SchemaCheck {
 
     private static String fixHint(LocatedValue at, String value) {
         return at.key().isEmpty() ? "Write " + value : "Write " + SafeText.plain(at.key()) + ": " + value;
+    }
+
+    /** Whether a value is a sealed one of a Secret, which has a check of its own. */
+    private static boolean isSealed(LocatedValue at) {
+        return at.isSecret() && SealedValue.isSealed(at.value());
     }
 }

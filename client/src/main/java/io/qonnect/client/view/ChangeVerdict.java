@@ -29,7 +29,7 @@ public record ChangeVerdict(
     /**
      * Returns the verdict on the record at an offset.
      *
-     * @param isAskedFor tests whether a version is what the record asked for. A record that changes nothing creates no generation
+     * @param isAskedFor tests whether a version is what the record asked for. A record that changes nothing creates no generation. For sealed values the test may fail, since Intake then names the generation
      */
     public static ChangeVerdict of(FederationView view, AppKey key, long offset, Predicate<Wish> isAskedFor) {
         Wish wish = view.wishes().get(key);
@@ -39,7 +39,9 @@ public record ChangeVerdict(
         if (refusal.isPresent()) {
             return new ChangeVerdict(Outcome.Refused, wish, refusal.get());
         }
-        if (wish != null && (wish.generation() == offset || isAskedFor.test(wish))) {
+        if (wish != null
+                && (wish.generation() == view.unchangedGeneration(key, offset).orElse(offset)
+                        || isAskedFor.test(wish))) {
             return new ChangeVerdict(Outcome.Accepted, wish, null);
         }
         return new ChangeVerdict(

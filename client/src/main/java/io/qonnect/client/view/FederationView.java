@@ -63,6 +63,7 @@ public final class FederationView {
     private final Map<String, List<ExpiringClaim>> expiringClaims = new TreeMap<>();
     private final Map<String, Long> lastReports = new TreeMap<>();
     private final TreeMap<Long, DeadLetter> refusedSpecs = new TreeMap<>();
+    private final TreeMap<Long, Event> unchangedSpecs = new TreeMap<>();
     private final RefusalCollector refusals = new RefusalCollector();
     private final Map<String, Tenant> tenants = new TreeMap<>();
     private final ControlPlaneVersions writers = new ControlPlaneVersions();
@@ -139,6 +140,9 @@ public final class FederationView {
         eventPosition += dropped;
         while (refusedSpecs.size() > max / 10) {
             refusedSpecs.pollFirstEntry();
+        }
+        while (unchangedSpecs.size() > max) {
+            unchangedSpecs.pollFirstEntry();
         }
         refusals.trim(wishes::containsKey, max / 10);
         moves.forgetBefore(before);
@@ -279,6 +283,7 @@ public final class FederationView {
 
     private void store(Event event, TopicRecord entry) {
         events.add(event);
+        Optional.ofNullable(event.unchanged()).ifPresent(answered -> unchangedSpecs.put(answered.offset(), event));
         silences.acceptEvent(event, entry.timestamp());
         refusals.accept(event, Instant.ofEpochMilli(entry.timestamp()));
     }
@@ -469,6 +474,17 @@ public final class FederationView {
     /** Returns why the record at an offset of the {@code specs} topic was refused; empty = it was not. */
     public Optional<DeadLetter> refusedSpec(long offset) {
         return Optional.ofNullable(refusedSpecs.get(offset));
+    }
+
+    /**
+     * Returns the generation that Intake found equal to the document at an offset of {@code specs}. Intake says so only in a
+     * federation that seals, in an event, which expires.
+     */
+    public Optional<Long> unchangedGeneration(AppKey application, long offset) {
+        return Optional.ofNullable(unchangedSpecs.get(offset))
+                .filter(event -> application.toString().equals(event.application()))
+                .map(Event::unchanged)
+                .map(Event.Unchanged::generation);
     }
 
     /** Returns an application's last change if Intake refused it. */

@@ -1,10 +1,12 @@
 package io.qonnect.kb.application;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.kb.seal.SealedValue;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -75,6 +77,28 @@ public final class HostReferenceScanner {
                 .collect(Collectors.toSet());
     }
 
+    /**
+     * Returns texts from which a scanner learns which of the given Services this one has found, and nothing else. They are
+     * the {@link SealedValue#references} of a sealed value.
+     *
+     * @param own the manifests of the application's Services
+     * @param foreign the host names of Services whose ports are not known
+     */
+    public List<String> referencesTo(List<JsonNode> own, List<String> foreign) {
+        Stream<String> listed = own.stream().flatMap(service -> {
+            String name = service.at("/metadata/name").asText();
+            return Stream.of(
+                            name, name + "." + service.at("/metadata/namespace").asText())
+                    .filter(host -> has(host, service));
+        });
+        Set<String> found = new HashSet<>(hosts);
+        withPort.forEach(address -> found.add(address.substring(0, address.indexOf(':'))));
+        return Stream.concat(listed, foreign.stream().filter(found::contains))
+                .map(host -> "://" + host)
+                .distinct()
+                .toList();
+    }
+
     private boolean has(String host, JsonNode service) {
         return hosts.contains(host)
                 || service.at("/spec/ports").findValuesAsText("port").stream()
@@ -84,6 +108,8 @@ public final class HostReferenceScanner {
     private void readSecret(JsonNode secret) {
         secret.path("stringData").properties().forEach(e -> read(e.getKey(), e.getValue()));
         for (Map.Entry<String, JsonNode> entry : secret.path("data").properties()) {
+            SealedValue.of(entry.getValue())
+                    .ifPresent(found -> found.references().forEach(text -> read("", text)));
             String encoded = entry.getValue().asText();
             if (encoded.length() % 4 == 0 && encoded.matches("[A-Za-z0-9+/]*+={0,2}")) {
                 read(entry.getKey(), new String(Base64.getDecoder().decode(encoded), StandardCharsets.UTF_8));

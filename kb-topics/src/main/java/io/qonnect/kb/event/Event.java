@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param message one sentence with names and values
  * @param author who made the change that the event is about; null = the event concerns no change, or the change has no
  *     author
+ * @param unchanged the record that a {@code SpecUnchanged} answers; null = another event, or a federation that does not seal
  */
 public record Event(
         Instant at,
@@ -27,7 +28,30 @@ public record Event(
         @Nullable String component,
         @Nullable String cluster,
         String message,
-        @Nullable String author) {
+        @Nullable String author,
+        @Nullable Unchanged unchanged) {
+
+    /**
+     * Says that a published document equals a stored version. Its writer cannot tell that from hashes if values are sealed.
+     *
+     * @param offset the offset of the document in {@code specs}
+     * @param generation the version that stays in force
+     */
+    public record Unchanged(long offset, long generation) {}
+
+    /** Creates an event that answers no record. */
+    public Event(
+            Instant at,
+            Severity severity,
+            String reason,
+            String source,
+            @Nullable String application,
+            @Nullable String component,
+            @Nullable String cluster,
+            String message,
+            @Nullable String author) {
+        this(at, severity, reason, source, application, component, cluster, message, author, null);
+    }
 
     /** Creates an event without an author. */
     public Event(

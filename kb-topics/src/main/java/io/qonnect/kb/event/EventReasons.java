@@ -10,6 +10,7 @@ public final class EventReasons {
     public static final String SPEC_UNCHANGED = "SpecUnchanged";
     public static final String TENANT_CHANGED = "TenantChanged";
     public static final String SPEC_REFUSED = "SpecRefused";
+    public static final String SECRET_EXPOSED = "SecretExposed";
     public static final String PLACEMENT_DECIDED = "PlacementDecided";
     public static final String UNSCHEDULABLE = "Unschedulable";
     public static final String MOVE_STARTED = "MoveStarted";
@@ -82,6 +83,10 @@ public final class EventReasons {
     public static final String SPREAD_RECORDS_TRIMMED = "SpreadRecordsTrimmed";
     public static final String LOG_CUT = "LogCut";
     public static final String LOG_TRIM_FAILED = "LogTrimFailed";
+    public static final String SEALING_CHANGED = "SealingChanged";
+    public static final String SEALING_TROUBLE = "SealingTrouble";
+    public static final String RESEALING_COMPLETED = "ResealingCompleted";
+    public static final String RESEALING_INCOMPLETE = "ResealingIncomplete";
     public static final String INBOX_BEHIND = "InboxBehind";
     public static final String RECORD_UNREADABLE = "RecordUnreadable";
     public static final String RECORD_NOT_PROCESSED = "RecordNotProcessed";

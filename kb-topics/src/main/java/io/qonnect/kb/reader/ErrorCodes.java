@@ -192,6 +192,34 @@ public final class ErrorCodes {
             remedy = "Change what the message names, or remove `spread` from the component.")
     public static final String CANNOT_BE_SPREAD = "CANNOT_BE_SPREAD";
 
+    // Codes for errors in sealed values
+
+    @Doc(
+            meaning = "A sealed value is cut off or changed, or stands elsewhere than under `data` of a Secret.",
+            remedy = "Put it under `data` exactly as `qonnect seal` wrote it, or seal the value again.")
+    public static final String SEALED_VALUE = "SEALED_VALUE";
+
+    @Doc(
+            meaning = "A value was sealed for another namespace, Secret or key of a Secret.",
+            remedy = "Seal the clear value again where it stands now.")
+    public static final String SEALED_PLACE = "SEALED_PLACE";
+
+    @Doc(
+            meaning =
+                    "A value was sealed for a key that the federation does not have, or the federation does not seal.",
+            remedy = "Seal the clear value for this federation, or have an operator install the keys.")
+    public static final String SEALED_KEY = "SEALED_KEY";
+
+    @Doc(
+            meaning = "The application has a Secret, and Streams lacks the keys of the federation.",
+            remedy = "Have an operator give Streams its key file, and publish again.")
+    public static final String SEALING_UNAVAILABLE = "SEALING_UNAVAILABLE";
+
+    @Doc(
+            meaning = "A Secret has a clear value, and the federation accepts only sealed ones.",
+            remedy = "Change the value, and publish it with the current command line or seal it with `qonnect seal`.")
+    public static final String CLEAR_SECRET = "CLEAR_SECRET";
+
     // Codes for errors in manifests
 
     @Doc(

@@ -201,7 +201,10 @@ public final class LocatedValue {
         List<LocatedValue> all = new ArrayList<>();
         if (value.isArray()) {
             for (int i = 0; i < value.size(); i++) {
-                all.add(new LocatedValue(value.get(i), position.items().get(i), this, "", i));
+                // a list that comes out of a sealed value has no positions of its own
+                SourcePosition at =
+                        i < position.items().size() ? position.items().get(i) : position;
+                all.add(new LocatedValue(value.get(i), at, this, "", i));
             }
         }
         return all;

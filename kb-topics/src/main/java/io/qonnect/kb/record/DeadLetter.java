@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
  * @param problems every problem, one sentence each
  * @param key the record's key as text, cut to 256 characters; null = none
  * @param length length of the value in bytes
- * @param sha256 of the whole value, hex
+ * @param sha256 of the whole value, hex; empty when the federation seals and the value is left out, since a hash lets
+ *     readers guess a password
  * @param value the first 64 KiB of the value, base64; empty when the value may contain a Secret, or is larger than 2 MiB
  * @param application {@code ns/name} of the application that the record was to change; null = not known
  * @param field path of the first problem in the document; null = the problem is not that of one field
@@ -54,5 +55,12 @@ public record DeadLetter(
     /** Returns this dead letter with the application and the field that it is about. */
     public DeadLetter about(@Nullable String application, @Nullable String field) {
         return new DeadLetter(topic, partition, offset, code, problems, key, length, sha256, value, application, field);
+    }
+
+    /** Returns this dead letter without its hash, if the value was left out. */
+    public DeadLetter withoutHashOfSecrets() {
+        return value.isEmpty() && length > 0
+                ? new DeadLetter(topic, partition, offset, code, problems, key, length, "", value, application, field)
+                : this;
     }
 }

@@ -174,13 +174,19 @@ public final class ScoreCore {
         return Optional.ofNullable(profiles.get(cluster));
     }
 
-    /** Whether a wish is newer than all known wishes and deletions of its application. */
+    /**
+     * Whether a wish is newer than all known wishes and deletions of its application. A wish that Intake has sealed in place
+     * counts as newer, so that the hash of its clear values is not kept.
+     */
     public boolean isNew(Wish wish) {
         ScoredApplication scored = applications.get(wish.application());
-        return wish.generation()
-                > (scored == null
-                        ? deleted.getOrDefault(wish.application(), -1L)
-                        : scored.wish().generation());
+        if (scored == null) {
+            return wish.generation() > deleted.getOrDefault(wish.application(), -1L);
+        }
+        Wish known = scored.wish();
+        return wish.generation() > known.generation()
+                || (wish.restates(known)
+                        && ScoredApplication.withoutManifests(wish).wanted().equals(known.wanted()));
     }
 
     /** Stores a profile that was known before this core started, and queues no application. */

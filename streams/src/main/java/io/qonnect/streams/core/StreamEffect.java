@@ -1,8 +1,10 @@
 package io.qonnect.streams.core;
 
 import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.event.Event;
 import io.qonnect.kb.event.Event.Severity;
 import io.qonnect.kb.record.DeadLetter;
+import io.qonnect.kb.seal.SealingStatus;
 import io.qonnect.kb.tenant.Tenant;
 import org.jspecify.annotations.Nullable;
 
@@ -51,6 +53,9 @@ public sealed interface StreamEffect {
     /** Writes the accepted limits of a namespace, such as its quota, to the topic {@code tenants}. */
     record PublishTenant(Tenant tenant) implements StreamEffect {}
 
+    /** Writes to the topic {@code keys} how writers are to seal. */
+    record AnnounceSealing(SealingStatus status) implements StreamEffect {}
+
     /** Writes a dead letter to the dead letter topic of the record's source topic. */
     record WriteDeadLetter(DeadLetter letter) implements StreamEffect {}
 
@@ -63,6 +68,7 @@ public sealed interface StreamEffect {
      * @param cluster cluster name; null = the event concerns no cluster
      * @param message one sentence with names and values
      * @param author who made the change that the event is about; null = nobody is named
+     * @param unchanged see {@link Event#unchanged}
      */
     record EmitEvent(
             Severity severity,
@@ -70,8 +76,19 @@ public sealed interface StreamEffect {
             @Nullable String application,
             @Nullable String cluster,
             String message,
-            @Nullable String author)
+            @Nullable String author,
+            Event.@Nullable Unchanged unchanged)
             implements StreamEffect {
+        public EmitEvent(
+                Severity severity,
+                String reason,
+                @Nullable String application,
+                @Nullable String cluster,
+                String message,
+                @Nullable String author) {
+            this(severity, reason, application, cluster, message, author, null);
+        }
+
         public EmitEvent(
                 Severity severity,
                 String reason,

@@ -2,6 +2,7 @@ package io.qonnect.streams.intake;
 
 import io.qonnect.admission.change.CompressedWish;
 import io.qonnect.admission.change.CurrentVersion;
+import io.qonnect.admission.seal.ValueCount;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.record.Json;
 
@@ -11,10 +12,11 @@ import io.qonnect.kb.record.Json;
  *
  * @param kept key of the {@link Wish} in the state store
  */
-record AcceptedWish(CurrentVersion version, String kept) {
+record AcceptedWish(CurrentVersion version, String kept, ValueCount values) {
     static AcceptedWish of(Wish wish, String kept) {
 
-        return new AcceptedWish(CurrentVersion.detached(wish, new CompressedWish(Json.bytes(wish))::unpack), kept);
+        return new AcceptedWish(
+                CurrentVersion.detached(wish, new CompressedWish(Json.bytes(wish))::unpack), kept, ValueCount.of(wish));
     }
 
     long generation() {

@@ -1,6 +1,5 @@
 package io.qonnect.streams.intake;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.admission.application.ApplicationReader;
 import io.qonnect.admission.change.AdmissionResult;
 import io.qonnect.admission.change.ChangeAdmission;
@@ -13,11 +12,13 @@ import io.qonnect.admission.tenant.TenantDocumentCodec;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.event.Event;
 import io.qonnect.kb.event.Event.Severity;
 import io.qonnect.kb.event.EventReasons;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.reader.DocumentParseResult;
 import io.qonnect.kb.reader.ErrorCodes;
+import io.qonnect.kb.reader.LocatedValue;
 import io.qonnect.kb.reader.Problem;
 import io.qonnect.kb.reader.ReadResult;
 import io.qonnect.kb.reader.SafeText;
@@ -25,17 +26,17 @@ import io.qonnect.kb.reader.StrictDocumentParser;
 import io.qonnect.kb.record.AuthorNameSanitizer;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.record.UnreadableRecordException;
+import io.qonnect.kb.seal.Keyring;
+import io.qonnect.kb.seal.SealingStatus;
 import io.qonnect.kb.tenant.Tenant;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.streams.core.IncomingRecord;
 import io.qonnect.streams.core.StreamEffect;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 
 /**
  * Validates the records of the topic {@code specs}. A valid record is accepted as a wish, a deletion or a tenant,
@@ -51,13 +52,13 @@ public final class IntakeCore {
      */
     public static final String WISH = "wish/";
 
-    private final Map<AppKey, AcceptedWish> accepted = new HashMap<>();
+    private final AcceptedWishes accepted = new AcceptedWishes();
     private final TenantDirectory tenants = new TenantDirectory();
-    private final Map<String, NamespaceState> namespaces = new HashMap<>();
     private final RecentRefusals refusals = new RecentRefusals();
     private final VersionArchive versions;
+    private final SealingState sealing;
+    private final Resealer resealer;
     private final List<String> superseded = new ArrayList<>();
-    private long newest = -1;
 
     /** Creates an Intake that knows only the kept versions that it has replaced itself. */
     public IntakeCore() {
@@ -66,7 +67,14 @@ public final class IntakeCore {
 
     /** Creates an Intake that reads the topic {@code versions} from {@code archived}. */
     public IntakeCore(KeptVersions archived) {
+        this(archived, SealingSetup.OFF);
+    }
+
+    /** Creates an Intake that has no keys until {@link #updateKeys} gives it some. */
+    public IntakeCore(KeptVersions archived, SealingSetup setup) {
         this.versions = new VersionArchive(archived);
+        this.sealing = new SealingState(setup);
+        this.resealer = new Resealer(accepted, versions, setup.versions());
     }
 
     /** Restores a value written by {@link StreamEffect.StoreValue}. */
@@ -80,19 +88,35 @@ public final class IntakeCore {
         if (key.startsWith(TenantDirectory.KEY)) {
             tenants.restore(Json.read(value, Tenant.class)).ifPresent(superseded::add);
         }
-        if (!key.startsWith(WISH)) {
-            return;
+        if (key.equals(SealingState.KEY)) {
+            sealing.restore(Json.read(value, SealingStatus.class));
         }
-        Wish wish = Json.read(value, Wish.class);
-        AcceptedWish other = accepted.get(wish.application());
-        if (other != null && other.generation() > wish.generation()) {
-            superseded.add(key);
-            return;
+        if (key.equals(Resealer.KEY)) {
+            resealer.restore(Json.read(value, Resealer.Checkpoint.class));
         }
-        if (other != null) {
-            superseded.add(other.kept());
+        if (key.startsWith(WISH)) {
+            accepted.restore(key, Json.read(value, Wish.class)).ifPresent(superseded::add);
         }
-        setCurrentWish(wish, key);
+    }
+
+    /**
+     * Takes what the key file holds now. Called before the first record, and periodically.
+     *
+     * @param unusable why the file is unusable now, as a sentence
+     */
+    public List<StreamEffect> updateKeys(Optional<Keyring> keys, Optional<String> unusable, Instant now) {
+        List<StreamEffect> announcement = sealing.update(keys, unusable, now);
+        return concat(announcement, resealer.follow(sealing));
+    }
+
+    /** Writes the record of the topic {@code keys} again, in case an earlier write was lost. */
+    public List<StreamEffect> announceSealing() {
+        return sealing.announce();
+    }
+
+    /** Returns the part that converts stored versions, whose steps the caller runs between records. */
+    public Resealer resealer() {
+        return resealer;
     }
 
     /** Deletes the restored wishes and tenants that a newer version has superseded. */
@@ -118,6 +142,11 @@ public final class IntakeCore {
      * an application, the deletion of an application, or the limits of a namespace ({@link Tenant}).
      */
     public List<StreamEffect> spec(IncomingRecord record) {
+        List<StreamEffect> effects = read(record);
+        return sealing.isInUse() ? RejectedRecordReporter.withoutHashes(effects) : effects;
+    }
+
+    private List<StreamEffect> read(IncomingRecord record) {
         byte[] value = record.value();
         DocumentParseResult inspected = value == null ? null : StrictDocumentParser.inspect(value);
         Optional<ChangeRequest.Kind> kind = ChangeRequest.kindWithoutDocument(inspected);
@@ -139,20 +168,41 @@ public final class IntakeCore {
         if (declaredKey != null) {
             RecordKeyCheck.mismatch(record, declaredKey).ifPresent(problems::add);
         }
-        if (!problems.isEmpty()) {
-            return RejectedRecordReporter.of(record, declaredKey, problems);
+        LocatedValue document = inspected.orNull();
+        if (document == null) {
+            return RejectedRecordReporter.of(record, null, problems);
         }
-        if (tenants.isSetSince(read.orElseThrow().key().namespace(), record.offset())) {
+        PublishedSecrets secrets = new PublishedSecrets(document, sealing);
+        boolean readAgain = declaredKey != null && record.offset() <= accepted.generation(declaredKey);
+        return concat(
+                problems.isEmpty()
+                        ? publish(record, document, read.orElseThrow(), secrets)
+                        : RejectedRecordReporter.of(record, declaredKey, problems),
+                readAgain ? List.of() : secrets.warning(record, declaredKey));
+    }
+
+    private List<StreamEffect> publish(
+            IncomingRecord record, LocatedValue document, Application written, PublishedSecrets secrets) {
+        AppKey key = written.key();
+        if (tenants.isSetSince(key.namespace(), record.offset())) {
             // The namespace's limits come from a later offset, so this record is being read again after a restart. It
             // was already checked against the limits of its time.
             return List.of();
         }
-        Application application = read.orElseThrow();
-        JsonNode document = inspected.document().orElseThrow().value();
-        return Optional.ofNullable(accepted.get(application.key()))
-                .flatMap(before -> EarlierExportCheck.problem(record, document, application.spec(), before.version()))
-                .map(problem -> RejectedRecordReporter.of(record, application.key(), List.of(problem)))
-                .orElseGet(() -> admit(record, ChangeRequest.publishing(application, record.change())));
+        Optional<Problem> earlierExport = accepted.get(key)
+                .flatMap(before ->
+                        EarlierExportCheck.problem(record, document.value(), written.spec(), before.version()));
+        if (earlierExport.isPresent()) {
+            return RejectedRecordReporter.of(record, key, List.of(earlierExport.get()));
+        }
+        ReadResult<Application> stored = secrets.toStoredForm(written);
+        if (stored.isOk()) {
+            return admit(record, ChangeRequest.publishing(stored.orElseThrow(), record.change()));
+        }
+        // Keys and settings may change with a restart, and a record that is read again must keep its verdict.
+        return record.offset() <= accepted.generation(key)
+                ? repeat(accepted.namespace(key.namespace()), record.offset())
+                : concat(refusals.add(key, record.offset()), RejectedRecordReporter.of(record, key, stored.problems()));
     }
 
     /**
@@ -191,14 +241,19 @@ public final class IntakeCore {
     }
 
     private List<StreamEffect> admit(IncomingRecord record, ChangeRequest request) {
+        List<StreamEffect> conversion = resealer.convertNow(request.key());
+        return concat(conversion, decide(record, request));
+    }
+
+    private List<StreamEffect> decide(IncomingRecord record, ChangeRequest request) {
         AppKey key = request.key();
-        NamespaceState namespace = namespaces.getOrDefault(key.namespace(), new NamespaceState());
-        AcceptedWish before = accepted.get(key);
+        NamespaceState namespace = accepted.namespace(key.namespace());
+        AcceptedWish before = accepted.get(key).orElse(null);
         if (before != null && record.offset() == before.generation()) {
             return repeat(namespace, record.offset());
         }
-        AdmissionResult result =
-                ChangeAdmission.decide(request, namespace, tenants::of, versions::kept, record.offset(), record.at());
+        AdmissionResult result = ChangeAdmission.decideFinally(
+                request, namespace, tenants::of, versions::kept, record.offset(), record.at());
         if (before != null && record.offset() < before.generation()) {
             // A later version is already accepted, so this record is being read again after a restart. Its problems
             // mean nothing, because its objects may belong to other applications by now. A release has no content of
@@ -218,11 +273,20 @@ public final class IntakeCore {
         }
         String noEffect = result.noEffect();
         if (noEffect != null) {
-            return List.of(newEvent(
-                    before == null ? Severity.Warning : Severity.Normal, EventReasons.SPEC_UNCHANGED, key, noEffect));
+            Event.Unchanged answer = before != null && request.spec() != null && sealing.isInUse()
+                    ? new Event.Unchanged(record.offset(), before.generation())
+                    : null;
+            return List.of(new StreamEffect.EmitEvent(
+                    before == null ? Severity.Warning : Severity.Normal,
+                    EventReasons.SPEC_UNCHANGED,
+                    key.toString(),
+                    null,
+                    noEffect,
+                    null,
+                    answer));
         }
         return result.newVersions().stream()
-                .flatMap(wish -> store(wish, key).stream())
+                .flatMap(wish -> store(resealer.inWantedForm(wish), key).stream())
                 .toList();
     }
 
@@ -257,10 +321,11 @@ public final class IntakeCore {
      */
     private List<StreamEffect> store(Wish wish, AppKey changed) {
         AppKey key = wish.application();
-        AcceptedWish before = accepted.get(key);
+        // the replaced version is archived again, and must not undo the conversion of its slot
+        List<StreamEffect> effects = new ArrayList<>(resealer.convertNow(key));
+        AcceptedWish before = accepted.get(key).orElse(null);
         String kept = WISH + key + "/" + wish.generation();
-        setCurrentWish(wish, kept);
-        List<StreamEffect> effects = new ArrayList<>();
+        accepted.put(wish, kept);
         effects.add(new StreamEffect.Publish(key.toString(), wish));
         effects.addAll(versions.add(wish, before));
         effects.add(new StreamEffect.StoreValue(kept, wish));
@@ -278,12 +343,12 @@ public final class IntakeCore {
     public List<StreamEffect> expireVersions(Instant now) {
         return versions.expire(
                 now,
-                key -> !accepted.containsKey(key) || accepted.get(key).version().deleted());
+                key -> accepted.get(key).map(wish -> wish.version().deleted()).orElse(true));
     }
 
     /** Returns the offset in the topic {@code specs} of the newest accepted record; -1 = none was accepted. */
     public long newest() {
-        return Math.max(newest, tenants.newest());
+        return Math.max(accepted.newest(), tenants.newest());
     }
 
     /**
@@ -296,9 +361,10 @@ public final class IntakeCore {
     public List<StreamEffect> checkInboxEnd(long offset, long generation) {
         return offset > generation
                 ? List.of()
-                : List.of(newEvent(
+                : List.of(new StreamEffect.EmitEvent(
                         Severity.Warning,
                         EventReasons.INBOX_BEHIND,
+                        null,
                         null,
                         Topics.SPECS + " ends at offset " + offset + ", but generation " + generation
                                 + " was accepted from it: it was made anew, or lost its end. Every new version of a"
@@ -314,17 +380,7 @@ public final class IntakeCore {
                 + (wish.author() == null ? "" : "," + AuthorNameSanitizer.by(wish.author())) + ".";
     }
 
-    private void setCurrentWish(Wish wish, String kept) {
-        AppKey key = wish.application();
-        AcceptedWish current = AcceptedWish.of(wish, kept);
-        accepted.put(key, current);
-        namespaces.computeIfAbsent(key.namespace(), any -> new NamespaceState()).put(current.version());
-        newest = Math.max(newest, wish.generation());
-    }
-
-    private static StreamEffect newEvent(
-            Severity severity, String reason, @Nullable AppKey application, String message) {
-        return new StreamEffect.EmitEvent(
-                severity, reason, application == null ? null : application.toString(), null, message);
+    private static List<StreamEffect> concat(List<StreamEffect> first, List<StreamEffect> second) {
+        return Stream.concat(first.stream(), second.stream()).toList();
     }
 }

@@ -49,4 +49,13 @@ final class RejectedRecordReporter {
                 ? all
                 : all.substring(0, MAX_EVENT_LENGTH) + "... (the dead letter has all)";
     }
+
+    /** Removes the hash from the dead letters of records that may have a Secret. */
+    static List<StreamEffect> withoutHashes(List<StreamEffect> effects) {
+        return effects.stream()
+                .map(effect -> effect instanceof StreamEffect.WriteDeadLetter refusal
+                        ? new StreamEffect.WriteDeadLetter(refusal.letter().withoutHashOfSecrets())
+                        : effect)
+                .toList();
+    }
 }

@@ -16,8 +16,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -129,6 +131,15 @@ final class VersionArchive {
         return slot < 0
                 ? List.of()
                 : List.of(new StreamEffect.Archive(VersionTopicKeys.key(wish.application(), slot), wish));
+    }
+
+    /** Returns the generation that was last written under a key of the topic; empty = the slot is not in use. */
+    Optional<Long> generationIn(AppKey application, String key) {
+        List<Long> generations = generations(application);
+        return IntStream.range(0, generations.size())
+                .filter(slot -> VersionTopicKeys.key(application, slot).equals(key))
+                .mapToObj(generations::get)
+                .findFirst();
     }
 
     private List<Long> generations(AppKey application) {

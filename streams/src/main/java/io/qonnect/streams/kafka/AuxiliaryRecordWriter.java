@@ -60,10 +60,10 @@ final class AuxiliaryRecordWriter implements AutoCloseable {
     private final Map<String, Long> refusalsReported = new HashMap<>();
 
     /**
-     * The newest pending record for each key of {@code versions}. A retry of an older record must not overwrite the
+     * The newest pending record for each key of {@code versions} and {@code keys}. A retry of an older record must not overwrite the
      * newest.
      */
-    private final Map<ByteBuffer, ProducerRecord<byte[], byte[]>> newestVersions = new ConcurrentHashMap<>();
+    private final Map<RecordKey, ProducerRecord<byte[], byte[]>> newest = new ConcurrentHashMap<>();
 
     /**
      * Total size in bytes of the pending records of {@code versions}. The producer's buffer does not limit this size,
@@ -104,18 +104,19 @@ final class AuxiliaryRecordWriter implements AutoCloseable {
                 || topic.equals(Topics.HISTORY)
                 || topic.equals(Topics.VERSIONS)
                 || topic.equals(Topics.TENANTS)
+                || topic.equals(Topics.KEYS)
                 || topic.endsWith(DEAD_LETTERS);
     }
 
     /** Sends an auxiliary record without blocking. */
     void write(ProducerRecord<byte[], byte[]> record) {
         count(1);
-        if (isVersion(record)) {
-            newestVersions.put(ByteBuffer.wrap(record.key()), record);
-            if (pendingVersionBytes.addAndGet(bytes(record)) > MAX_BYTES) {
-                lose(record, new IllegalStateException("too many versions wait for Kafka"));
-                return;
-            }
+        if (isReplaceable(record)) {
+            newest.put(RecordKey.of(record), record);
+        }
+        if (isVersion(record) && pendingVersionBytes.addAndGet(bytes(record)) > MAX_BYTES) {
+            lose(record, new IllegalStateException("too many versions wait for Kafka"));
+            return;
         }
         send(record, 1, System.nanoTime());
     }
@@ -149,7 +150,7 @@ final class AuxiliaryRecordWriter implements AutoCloseable {
             if (tries == ATTEMPTS_BEFORE_TOPIC_CREATION) {
                 topicCreator.accept(record.topic());
             }
-            if (isVersion(record) && !record.equals(newestVersions.get(ByteBuffer.wrap(record.key())))) {
+            if (isReplaceable(record) && !record.equals(newest.get(RecordKey.of(record)))) {
                 finish(record);
             } else {
                 send(record, tries, since);
@@ -172,9 +173,22 @@ final class AuxiliaryRecordWriter implements AutoCloseable {
     private void finish(ProducerRecord<byte[], byte[]> record) {
         if (isVersion(record)) {
             pendingVersionBytes.addAndGet(-bytes(record));
-            newestVersions.remove(ByteBuffer.wrap(record.key()), record);
+        }
+        if (isReplaceable(record)) {
+            newest.remove(RecordKey.of(record), record);
         }
         count(-1);
+    }
+
+    private record RecordKey(String topic, ByteBuffer key) {
+        static RecordKey of(ProducerRecord<byte[], byte[]> record) {
+            return new RecordKey(record.topic(), ByteBuffer.wrap(record.key()));
+        }
+    }
+
+    /** Whether readers take the last record of a key for the newest. */
+    private static boolean isReplaceable(ProducerRecord<byte[], byte[]> record) {
+        return isVersion(record) || record.topic().equals(Topics.KEYS);
     }
 
     private static boolean isVersion(ProducerRecord<byte[], byte[]> record) {

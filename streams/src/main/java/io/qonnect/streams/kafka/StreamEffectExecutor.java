@@ -7,6 +7,7 @@ import io.qonnect.kb.event.EventReasons;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.record.RecordHeaders;
 import io.qonnect.kb.record.UnreadableRecordException;
+import io.qonnect.kb.seal.SealingStatus;
 import io.qonnect.streams.core.IncomingRecord;
 import io.qonnect.streams.core.StreamEffect;
 import io.qonnect.telemetry.Traces;
@@ -181,6 +182,13 @@ public final class StreamEffectExecutor {
                     Json.bytes(publish.tenant()),
                     "io.qonnect.tenant.v1",
                     trace);
+        } else if (effect instanceof StreamEffect.AnnounceSealing announce) {
+            forward(
+                    TopologyNodeNames.KEYS,
+                    SealingStatus.KEY,
+                    Json.bytes(announce.status()),
+                    "io.qonnect.sealing.v1",
+                    trace);
         } else if (effect instanceof StreamEffect.WriteDeadLetter refuse) {
             String key = refuse.letter().key();
             forward(
@@ -209,7 +217,8 @@ public final class StreamEffectExecutor {
                 null,
                 cluster,
                 emit.message(),
-                emit.author());
+                emit.author(),
+                emit.unchanged());
         String key = application == null ? cluster == null ? "" : cluster : application;
         forward(outputs.events(), key, Json.bytes(event), "io.qonnect.event.v1", trace);
     }

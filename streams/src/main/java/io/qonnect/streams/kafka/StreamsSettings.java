@@ -1,11 +1,13 @@
 package io.qonnect.streams.kafka;
 
 import io.qonnect.connections.EnvironmentReader;
+import io.qonnect.connections.KeyringFile;
 import io.qonnect.connections.PartitionCountSetting;
 import io.qonnect.connections.TimeoutProfile;
 import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import io.qonnect.kb.topic.ApplicationTopicPartitionCount;
 import io.qonnect.streams.assess.AssessSettings;
+import io.qonnect.streams.intake.SealingSettings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,6 +29,8 @@ import org.jspecify.annotations.Nullable;
  * @param readyFile QONNECT_READY_FILE, a file that exists while both applications run; null = no file
  * @param cloudEstimates QONNECT_CLOUD_ESTIMATES; default false
  * @param requireDeclaredLabels QONNECT_REQUIRE_DECLARED_LABELS; default false
+ * @param sealing QONNECT_SEALING and QONNECT_REFUSE_CLEAR_SECRETS; both false by default
+ * @param keysFile QONNECT_KEYS_FILE; null = no file
  */
 public record StreamsSettings(
         KafkaConnectionSettings kafka,
@@ -36,7 +40,9 @@ public record StreamsSettings(
         Path stateDir,
         @Nullable Path readyFile,
         boolean cloudEstimates,
-        boolean requireDeclaredLabels) {
+        boolean requireDeclaredLabels,
+        SealingSettings sealing,
+        @Nullable KeyringFile keysFile) {
     /**
      * The pattern of a valid instance name. The name is restricted because it becomes part of the group instance id and
      * of client ids, which Kafka limits, and Kafka Streams appends its own suffixes.
@@ -66,12 +72,37 @@ public record StreamsSettings(
         Path ready = reader.readyFile();
         boolean estimates = isOn(reader, "QONNECT_CLOUD_ESTIMATES");
         boolean declaredLabels = isOn(reader, "QONNECT_REQUIRE_DECLARED_LABELS");
+        KeyringFile keysFile = KeyringFile.of(reader).orElse(null);
+        SealingSettings sealing = sealing(reader, keysFile != null, problems);
         if (!problems.isEmpty()) {
             return new ParseResult(null, problems);
         }
         return new ParseResult(
-                new StreamsSettings(kafka, name, profile, partitions, state, ready, estimates, declaredLabels),
+                new StreamsSettings(
+                        kafka, name, profile, partitions, state, ready, estimates, declaredLabels, sealing, keysFile),
                 problems);
+    }
+
+    private static SealingSettings sealing(EnvironmentReader reader, boolean hasKeysFile, List<String> problems) {
+        Map<String, SealingSettings.Mode> modes = Map.of(
+                "false", SealingSettings.Mode.Off, "true", SealingSettings.Mode.On, "undo", SealingSettings.Mode.Undo);
+        SealingSettings.Mode mode = reader.parse(
+                        "QONNECT_SEALING", "true, false or undo", text -> Optional.ofNullable(modes.get(text)))
+                .orElse(SealingSettings.Mode.Off);
+        boolean refusesClear = isOn(reader, "QONNECT_REFUSE_CLEAR_SECRETS");
+        if (mode == SealingSettings.Mode.On && !hasKeysFile) {
+            problems.add("QONNECT_SEALING is true, so " + KeyringFile.VARIABLE
+                    + " must name the file that `qonnect keys create` writes.");
+        }
+        if (mode == SealingSettings.Mode.Off && refusesClear) {
+            problems.add("QONNECT_REFUSE_CLEAR_SECRETS is true, so QONNECT_SEALING must be true as well.");
+        }
+        return new SealingSettings(mode, refusesClear);
+    }
+
+    /** Reads the key file, if there is one. */
+    public KeyringFile.Content readKeys() {
+        return keysFile == null ? new KeyringFile.Content(Optional.empty(), Optional.empty()) : keysFile.read();
     }
 
     private static boolean isOn(EnvironmentReader reader, String variable) {

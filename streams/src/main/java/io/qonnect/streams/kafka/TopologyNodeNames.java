@@ -15,4 +15,7 @@ public record TopologyNodeNames(String store, String publish, String type, Strin
 
     /** Name of the sink node of {@code tenants}, which only the Intake stage has. */
     public static final String TENANTS = "intake-tenants";
+
+    /** Name of the sink node of {@code keys}, which only the Intake stage has. */
+    public static final String KEYS = "intake-keys";
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.kb.record.ProductVersion;
 import io.qonnect.kb.topic.Topics;
+import io.qonnect.streams.intake.SealingSettings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -107,5 +108,44 @@ class StreamsSettingsTest {
 
         assertThat(settings("fast").assess().requireDeclaredLabels()).isFalse();
         assertThat(Objects.requireNonNull(on).assess().requireDeclaredLabels()).isTrue();
+    }
+
+    @Test
+    void readsTheSettingsOfSealing() {
+        assertThat(Objects.requireNonNull(sealing("false", "false", "").settings())
+                        .sealing())
+                .isEqualTo(SealingSettings.OFF);
+        assertThat(Objects.requireNonNull(sealing("true", "true", "/keys").settings())
+                        .sealing()
+                        .refusesClear())
+                .isTrue();
+        assertThat(Objects.requireNonNull(sealing("undo", "true", "").settings())
+                        .sealing()
+                        .refusesClear())
+                .isFalse();
+        assertThat(sealing("yes", "false", "").problems())
+                .singleElement()
+                .asString()
+                .contains("true, false or undo");
+        assertThat(sealing("true", "false", "").problems())
+                .singleElement()
+                .asString()
+                .contains("QONNECT_KEYS_FILE must name");
+        assertThat(sealing("false", "true", "/keys").problems())
+                .singleElement()
+                .asString()
+                .contains("QONNECT_SEALING must be true");
+    }
+
+    private static StreamsSettings.ParseResult sealing(String mode, String refusesClear, String file) {
+        return StreamsSettings.of(Map.of(
+                "QONNECT_BOOTSTRAP_SERVERS",
+                "kafka:9092",
+                "QONNECT_SEALING",
+                mode,
+                "QONNECT_REFUSE_CLEAR_SECRETS",
+                refusesClear,
+                "QONNECT_KEYS_FILE",
+                file));
     }
 }

@@ -51,6 +51,18 @@ class ScoreTaskTest {
     }
 
     @Test
+    void storesTheHashOfAWishThatWasSealedInPlace() {
+        Wish clear = Bookinfo.wish(7, Objective.energy);
+        run(core.onWish(clear));
+        run(core.onWish(clear.withHash("of-digests")));
+        assertThat(kept.values())
+                .filteredOn(Wish.class::isInstance)
+                .extracting("hash")
+                .containsExactly("of-digests");
+        assertThat(core.onWish(clear.withHash("of-digests"))).isEmpty();
+    }
+
+    @Test
     void ignoresOlderGeneration() {
         core.onWish(Bookinfo.wish(7, Objective.energy));
         assertThat(core.onWish(Bookinfo.wish(7, Objective.cost))).isEmpty();

@@ -1,6 +1,6 @@
 package io.qonnect.streams.intake.kafka;
 
-import io.qonnect.admission.tenant.KeptVersions;
+import io.qonnect.connections.KeyringFile;
 import io.qonnect.kb.record.RecordHeaders;
 import io.qonnect.streams.core.IncomingRecord;
 import io.qonnect.streams.intake.IntakeCore;
@@ -30,11 +30,14 @@ final class IntakeProcessor extends ContextualProcessor<byte[], byte[], byte[], 
      */
     private static final int REPUBLISH_BATCH = 10;
 
+    private static final Duration KEY_FILE_INTERVAL = Duration.ofSeconds(2);
+
     private final TopologyNodeNames outputs;
     private final String source;
     private final Supplier<CompletableFuture<Long>> inboxEnd;
     private final PollTimeoutPolicy pollTimeoutPolicy;
-    private final KeptVersions archived;
+    private final Supplier<IntakeCore> cores;
+    private final Supplier<KeyringFile.Content> keys;
     private IntakeCore core;
     private SpecsTopicTruncationCheck inbox;
     private StreamEffectExecutor runner;
@@ -54,37 +57,53 @@ final class IntakeProcessor extends ContextualProcessor<byte[], byte[], byte[], 
             TopologyNodeNames outputs,
             String source,
             Supplier<CompletableFuture<Long>> inboxEnd,
-            KeptVersions archived,
+            Supplier<IntakeCore> cores,
+            Supplier<KeyringFile.Content> keys,
             PollTimeoutPolicy pollTimeoutPolicy) {
         this.pollTimeoutPolicy = pollTimeoutPolicy;
         this.outputs = outputs;
         this.source = source;
         this.inboxEnd = inboxEnd;
-        this.archived = archived;
+        this.cores = cores;
+        this.keys = keys;
     }
 
     @Override
     public void init(ProcessorContext<byte[], byte[]> context) {
         super.init(context);
-        core = new IntakeCore(archived);
+        core = cores.get();
         inbox = new SpecsTopicTruncationCheck(core, inboxEnd);
         runner = new StreamEffectExecutor(context, outputs, source);
         runner.restoreAll(core::restore);
         StartupPunctuator.scheduleOnce(context, this::begin);
         context.schedule(REPUBLISH_INTERVAL, PunctuationType.WALL_CLOCK_TIME, at -> beginUnlessRunning());
         context.schedule(pollTimeoutPolicy.tick(), PunctuationType.WALL_CLOCK_TIME, at -> republishNext());
+        context.schedule(KEY_FILE_INTERVAL, PunctuationType.WALL_CLOCK_TIME, at -> updateKeys());
     }
 
     @Override
     public void process(Record<byte[], byte[]> record) {
+        // records can arrive before the first punctuation
+        updateKeys();
         IncomingRecord incoming = runner.incoming(record);
         String trace = RecordHeaders.trace(record.headers()).orElse(null);
         runner.runInSpan("accept", incoming, trace, () -> core.spec(incoming));
     }
 
+    private void updateKeys() {
+        KeyringFile.Content file = keys.get();
+        runner.runTimed(() -> core.updateKeys(file.keys(), file.problem(), now()));
+    }
+
+    private Instant now() {
+        return Instant.ofEpochMilli(context().currentSystemTimeMs());
+    }
+
     private void begin() {
+        updateKeys();
+        runner.runTimed(core::announceSealing);
         runner.runTimed(core::forgetSuperseded);
-        runner.runTimed(() -> core.expireVersions(Instant.ofEpochMilli(context().currentSystemTimeMs())));
+        runner.runTimed(() -> core.expireVersions(now()));
         runner.runTimed(core::publishTenants);
         inbox.startQuery();
         republishCursor = "";
@@ -103,7 +122,12 @@ final class IntakeProcessor extends ContextualProcessor<byte[], byte[], byte[], 
 
     private void republishNext() {
         runner.runTimed(inbox::pollResult);
-        if (republishCursor != null) {
+        if (core.resealer().hasWork(now())) {
+            runner.runTimed(() -> core.resealer().step(now()));
+            pollTimeoutPolicy.markWorkPending();
+        }
+        // a wish that waits for its conversion must not be written in its old form again
+        if (republishCursor != null && !core.resealer().hasWishesLeft()) {
             republishCursor = runner.republishStored(
                     IntakeCore.WISH, republishCursor, REPUBLISH_BATCH, IntakeCore::applicationOf);
             pollTimeoutPolicy.markWorkPending();

@@ -1,7 +1,8 @@
 package io.qonnect.streams.intake.kafka;
 
-import io.qonnect.admission.tenant.KeptVersions;
+import io.qonnect.connections.KeyringFile;
 import io.qonnect.kb.topic.Topics;
+import io.qonnect.streams.intake.IntakeCore;
 import io.qonnect.streams.kafka.DeadLetterTopicExtractor;
 import io.qonnect.streams.kafka.PollTimeoutPolicy;
 import io.qonnect.streams.kafka.StateStoreFactory;
@@ -13,7 +14,7 @@ import org.apache.kafka.streams.Topology;
 
 /**
  * Adds the Intake stage to a topology: reads {@code specs}, writes {@code applications}, {@code versions},
- * {@code tenants} and dead letters.
+ * {@code tenants}, {@code keys} and dead letters.
  */
 public final class IntakeTopology {
     private static final TopologyNodeNames OUTPUTS = new TopologyNodeNames(
@@ -26,23 +27,26 @@ public final class IntakeTopology {
      *
      * @param source name of the process, used as source of its events
      * @param inboxEnd queries the end offset of {@code specs}
-     * @param archived reads the topic {@code versions}
+     * @param cores creates a core each time that the task starts
+     * @param keys reads the key file
      */
     public static void addTo(
             Topology topology,
             String source,
             Supplier<CompletableFuture<Long>> inboxEnd,
-            KeptVersions archived,
+            Supplier<IntakeCore> cores,
+            Supplier<KeyringFile.Content> keys,
             PollTimeoutPolicy pollTimeoutPolicy) {
         topology.addSource(IntakeTopology::appendedAt, "intake-specs", Topics.SPECS)
                 .addProcessor(
                         "intake",
-                        () -> new IntakeProcessor(OUTPUTS, source, inboxEnd, archived, pollTimeoutPolicy),
+                        () -> new IntakeProcessor(OUTPUTS, source, inboxEnd, cores, keys, pollTimeoutPolicy),
                         "intake-specs")
                 .addStateStore(StateStoreFactory.store(OUTPUTS.store()), "intake")
                 .addSink(OUTPUTS.publish(), Topics.APPLICATIONS, "intake")
                 .addSink(TopologyNodeNames.VERSIONS, Topics.VERSIONS, "intake")
                 .addSink(TopologyNodeNames.TENANTS, Topics.TENANTS, "intake")
+                .addSink(TopologyNodeNames.KEYS, Topics.KEYS, "intake")
                 .addSink(OUTPUTS.events(), Topics.EVENTS, "intake")
                 .addSink(OUTPUTS.deadLetters(), new DeadLetterTopicExtractor(), "intake");
     }

@@ -10,6 +10,7 @@ import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.kb.topic.VersionTopicKeys;
+import io.qonnect.streams.intake.SealingSetup;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -18,6 +19,7 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
@@ -33,7 +35,7 @@ import org.slf4j.LoggerFactory;
  * the offset of each key, so only its first call reads the whole topic. A call that runs out of time keeps its progress
  * for the next one. Thread safe.
  */
-public final class VersionsTopicReader implements KeptVersions {
+public final class VersionsTopicReader implements KeptVersions, SealingSetup.VersionRecords {
     private static final Logger LOG = LoggerFactory.getLogger(VersionsTopicReader.class);
     private static final TopicPartition PARTITION = new TopicPartition(Topics.VERSIONS, 0);
 
@@ -69,16 +71,23 @@ public final class VersionsTopicReader implements KeptVersions {
     }
 
     @Override
-    public synchronized List<Wish> of(AppKey application) {
+    public List<Wish> of(AppKey application) {
+        List<Wish> versions = new ArrayList<>();
+        read(List.of(application), (key, wish) -> versions.add(wish));
+        return versions;
+    }
+
+    @Override
+    public synchronized void read(List<AppKey> applications, BiConsumer<String, Wish> reader) {
         long deadline = System.nanoTime() + TIMEOUT.toNanos();
         try (Consumer<byte[], byte[]> consumer = consumers.get()) {
             consumer.assign(List.of(PARTITION));
             long end =
                     consumer.endOffsets(List.of(PARTITION), timeLeft(deadline)).getOrDefault(PARTITION, 0L);
             index(consumer, end, deadline);
-            return read(consumer, application, deadline);
+            read(consumer, applications, reader, deadline);
         } catch (KafkaException e) {
-            LOG.warn("Kept versions cannot be read application={} why={}", application, e.toString());
+            LOG.warn("Kept versions cannot be read application={} why={}", applications.get(0), e.toString());
             throw new Unreadable(e);
         }
     }
@@ -101,28 +110,33 @@ public final class VersionsTopicReader implements KeptVersions {
         }
     }
 
-    private List<Wish> read(Consumer<byte[], byte[]> consumer, AppKey application, long deadline) {
+    private void read(
+            Consumer<byte[], byte[]> consumer,
+            List<AppKey> applications,
+            BiConsumer<String, Wish> reader,
+            long deadline) {
         NavigableSet<Long> wanted = new TreeSet<>();
-        for (int slot = 0; slot < VersionTopicKeys.COUNT; slot++) {
-            Optional.ofNullable(offsets.get(VersionTopicKeys.key(application, slot)))
-                    .ifPresent(wanted::add);
+        for (AppKey application : applications) {
+            for (int slot = 0; slot < VersionTopicKeys.COUNT; slot++) {
+                Optional.ofNullable(offsets.get(VersionTopicKeys.key(application, slot)))
+                        .ifPresent(wanted::add);
+            }
         }
-        List<Wish> versions = new ArrayList<>();
         while (!wanted.isEmpty()) {
             if (consumer.position(PARTITION, TIMEOUT) != wanted.first()) {
                 consumer.seek(PARTITION, wanted.first());
             }
             for (ConsumerRecord<byte[], byte[]> record : consumer.poll(pollTime(deadline))) {
                 if (wanted.contains(record.offset()) && record.value() != null) {
+                    String key = new String(record.key(), UTF_8);
                     Json.tryRead(record.value(), Wish.class)
-                            .filter(wish -> wish.application().equals(application))
-                            .ifPresent(versions::add);
+                            .filter(wish -> wish.application().toString().equals(VersionTopicKeys.applicationOf(key)))
+                            .ifPresent(wish -> reader.accept(key, wish));
                 }
             }
             // compaction may have removed a wanted record
             wanted.headSet(consumer.position(PARTITION, TIMEOUT)).clear();
         }
-        return versions;
     }
 
     private static Duration pollTime(long deadline) {

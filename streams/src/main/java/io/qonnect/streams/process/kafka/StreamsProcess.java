@@ -9,7 +9,10 @@ import io.qonnect.kb.topic.Topics;
 import io.qonnect.streams.assess.RegisteredClusters;
 import io.qonnect.streams.assess.kafka.AssessTopology;
 import io.qonnect.streams.assess.kafka.ReadingsTopicReader;
+import io.qonnect.streams.intake.IntakeCore;
+import io.qonnect.streams.intake.SealingSetup;
 import io.qonnect.streams.intake.kafka.IntakeTopology;
+import io.qonnect.streams.intake.kafka.KeysTopicReader;
 import io.qonnect.streams.intake.kafka.VersionsTopicReader;
 import io.qonnect.streams.kafka.ClustersTopicReader;
 import io.qonnect.streams.kafka.PollTimeoutPolicy;
@@ -79,11 +82,15 @@ public final class StreamsProcess implements AutoCloseable {
                 topics.leftOut());
         PollTimeoutPolicy pollTimeoutPolicy = new PollTimeoutPolicy(settings.scoreTick(), System::nanoTime);
         Topology score = new Topology();
+        VersionsTopicReader versions = new VersionsTopicReader(settings.kafka(), settings.name());
+        SealingSetup sealing =
+                new SealingSetup(settings.sealing(), new KeysTopicReader(settings.kafka(), settings.name()), versions);
         IntakeTopology.addTo(
                 score,
                 settings.name(),
                 new TopicEndQuery(admin, Topics.SPECS),
-                new VersionsTopicReader(settings.kafka(), settings.name()),
+                () -> new IntakeCore(versions, sealing),
+                settings::readKeys,
                 pollTimeoutPolicy);
         ScoreTopology.addTo(score, settings.name(), pollTimeoutPolicy);
         StreamsClientSupplier clients =

@@ -3,7 +3,7 @@ package io.qonnect.streams.intake.kafka;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.qonnect.admission.tenant.KeptVersions;
+import io.qonnect.connections.KeyringFile;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.event.Event;
 import io.qonnect.kb.reader.ErrorCodes;
@@ -11,12 +11,14 @@ import io.qonnect.kb.record.ChangeHeaders;
 import io.qonnect.kb.record.DeadLetter;
 import io.qonnect.kb.record.ExpectedGeneration;
 import io.qonnect.kb.topic.Topics;
+import io.qonnect.streams.intake.IntakeCore;
 import io.qonnect.streams.kafka.Driver;
 import io.qonnect.streams.kafka.PollTimeoutPolicy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.streams.Topology;
 import org.apache.kafka.streams.test.TestRecord;
@@ -182,7 +184,8 @@ class IntakeTopologyTest {
                 topology,
                 "streams-1",
                 () -> CompletableFuture.completedFuture(1L),
-                KeptVersions.NONE,
+                IntakeCore::new,
+                () -> new KeyringFile.Content(Optional.empty(), Optional.empty()),
                 new PollTimeoutPolicy(Duration.ofMillis(100), System::nanoTime));
         return new Driver(topology);
     }

@@ -1,0 +1,77 @@
+package io.qonnect.admission.seal;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.admission.application.ApplicationReader;
+import io.qonnect.admission.manifest.SealedValueCheck;
+import io.qonnect.kb.application.Application;
+import io.qonnect.kb.reader.DocumentParseResult;
+import io.qonnect.kb.reader.LocatedValue;
+import io.qonnect.kb.reader.Problem;
+import io.qonnect.kb.reader.ProblemCollector;
+import io.qonnect.kb.reader.ReadResult;
+import io.qonnect.kb.reader.StrictDocumentParser;
+import io.qonnect.kb.record.Json;
+import io.qonnect.kb.seal.Keyring;
+import io.qonnect.kb.seal.SealException;
+import io.qonnect.kb.seal.SecretSealer;
+import java.util.List;
+
+/** Reads a document as if its sealed values were written in clear, so that every check sees what a pod will get. */
+public final class DocumentOpener {
+    private final ProblemCollector problems = new ProblemCollector();
+    private final String namespace;
+    private final Keyring keys;
+
+    private DocumentOpener(String namespace, Keyring keys) {
+        this.namespace = namespace;
+        this.keys = keys;
+    }
+
+    /**
+     * Returns the application with clear values, or the problems of values that do not open or are not valid.
+     *
+     * @param document a document that {@link ApplicationReader} accepts, which bounds the number of its values
+     */
+    public static ReadResult<Application> read(LocatedValue document, String namespace, Keyring keys) {
+        DocumentOpener opener = new DocumentOpener(namespace, keys);
+        JsonNode clear = document.value().deepCopy();
+        opener.open(document, clear);
+        if (!opener.problems.isEmpty()) {
+            return ReadResult.refused(opener.problems.list());
+        }
+        // anybody can seal anything, and the parser has seen only the ciphertext
+        List<Problem> unfit = StrictDocumentParser.read(Json.bytes(SecretSealer.secrets(clear)))
+                .problems();
+        if (!unfit.isEmpty()) {
+            return ReadResult.refused(List.of(new Problem(
+                    unfit.get(0).code(),
+                    "",
+                    0,
+                    0,
+                    "has a sealed value with content that no document may have",
+                    "the limits of a document also hold for what is sealed",
+                    "Seal the value with `qonnect seal`")));
+        }
+        return ApplicationReader.read(new DocumentParseResult(document.withSameStructure(clear), List.of()));
+    }
+
+    private void open(LocatedValue at, JsonNode copy) {
+        if (SealedValueCheck.isSecret(at)) {
+            for (String key : SecretSealer.sealedKeys(copy)) {
+                try {
+                    SecretSealer.open((ObjectNode) copy, key, namespace, keys);
+                } catch (SealException e) {
+                    problems.add(SealedValueCheck.refusal(
+                            at.field("data").flatMap(data -> data.field(key)).orElse(at), e));
+                }
+            }
+            return;
+        }
+        at.fields().forEach(field -> open(field, copy.path(field.key())));
+        List<LocatedValue> items = at.items();
+        for (int i = 0; i < items.size(); i++) {
+            open(items.get(i), copy.path(i));
+        }
+    }
+}

@@ -1,0 +1,109 @@
+package io.qonnect.streams.intake;
+
+import io.qonnect.admission.seal.DocumentOpener;
+import io.qonnect.admission.seal.ValueCount;
+import io.qonnect.admission.seal.VersionSealer;
+import io.qonnect.kb.application.Application;
+import io.qonnect.kb.event.Event.Severity;
+import io.qonnect.kb.event.EventReasons;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.reader.ErrorCodes;
+import io.qonnect.kb.reader.LocatedValue;
+import io.qonnect.kb.reader.Problem;
+import io.qonnect.kb.reader.ReadResult;
+import io.qonnect.kb.reader.SafeText;
+import io.qonnect.kb.seal.Keyring;
+import io.qonnect.kb.seal.SecretSealer;
+import io.qonnect.kb.topic.Topics;
+import io.qonnect.streams.core.IncomingRecord;
+import io.qonnect.streams.core.StreamEffect;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The values of Secrets in one published document, which Intake brings into the form that it stores. */
+final class PublishedSecrets {
+    private static final int MAX_NAMES = 5;
+
+    private final LocatedValue document;
+    private final SealingState sealing;
+    private final ValueCount values;
+
+    PublishedSecrets(LocatedValue document, SealingState sealing) {
+        this.document = document;
+        this.sealing = sealing;
+        this.values = ValueCount.of(document.value());
+    }
+
+    /**
+     * Returns the application as it is to be stored. All values are sealed anew, so the digests and references that a writer
+     * sends count for nothing.
+     *
+     * @param written what the reader has made of the document without keys
+     */
+    ReadResult<Application> toStoredForm(Application written) {
+        if (values.sealed() == 0 && !exposesValues()) {
+            return ReadResult.ok(written);
+        }
+        if (exposesValues() && sealing.refusesClear()) {
+            return refused(
+                    ErrorCodes.CLEAR_SECRET,
+                    "has clear values in " + exposedSecrets(),
+                    "this federation accepts only sealed values",
+                    "Change them, since they now lie in " + Topics.SPECS
+                            + ", and publish with the current command line or seal them with `qonnect seal`");
+        }
+        Keyring keys = sealing.keys().orElse(null);
+        if (keys == null) {
+            return sealing.seals()
+                    ? refused(
+                            ErrorCodes.SEALING_UNAVAILABLE,
+                            "has a Secret",
+                            "Streams lacks the keys of the federation, so it can neither open nor seal values",
+                            "Have an operator run `qonnect doctor`, and publish again afterwards")
+                    : refused(
+                            ErrorCodes.SEALED_KEY,
+                            "has sealed values",
+                            "this federation does not seal, and has no key for them",
+                            "Publish the clear values, or have an operator turn sealing on");
+        }
+        ReadResult<Application> clear = values.sealed() == 0
+                ? ReadResult.ok(written)
+                : DocumentOpener.read(document, written.key().namespace(), keys);
+        return sealing.seals() ? clear.then(application -> VersionSealer.seal(application, keys)) : clear;
+    }
+
+    /** Returns the warning that values lie in {@code specs} in clear, whatever becomes of the record. */
+    List<StreamEffect> warning(IncomingRecord record, @Nullable AppKey application) {
+        if (!exposesValues()) {
+            return List.of();
+        }
+        String name = application == null ? null : application.toString();
+        return List.of(new StreamEffect.EmitEvent(
+                Severity.Warning,
+                EventReasons.SECRET_EXPOSED,
+                name,
+                null,
+                "The record in " + record.place() + " has clear values in " + exposedSecrets()
+                        + ". They can be read there until the record expires. Change them, and publish with the current command line or seal them with `qonnect seal`.",
+                record.change().author()));
+    }
+
+    private boolean exposesValues() {
+        return sealing.seals() && values.clear() > 0;
+    }
+
+    private String exposedSecrets() {
+        List<String> names = SecretSealer.secrets(document.value()).stream()
+                .filter(SecretSealer::hasClearValues)
+                .map(secret -> SafeText.quoted(secret.at("/metadata/name").asText()))
+                .distinct()
+                .toList();
+        return (names.size() == 1 ? "the Secret " : "the Secrets ")
+                + String.join(", ", names.subList(0, Math.min(names.size(), MAX_NAMES)))
+                + (names.size() > MAX_NAMES ? " and " + (names.size() - MAX_NAMES) + " more" : "");
+    }
+
+    private static ReadResult<Application> refused(String code, String found, String allowed, String fix) {
+        return ReadResult.refused(List.of(new Problem(code, "", 0, 0, found, allowed, fix)));
+    }
+}
