@@ -185,7 +185,7 @@ public final class FederationView {
         }
         if (topics.test(Topics.EVENTS)) {
             int known = (int) Math.max(0, eventPosition - source.eventPosition);
-            source.events.stream().skip(known).filter(reader::showsEvent).forEach(events::add);
+            source.events.stream().skip(known).filter(reader::showsEvent).forEach(this::addEvent);
             eventPosition = source.eventPosition + source.events.size();
         }
     }
@@ -281,9 +281,13 @@ public final class FederationView {
         }
     }
 
-    private void store(Event event, TopicRecord entry) {
+    private void addEvent(Event event) {
         events.add(event);
         Optional.ofNullable(event.unchanged()).ifPresent(answered -> unchangedSpecs.put(answered.offset(), event));
+    }
+
+    private void store(Event event, TopicRecord entry) {
+        addEvent(event);
         silences.acceptEvent(event, entry.timestamp());
         refusals.accept(event, Instant.ofEpochMilli(entry.timestamp()));
     }

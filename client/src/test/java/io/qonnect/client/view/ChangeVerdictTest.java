@@ -42,6 +42,17 @@ class ChangeVerdictTest {
         assertThat(outcomeAt(7)).isEqualTo(ChangeVerdict.Outcome.Waiting);
     }
 
+    @Test
+    void aCopyOfTheViewKnowsTheAnswersOfItsNamespaces() {
+        answer(SHOP, 7, 3);
+        FederationView own = new FederationView();
+        own.copyFrom(view, any -> true, Visibility.only("shop"));
+        FederationView foreign = new FederationView();
+        foreign.copyFrom(view, any -> true, Visibility.only("other"));
+        assertThat(own.unchangedGeneration(SHOP, 7)).contains(3L);
+        assertThat(foreign.unchangedGeneration(SHOP, 7)).isEmpty();
+    }
+
     private ChangeVerdict.Outcome outcomeAt(long offset) {
         return ChangeVerdict.of(view, SHOP, offset, any -> false).outcome();
     }
