@@ -5,25 +5,20 @@ import io.qonnect.admission.change.AdmissionResult;
 import io.qonnect.admission.change.ChangeAdmission;
 import io.qonnect.admission.change.ChangeCheck;
 import io.qonnect.admission.change.ChangeRequest;
-import io.qonnect.admission.change.CurrentVersion;
 import io.qonnect.admission.change.NamespaceState;
 import io.qonnect.admission.tenant.KeptVersions;
 import io.qonnect.admission.tenant.TenantDocumentCodec;
 import io.qonnect.kb.application.Application;
-import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.event.Event;
 import io.qonnect.kb.event.Event.Severity;
 import io.qonnect.kb.event.EventReasons;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.reader.DocumentParseResult;
-import io.qonnect.kb.reader.ErrorCodes;
 import io.qonnect.kb.reader.LocatedValue;
 import io.qonnect.kb.reader.Problem;
 import io.qonnect.kb.reader.ReadResult;
-import io.qonnect.kb.reader.SafeText;
 import io.qonnect.kb.reader.StrictDocumentParser;
-import io.qonnect.kb.record.AuthorNameSanitizer;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.record.UnreadableRecordException;
 import io.qonnect.kb.seal.Keyring;
@@ -58,6 +53,7 @@ public final class IntakeCore {
     private final VersionArchive versions;
     private final SealingState sealing;
     private final Resealer resealer;
+    private final WishWriter writer;
     private final List<String> superseded = new ArrayList<>();
 
     /** Creates an Intake that knows only the kept versions that it has replaced itself. */
@@ -75,6 +71,7 @@ public final class IntakeCore {
         this.versions = new VersionArchive(archived);
         this.sealing = new SealingState(setup);
         this.resealer = new Resealer(accepted, versions, setup.versions());
+        this.writer = new WishWriter(accepted, versions, resealer);
     }
 
     /** Restores a value written by {@link StreamEffect.StoreValue}. */
@@ -201,7 +198,7 @@ public final class IntakeCore {
         }
         // Keys and settings may change with a restart, and a record that is read again must keep its verdict.
         return record.offset() <= accepted.generation(key)
-                ? repeat(accepted.namespace(key.namespace()), record.offset())
+                ? writer.repeat(key.namespace(), record.offset())
                 : concat(refusals.add(key, record.offset()), RejectedRecordReporter.of(record, key, stored.problems()));
     }
 
@@ -223,19 +220,7 @@ public final class IntakeCore {
             key = null;
         }
         if (key == null) {
-            boolean tombstone = kind == ChangeRequest.Kind.Delete;
-            boolean release = kind == ChangeRequest.Kind.Release;
-            Problem problem = new Problem(
-                    ErrorCodes.KEY_MISSING,
-                    "",
-                    0,
-                    0,
-                    (tombstone ? "is null under " : "asks for a " + (release ? "release" : "deletion") + " under ")
-                            + (text == null ? "no key" : "the key " + SafeText.quoted(text)),
-                    (tombstone ? "a null value" : "it") + (release ? " releases" : " deletes")
-                            + " the application that the key names",
-                    "Write the application's name, or namespace/name, as the key");
-            return RejectedRecordReporter.of(record, null, List.of(problem));
+            return RejectedRecordReporter.of(record, null, List.of(RecordKeyCheck.missing(record, kind)));
         }
         return admit(record, new ChangeRequest(kind, key, null, record.change()));
     }
@@ -250,7 +235,7 @@ public final class IntakeCore {
         NamespaceState namespace = accepted.namespace(key.namespace());
         AcceptedWish before = accepted.get(key).orElse(null);
         if (before != null && record.offset() == before.generation()) {
-            return repeat(namespace, record.offset());
+            return writer.repeat(key.namespace(), record.offset());
         }
         AdmissionResult result = ChangeAdmission.decideFinally(
                 request, namespace, tenants::of, versions::kept, record.offset(), record.at());
@@ -286,7 +271,7 @@ public final class IntakeCore {
                     answer));
         }
         return result.newVersions().stream()
-                .flatMap(wish -> store(resealer.inWantedForm(wish), key).stream())
+                .flatMap(wish -> writer.store(wish, key).stream())
                 .toList();
     }
 
@@ -296,47 +281,6 @@ public final class IntakeCore {
                 .map(Problem::code)
                 .anyMatch(code -> ChangeCheck.ObjectOwners.codes().contains(code)
                         || ChangeCheck.TenantLimits.codes().contains(code));
-    }
-
-    /**
-     * Writes the versions that a record has created again, since the crash after which it is read again may have lost
-     * them. They are taken as stored: this release might derive something else from the record.
-     */
-    private List<StreamEffect> repeat(NamespaceState namespace, long offset) {
-        List<StreamEffect> effects = new ArrayList<>();
-        for (CurrentVersion version : namespace.versions()) {
-            if (version.generation() == offset) {
-                Wish wish = version.wish().get();
-                effects.add(new StreamEffect.Publish(version.key().toString(), wish));
-                effects.addAll(versions.rearchive(wish));
-            }
-        }
-        return effects;
-    }
-
-    /**
-     * Makes a version the current one.
-     *
-     * @param changed the application that the record is for; any other one has handed objects over to it
-     */
-    private List<StreamEffect> store(Wish wish, AppKey changed) {
-        AppKey key = wish.application();
-        // the replaced version is archived again, and must not undo the conversion of its slot
-        List<StreamEffect> effects = new ArrayList<>(resealer.convertNow(key));
-        AcceptedWish before = accepted.get(key).orElse(null);
-        String kept = WISH + key + "/" + wish.generation();
-        accepted.put(wish, kept);
-        effects.add(new StreamEffect.Publish(key.toString(), wish));
-        effects.addAll(versions.add(wish, before));
-        effects.add(new StreamEffect.StoreValue(kept, wish));
-        if (before != null) {
-            effects.add(new StreamEffect.StoreValue(before.kept(), null));
-        }
-        String message =
-                accepted(wish) + (key.equals(changed) ? "" : " It has handed objects over to " + changed + ".");
-        effects.add(new StreamEffect.EmitEvent(
-                Severity.Normal, EventReasons.SPEC_ACCEPTED, key.toString(), null, message, wish.author()));
-        return effects;
     }
 
     /** Removes the versions of applications that were deleted long ago. Called periodically. */
@@ -369,15 +313,6 @@ public final class IntakeCore {
                         Topics.SPECS + " ends at offset " + offset + ", but generation " + generation
                                 + " was accepted from it: it was made anew, or lost its end. Every new version of a"
                                 + " known application is ignored until the topic is longer than it was."));
-    }
-
-    private static String accepted(Wish wish) {
-        ApplicationSpec spec = wish.spec();
-        String what = spec == null
-                ? "to be deleted" + (wish.orphan() ? ", with its objects left running" : "")
-                : spec.components().size() + (spec.components().size() == 1 ? " component" : " components");
-        return wish.application() + " is accepted as generation " + wish.generation() + ": " + what
-                + (wish.author() == null ? "" : "," + AuthorNameSanitizer.by(wish.author())) + ".";
     }
 
     private static List<StreamEffect> concat(List<StreamEffect> first, List<StreamEffect> second) {

@@ -1,5 +1,6 @@
 package io.qonnect.streams.intake;
 
+import io.qonnect.admission.change.ChangeRequest;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.reader.ErrorCodes;
 import io.qonnect.kb.reader.Problem;
@@ -48,5 +49,22 @@ final class RecordKeyCheck {
                                 ? "the name or namespace/name"
                                 : "namespace/name, as it is not named like its namespace"),
                 "Publish it under the key " + (bare ? application.name() : application) + " or under none");
+    }
+
+    /** Returns the problem of a deletion or a release whose key names no application. */
+    static Problem missing(IncomingRecord record, ChangeRequest.Kind kind) {
+        String text = record.keyText();
+        boolean tombstone = kind == ChangeRequest.Kind.Delete;
+        boolean release = kind == ChangeRequest.Kind.Release;
+        return new Problem(
+                ErrorCodes.KEY_MISSING,
+                "",
+                0,
+                0,
+                (tombstone ? "is null under " : "asks for a " + (release ? "release" : "deletion") + " under ")
+                        + (text == null ? "no key" : "the key " + SafeText.quoted(text)),
+                (tombstone ? "a null value" : "it") + (release ? " releases" : " deletes")
+                        + " the application that the key names",
+                "Write the application's name, or namespace/name, as the key");
     }
 }

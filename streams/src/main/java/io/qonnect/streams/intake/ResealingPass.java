@@ -191,7 +191,7 @@ final class ResealingPass {
         return result.map(version -> new StreamEffect.Archive(slot, version));
     }
 
-    /** Whether a newer version may be on its way to a slot. Converting the one that was read would then overwrite it. */
+    /** Whether a newer version or a tombstone may be on its way to a slot. Converting the one that was read would then overwrite it. */
     private boolean isBeingReplaced(String slot, Wish wish, Instant now) {
         long expected = archive.generationIn(wish.application(), slot).orElse(wish.generation());
         if (expected == wish.generation()) {

@@ -133,8 +133,11 @@ final class VersionArchive {
                 : List.of(new StreamEffect.Archive(VersionTopicKeys.key(wish.application(), slot), wish));
     }
 
-    /** Returns the generation that was last written under a key of the topic; empty = the slot is not in use. */
+    /** Returns the generation that was last written under a key of the topic; -1 = a tombstone; empty = the slot is not in use. */
     Optional<Long> generationIn(AppKey application, String key) {
+        if (cleared.contains(application)) {
+            return Optional.of(-1L);
+        }
         List<Long> generations = generations(application);
         return IntStream.range(0, generations.size())
                 .filter(slot -> VersionTopicKeys.key(application, slot).equals(key))

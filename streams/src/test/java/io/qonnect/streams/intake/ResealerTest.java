@@ -4,6 +4,7 @@ import static io.qonnect.streams.intake.SealingFixture.PASSWORD;
 import static io.qonnect.streams.intake.SealingFixture.document;
 import static io.qonnect.streams.intake.SealingFixture.secret;
 import static io.qonnect.streams.intake.SealingFixture.withPassword;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.admission.application.ApplicationReader;
@@ -11,6 +12,8 @@ import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.event.EventReasons;
 import io.qonnect.kb.record.ChangeHeaders;
 import io.qonnect.kb.record.Json;
+import io.qonnect.kb.topic.Topics;
+import io.qonnect.streams.core.IncomingRecord;
 import io.qonnect.streams.core.StreamEffect;
 import io.qonnect.streams.intake.SealingSettings.Mode;
 import java.util.Map;
@@ -195,5 +198,16 @@ class ResealerTest {
         intake.giveKeys(intake.keys);
         intake.reseal();
         intake.assertNothingIsClear();
+    }
+
+    @Test
+    void doesNotBringBackVersionsThatExpireMeanwhile() {
+        intake.apply(intake.core.spec(new IncomingRecord(Topics.SPECS, 0, 14, "shop/gone".getBytes(UTF_8), null)));
+        intake.start(Mode.On);
+        intake.step();
+        intake.step();
+        intake.apply(intake.core.expireVersions(intake.now));
+        intake.reseal();
+        assertThat(intake.versions.keySet()).noneMatch(key -> key.startsWith("shop/gone/"));
     }
 }
