@@ -1,8 +1,12 @@
-# Required: the name that this cluster joined with (`./qonnect join NAME`).
+# The token that `./qonnect join NAME --invite` printed. The agent trades it once for its name and its access to Kafka, and keeps
+# those in a Secret. Leave the value as it is afterwards: a used token opens nothing.
+invite: ""
+
+# Required without invite: the name that this cluster joined with (`./qonnect join NAME`).
 cluster: ""
 
 kafka:
-  # Required: HOST:PORT of the federation's Kafka, several separated by commas.
+  # Required without invite: HOST:PORT of the federation's Kafka, several separated by commas.
   bootstrapServers: ""
   # A Secret of this namespace whose key client.properties has Kafka's client settings (security.protocol, sasl.*, ssl.*).
   # All its keys are files in /etc/qonnect/kafka, for settings such as ssl.truststore.location.
@@ -39,7 +43,7 @@ connectivity:
     # The addresses that may connect, such as 203.0.113.0/24. Empty: anybody.
     sourceRanges: []
 
-# The times and the name of the federation: those of its leads.
+# The times and the name of the federation: those of its leads. An invited agent learns both from them.
 profile: default
 systemId: qonnect
 

@@ -12,10 +12,17 @@ helm.sh/chart: {{ .Chart.Name }}-{{ .Chart.Version | replace "+" "_" }}
 {{- if ne .Release.Namespace "qonnect-system" }}
 {{- $missing = append $missing (printf "The namespace is %q; the agent keeps what it must remember in qonnect-system. Add: --namespace qonnect-system --create-namespace" .Release.Namespace) }}
 {{- end }}
-{{- if not .Values.cluster }}
+{{- $invited := include "qonnect-agent.invitedCluster" . }}
+{{- if and .Values.invite (not $invited) }}
+{{- $missing = append $missing "invite is cut off or changed, or is no invitation of QONNECT. Copy the whole line that `./qonnect join NAME --invite` printed" }}
+{{- end }}
+{{- if and $invited .Values.cluster (ne $invited .Values.cluster) }}
+{{- $missing = append $missing (printf "invite is an invitation for %s, and cluster is %s. Use the invitation in the cluster that it is for" $invited .Values.cluster) }}
+{{- end }}
+{{- if not (or .Values.invite .Values.cluster) }}
 {{- $missing = append $missing "cluster is not set; it must be the name that this cluster joined with. Join it by `./qonnect join NAME`, and add: --set cluster=NAME" }}
 {{- end }}
-{{- if not .Values.kafka.bootstrapServers }}
+{{- if not (or .Values.invite .Values.kafka.bootstrapServers) }}
 {{- $missing = append $missing "kafka.bootstrapServers is not set; it must be where the federation's Kafka is. Add: --set kafka.bootstrapServers=HOST:PORT" }}
 {{- end }}
 {{- if not .Values.image.repository }}
@@ -25,6 +32,14 @@ helm.sh/chart: {{ .Chart.Name }}-{{ .Chart.Version | replace "+" "_" }}
 {{- /* As a part of another chart, this chart has its values under its name. */}}
 {{- $prefix := ternary (printf "%s." .Chart.Name) "" (contains "/charts/" .Template.BasePath) }}
 {{- fail (printf "\n\n- %s\n" (join "\n- " $missing | replace "--set " (print "--set " $prefix))) }}
+{{- end }}
+{{- end }}
+
+{{/* The cluster that the token of an invitation names; empty without a token, or if the token has another form. */}}
+{{- define "qonnect-agent.invitedCluster" -}}
+{{- $token := .Values.invite | default "" | trim }}
+{{- if and (le (len $token) 8192) (regexMatch `^qonnect-invite\.[a-z0-9-]{1,63}\.[0-9]{1,11}\.[\w-]+\.[\w-]*\.[\w-]{43}$` $token) }}
+{{- index (splitList "." $token) 1 }}
 {{- end }}
 {{- end }}
 

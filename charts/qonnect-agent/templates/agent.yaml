@@ -1,4 +1,5 @@
 {{- include "qonnect-agent.check" . }}
+{{- $kafkaSecret := ternary .Values.kafka.secret "" (empty .Values.invite) }}
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -19,7 +20,12 @@ spec:
       labels:
         {{- include "qonnect-agent.labels" . | nindent 8 }}
         app.kubernetes.io/component: agent
-      {{- with .Values.podAnnotations }}
+      {{- $annotations := .Values.podAnnotations | default dict }}
+      {{- with .Values.invite }}
+      {{- /* A new invitation restarts the agent, which then uses it. */}}
+      {{- $annotations = merge (dict "qonnect.io/invite-checksum" (trim . | sha256sum)) $annotations }}
+      {{- end }}
+      {{- with $annotations }}
       annotations: {{- toYaml . | nindent 8 }}
       {{- end }}
     spec:
@@ -33,13 +39,21 @@ spec:
           {{- include "qonnect-agent.container" . | nindent 10 }}
           resources: {{- toYaml .Values.resources | nindent 12 }}
           env:
+            {{- if .Values.invite }}
+            - {name: QONNECT_INVITE, valueFrom: {secretKeyRef: {name: qonnect-agent-invite, key: token}}}
+            {{- else }}
             - {name: QONNECT_CLUSTER, value: {{ .Values.cluster | quote }}}
             - {name: QONNECT_BOOTSTRAP_SERVERS, value: {{ .Values.kafka.bootstrapServers | quote }}}
-            {{- if .Values.kafka.secret }}
+            {{- if $kafkaSecret }}
             - {name: QONNECT_KAFKA_CONFIG, value: /etc/qonnect/kafka/client.properties}
             {{- end }}
+            {{- end }}
+            {{- if or (not .Values.invite) (ne .Values.profile "default") }}
             - {name: QONNECT_PROFILE, value: {{ .Values.profile | quote }}}
+            {{- end }}
+            {{- if or (not .Values.invite) (ne .Values.systemId "qonnect") }}
             - {name: QONNECT_SYSTEM_ID, value: {{ .Values.systemId | quote }}}
+            {{- end }}
             - {name: QONNECT_READY_FILE, value: /tmp/ready}
             {{- include "qonnect-agent.telemetryEnv" . | nindent 12 }}
             {{- with .Values.claimRetention }}
@@ -56,13 +70,13 @@ spec:
             {{- end }}
           volumeMounts:
             - {name: tmp, mountPath: /tmp}
-            {{- if .Values.kafka.secret }}
+            {{- if $kafkaSecret }}
             - {name: kafka, mountPath: /etc/qonnect/kafka, readOnly: true}
             {{- end }}
       volumes:
         - name: tmp
           emptyDir: {}
-        {{- with .Values.kafka.secret }}
+        {{- with $kafkaSecret }}
         - name: kafka
           secret: {secretName: {{ . | quote }}}
         {{- end }}

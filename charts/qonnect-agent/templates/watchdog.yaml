@@ -38,7 +38,12 @@ spec:
           {{- include "qonnect-agent.container" . | nindent 10 }}
           resources: {{- toYaml .Values.watchdog.resources | nindent 12 }}
           env:
+            {{- if and .Values.invite (eq .Values.profile "default") }}
+            # the container starts once the agent has joined, and has written this Secret
+            - {name: QONNECT_PROFILE, valueFrom: {secretKeyRef: {name: qonnect-agent-membership, key: profile}}}
+            {{- else }}
             - {name: QONNECT_PROFILE, value: {{ .Values.profile | quote }}}
+            {{- end }}
             - {name: QONNECT_READY_FILE, value: /tmp/ready}
             {{- include "qonnect-agent.telemetryEnv" . | nindent 12 }}
             {{- with .Values.extraEnv }}

@@ -552,6 +552,22 @@ paths:
           description: OK
           content: {application/json: {schema: {$ref: "#/components/schemas/ClusterCardPage"}}}
         default: {$ref: "#/components/responses/Problem"}
+  /join:
+    post:
+      operationId: join
+      tags: [clusters]
+      description: "Trades the token of an invitation for an agent's settings. Needs no login. The first request ties the token to its key, and may be repeated. 403: the token is unknown, or its cluster is no member. 409: it was used with another key. 410: it has expired."
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: "#/components/schemas/JoinRequest"}}}
+      responses:
+        "200":
+          description: OK
+          content: {application/json: {schema: {$ref: "#/components/schemas/JoinReply"}}}
+        "202":
+          description: No lead has answered yet. Ask again.
+          content: {application/json: {schema: {$ref: "#/components/schemas/JoinReply"}}}
+        default: {$ref: "#/components/responses/Problem"}
   /tenants:
     get:
       operationId: listTenants
@@ -1823,6 +1839,18 @@ components:
         cluster: {type: string, description: where it served again}
         at: {type: string, format: date-time, description: when it served again}
         waitedSeconds: {type: number, description: "how long users waited, from when the lost cluster fell silent"}
+    JoinReply:
+      type: object
+      required: [cluster]
+      properties:
+        cluster: {type: string}
+        membership: {type: string, description: "The agent's settings, as a JWE that only its key opens."}
+    JoinRequest:
+      type: object
+      required: [token, publicKey]
+      properties:
+        token: {type: string, description: "As `qonnect join --invite` printed it."}
+        publicKey: {type: string, description: "The agent's X25519 key, in base64url."}
     Move:
       description: A component was placed in a cluster.
       type: object

@@ -45,7 +45,7 @@ record AgentSettings(
         @Nullable InetSocketAddress latencyTo,
         @Nullable InetSocketAddress probeAddress,
         @Nullable Path readyFile) {
-    private static final String CLUSTER = "QONNECT_CLUSTER";
+    static final String CLUSTER = "QONNECT_CLUSTER";
     private static final String JOINED_NAME = "the name that the cluster joined with, a DNS label";
     private static final Pattern ADDRESS = Pattern.compile("([^\\s:/]+|\\[[0-9a-fA-F:.]+]):([1-9][0-9]{0,4})");
 
@@ -54,7 +54,15 @@ record AgentSettings(
 
     static ParseResult of(Map<String, String> environment) {
         List<String> problems = new ArrayList<>();
-        KafkaConnectionSettings kafka = KafkaConnectionSettings.of(environment, problems);
+        return of(environment, KafkaConnectionSettings.of(environment, problems), problems);
+    }
+
+    /**
+     * Reads all settings but those of Kafka.
+     *
+     * @param problems those of the Kafka settings; further ones are added
+     */
+    static ParseResult of(Map<String, String> environment, KafkaConnectionSettings kafka, List<String> problems) {
         EnvironmentReader reader = new EnvironmentReader(environment, problems);
         String cluster = reader.required(CLUSTER, JOINED_NAME)
                 .flatMap(set -> reader.parse(
@@ -68,8 +76,7 @@ record AgentSettings(
                         "a span of time with its unit, such as 24h",
                         text -> DurationParser.parse(text).value())
                 .orElse(Duration.ZERO);
-        Path kubeconfig = reader.path("QONNECT_KUBECONFIG", "a file that can be read", Files::isReadable)
-                .orElse(null);
+        Path kubeconfig = kubeconfig(reader);
         InetSocketAddress latencyTo = address(reader, "QONNECT_LATENCY_TO");
         InetSocketAddress probeAddress = address(reader, "QONNECT_PROBE_ADDRESS");
         Path readyFile = reader.readyFile();
@@ -90,6 +97,11 @@ record AgentSettings(
                         probeAddress,
                         readyFile),
                 problems);
+    }
+
+    static @Nullable Path kubeconfig(EnvironmentReader reader) {
+        return reader.path("QONNECT_KUBECONFIG", "a file that can be read", Files::isReadable)
+                .orElse(null);
     }
 
     private static @Nullable InetSocketAddress address(EnvironmentReader reader, String variable) {

@@ -19,13 +19,15 @@ public final class Main {
 
     private Main() {}
 
-    public static void main(String[] args) {
+    public static void main(String[] args) throws InterruptedException {
         LoggingConfigurer.configure();
-        AgentSettings.ParseResult read = AgentSettings.of(System.getenv());
-        AgentSettings settings = read.settings();
         Health health = new Health();
+        // the liveness probe must be answered while an invited agent waits for its settings
+        List<String> telemetryProblems = Telemetry.start(System.getenv(), "agent", ProductVersion.CURRENT, health);
+        AgentSettings.ParseResult read = AgentSettingsLoader.load(System.getenv());
+        AgentSettings settings = read.settings();
         List<String> problems = new ArrayList<>(read.problems());
-        problems.addAll(Telemetry.start(System.getenv(), "agent", ProductVersion.CURRENT, health));
+        problems.addAll(telemetryProblems);
         if (settings == null || !problems.isEmpty()) {
             problems.forEach(problem -> LOG.error("{}", problem));
             System.exit(2);

@@ -4,6 +4,11 @@ import io.qonnect.connections.LogThrottle;
 import io.qonnect.connections.kafka.topics.TopicAdmin;
 import io.qonnect.kb.event.Event;
 import io.qonnect.kb.event.EventReasons;
+import io.qonnect.kb.invite.Invitation;
+import io.qonnect.kb.invite.InvitationRecord;
+import io.qonnect.kb.invite.InvitationSealer;
+import io.qonnect.kb.seal.Keyring;
+import io.qonnect.kb.seal.SealException;
 import io.qonnect.kb.topic.TopicMisconfigurationLogger;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.planner.lead.LeadInput;
@@ -14,6 +19,7 @@ import io.qonnect.routes.kafka.BaselineSender;
 import io.qonnect.routes.kafka.DecisionLogWriter;
 import io.qonnect.routes.kafka.EventAndRescoreSender;
 import io.qonnect.routes.kafka.InputReader;
+import io.qonnect.routes.kafka.InvitationResponder;
 import io.qonnect.routes.kafka.KafkaSettings;
 import io.qonnect.routes.kafka.ServiceLevelFeed;
 import io.qonnect.routes.kafka.StreamsLagGauges;
@@ -27,7 +33,9 @@ import io.qonnect.telemetry.Telemetry;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
@@ -63,6 +71,7 @@ public final class LeadReplica implements AutoCloseable {
     private final InputReader reader;
     private final InputReader members;
     private final ServiceLevelFeed serviceLevels;
+    private final InvitationResponder invitations;
     private final DecisionLogWriter log;
     private final EventAndRescoreSender outbox;
     private final BaselineSender baselines;
@@ -94,6 +103,8 @@ public final class LeadReplica implements AutoCloseable {
         reader = new InputReader(InputReader.TopicGroup.REST, kafka, mailbox, admin, lister, fatal);
         members = new InputReader(InputReader.TopicGroup.MEMBERS, kafka, mailbox, admin, lister, fatal);
         serviceLevels = new ServiceLevelFeed(kafka, mailbox, (failed, cause) -> fatal.accept(cause));
+        invitations = new InvitationResponder(
+                kafka, camel.leadership()::leads, this::answer, (failed, cause) -> fatal.accept(cause));
         log = new DecisionLogWriter(kafka, mailbox, admin);
         outbox = new EventAndRescoreSender(kafka);
         baselines = new BaselineSender(kafka);
@@ -131,6 +142,7 @@ public final class LeadReplica implements AutoCloseable {
         reader.start();
         members.start();
         serviceLevels.start();
+        invitations.start();
         awaitCaughtUp();
         loop.markHotStandby();
         if (Telemetry.hasMetrics()) {
@@ -146,6 +158,16 @@ public final class LeadReplica implements AutoCloseable {
         }
         LOG.info("The replica is a hot standby. name={}", config.settings().name());
         checkMembersTopics();
+    }
+
+    private InvitationRecord answer(Invitation claimed) throws SealException {
+        Optional<Keyring> keyring =
+                Optional.ofNullable(config.keys()).flatMap(file -> file.read().keys());
+        return InvitationSealer.answer(
+                claimed,
+                keyring,
+                config.profile().name().toLowerCase(Locale.ROOT),
+                config.settings().systemId());
     }
 
     /** Returns false when the replica is stuck, so that only a restart helps. */
@@ -276,6 +298,7 @@ public final class LeadReplica implements AutoCloseable {
         reader.close();
         members.close();
         serviceLevels.close();
+        invitations.close();
         camel.close();
         log.close();
         outbox.close();

@@ -67,6 +67,8 @@ public final class KafkaAcls {
     private static final AclRule MEMBERS = topic("Members, and what is declared of them.", Topics.CLUSTERS, "Write");
     private static final AclRule ORDERS = topic("Orders to the lead.", Topics.ORDERS, "Write");
 
+    private static final AclRule INVITATIONS = topic("The invitations of clusters.", Topics.INVITATIONS, "Write");
+
     private KafkaAcls() {}
 
     /**
@@ -90,6 +92,7 @@ public final class KafkaAcls {
                         WISHES,
                         MEMBERS,
                         ORDERS,
+                        INVITATIONS,
                         READINGS,
                         topic(
                                 "`restore` brings back the last good versions of unfinished roll-outs.",
@@ -100,6 +103,7 @@ public final class KafkaAcls {
                         WISHES,
                         MEMBERS,
                         ORDERS,
+                        INVITATIONS,
                         topic("A hub reports the deletions that it holds.", Topics.EVENTS, "Write"));
             case feed -> List.of(READINGS);
             case publisher -> List.of(topics("What becomes of an application.", ALL, "Read"), WISHES);
@@ -131,6 +135,7 @@ public final class KafkaAcls {
                 topics("What clusters must run.", COMMANDS, "Write"),
                 topic("Where everything is.", Topics.PLACEMENTS, "Write"),
                 topic("The versions to which roll-outs go back.", Topics.BASELINES, "Write"),
+                INVITATIONS,
                 topic("That more candidates are wanted.", Topics.RESCORE, "Write"),
                 topic("What people read.", Topics.EVENTS, "Write"),
                 group("The lag of Streams, for metrics.", Topics.ASSESS_GROUP, "Describe"),

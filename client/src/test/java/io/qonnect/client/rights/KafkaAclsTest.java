@@ -33,7 +33,7 @@ class KafkaAclsTest {
     }
 
     @Test
-    void letGatewayWriteOnlyTheChangesOfUsersAndEvents() {
+    void letGatewayWriteOnlyTheChangesOfUsersClaimsAndEvents() {
         assertThat(KafkaAcls.of(Role.gateway, ""))
                 .filteredOn(
                         right -> !Set.of("Read", "Describe", "DescribeConfigs").containsAll(right.operations()))
@@ -42,6 +42,7 @@ class KafkaAclsTest {
                         "[Write] " + Topics.SPECS,
                         "[Write] " + Topics.CLUSTERS,
                         "[Write] " + Topics.ORDERS,
+                        "[Write] " + Topics.INVITATIONS,
                         "[Write] " + Topics.EVENTS);
     }
 }

@@ -89,15 +89,30 @@ public final class KafkaClientConfigReader {
             found = problems(resolved);
         }
         if (found.isEmpty()) {
-            OAuthTokenEndpoint.allow(resolved);
-            found = clientProblems(resolved, timeout);
+            found = loginProblems(resolved, timeout);
         }
-        found.forEach(problem -> problems.add(file + ": " + problem + (isMissingJar(problem) ? JARS : "")));
+        found.forEach(problem -> problems.add(file + ": " + withRemedy(problem)));
         return resolved;
     }
 
-    private static boolean isMissingJar(String problem) {
-        return problem.contains("No LoginModule found") || problem.contains("could not be found");
+    /**
+     * Checks settings that come from no file, and waits for an OAuth token server without a limit. Returns one sentence per
+     * problem, without passwords.
+     */
+    public static List<String> check(Map<String, String> settings) {
+        List<String> found = problems(settings);
+        return (found.isEmpty() ? loginProblems(settings, KafkaConnectionSettings.NO_TIMEOUT) : found)
+                .stream().map(KafkaClientConfigReader::withRemedy).toList();
+    }
+
+    private static List<String> loginProblems(Map<String, String> settings, Duration timeout) {
+        OAuthTokenEndpoint.allow(settings);
+        return clientProblems(settings, timeout);
+    }
+
+    private static String withRemedy(String problem) {
+        boolean isMissingJar = problem.contains("No LoginModule found") || problem.contains("could not be found");
+        return isMissingJar ? problem + JARS : problem;
     }
 
     private static List<String> clientProblems(Map<String, String> settings, Duration timeout) {

@@ -18,9 +18,11 @@ import java.util.function.Function;
 public final class OperationDispatcher {
     private final Map<String, Function<ApiRequest, ApiReply>> byId = new HashMap<>();
     private final FederationModel model;
+    private final JoinHandler joins;
 
     public OperationDispatcher(GatewayModels models, UserChangeWriter writer) {
         model = models.present();
+        joins = new JoinHandler(model, writer);
         SavingsQueryHandlers savings = new SavingsQueryHandlers(models.past());
         byId.put("getSavings", savings::report);
         byId.put("exportSavings", savings::csv);
@@ -82,6 +84,11 @@ public final class OperationDispatcher {
         byId.put("declareValues", clusterChanges::declare);
         byId.put("resumeFederation", clusterChanges::resume);
         byId.put("whatIf", clusterChanges::whatIf);
+    }
+
+    /** Returns the operation {@code join}, whose sender has a token instead of a login. */
+    public JoinHandler joins() {
+        return joins;
     }
 
     /** Returns the ids of all operations. */

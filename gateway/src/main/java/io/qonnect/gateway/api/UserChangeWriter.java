@@ -3,6 +3,7 @@ package io.qonnect.gateway.api;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.event.Event;
+import io.qonnect.kb.invite.InvitationRecord;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.order.OperatorOrder;
 import io.qonnect.kb.record.ChangeHeaders;
@@ -27,4 +28,7 @@ public interface UserChangeWriter {
 
     /** Writes an event, by which the hub tells those who read only Kafka what waits in the hub. */
     long event(Event event);
+
+    /** Writes the claim of an agent that has shown the token of an invitation. */
+    long invitation(InvitationRecord claim);
 }

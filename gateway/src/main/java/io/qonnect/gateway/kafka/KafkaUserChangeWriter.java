@@ -10,6 +10,7 @@ import io.qonnect.gateway.api.ApiError;
 import io.qonnect.gateway.api.UserChangeWriter;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.event.Event;
+import io.qonnect.kb.invite.InvitationRecord;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.order.OperatorOrder;
 import io.qonnect.kb.record.ChangeHeaders;
@@ -69,6 +70,14 @@ public final class KafkaUserChangeWriter implements UserChangeWriter, AutoClosea
                 key,
                 ChangeHeaders.NONE,
                 () -> sender().send(Topics.EVENTS, RecordSender.EVENT, key, Json.bytes(event)));
+    }
+
+    @Override
+    public long invitation(InvitationRecord claim) {
+        return write(
+                claim.cluster(),
+                ChangeHeaders.NONE,
+                () -> sender().send(Topics.INVITATIONS, InvitationRecord.TYPE, claim.cluster(), Json.bytes(claim)));
     }
 
     /** Sends and logs a change. Error messages name the brokers, so they go to the log and not to the user. */

@@ -6,6 +6,7 @@ import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.TopicRecord;
 import io.qonnect.client.view.Visibility;
 import io.qonnect.kb.cluster.ClusterProfile;
+import io.qonnect.kb.invite.InvitationLog;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.DnsLabel;
 import io.qonnect.kb.order.OperatorOrder;
@@ -38,6 +39,7 @@ public final class CurrentFederationState {
 
     private final FederationView view = new FederationView();
     private final ApplicationVersionCollector versions = new ApplicationVersionCollector();
+    private final InvitationLog invitations = new InvitationLog();
 
     private final NavigableMap<AppKey, CachedApplicationStatus> applications = new TreeMap<>();
 
@@ -65,6 +67,10 @@ public final class CurrentFederationState {
         return view;
     }
 
+    public InvitationLog invitations() {
+        return invitations;
+    }
+
     public ApplicationVersionCollector versions() {
         return versions;
     }
@@ -84,6 +90,7 @@ public final class CurrentFederationState {
                 applicationOfKey(key).ifPresent(changedApplication.andThen(dirty::add));
             case Topics.SCORE_SHEETS, Topics.EVENTS -> applicationOfKey(key).ifPresent(changedApplication);
             case Topics.ORDERS -> acceptOrder(record);
+            case Topics.INVITATIONS -> invitations.accept(record.value(), Instant.ofEpochMilli(record.timestamp()));
             default -> applicationOfReport(record.topic(), key).ifPresent(dirty::add);
         }
         if (record.topic().equals(Topics.deadLetters(Topics.SPECS))) {

@@ -75,6 +75,7 @@ public final class FederationModel {
                                 Topics.TENANTS,
                                 Topics.KEYS,
                                 Topics.ORDERS,
+                                Topics.INVITATIONS,
                                 Topics.deadLetters(Topics.SPECS))
                         .contains(topic);
     }

@@ -52,6 +52,10 @@ final class ApiRoutes {
 
     private final RequestQueue previews;
     private final RequestQueue changes;
+
+    /** Anybody may ask to join, so these requests take no room from those of users. */
+    private final RequestQueue joins;
+
     private final @Nullable String example;
 
     /**
@@ -95,6 +99,7 @@ final class ApiRoutes {
         paths = new RequestQueue(vertx, "paths", 1, 32);
         previews = new RequestQueue(vertx, "previews", 1, 8);
         changes = new RequestQueue(vertx, "changes", 16, 32);
+        joins = new RequestQueue(vertx, "joins", 1, 32);
     }
 
     /**
@@ -123,6 +128,9 @@ final class ApiRoutes {
     private Future<Void> handle(ApiDescription.Operation operation, RoutingContext context) {
         context.request().pause();
         Map<String, String> parameters = parameters(operation, context);
+        if (operation.id().equals("join")) {
+            return join(context);
+        }
         Set<String> namespaces = new HashSet<>(model.namespaces());
         Optional.ofNullable(parameters.get("namespace")).filter(DnsLabel::is).ifPresent(namespaces::add);
         return throttle.identify(context, login.credentialToReview(context), () -> identify(context, namespaces))
@@ -134,6 +142,14 @@ final class ApiRoutes {
                         run(operation, context, requireUser(context, found), parameters)
                                 .compose(reply -> reply(context, reply));
                 });
+    }
+
+    private Future<Void> join(RoutingContext context) {
+        throttle.countAnonymous(context);
+        return joins.run(
+                        () -> BodyReader.read(vertx, context.request()),
+                        body -> operations.joins().join(body, clock.instant()))
+                .compose(reply -> reply(context, reply));
     }
 
     /** Returns the parameters of a request. An unknown one is refused: a misspelt {@code dryRun} must not make a change. */

@@ -15,6 +15,7 @@ import io.qonnect.gateway.model.FederationModel;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.event.Event;
+import io.qonnect.kb.invite.InvitationRecord;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.order.OperatorOrder;
 import io.qonnect.kb.reader.DocumentParseResult;
@@ -245,6 +246,11 @@ final class InMemoryHub implements HubApi, UserChangeWriter {
     @Override
     public long order(OperatorOrder order, String author) {
         return put(Topics.ORDERS, "", order);
+    }
+
+    @Override
+    public long invitation(InvitationRecord claim) {
+        throw new AssertionError("a hub claims no invitation");
     }
 
     @Override

@@ -20,6 +20,7 @@ import io.qonnect.gateway.kafka.ModelUpdaters;
 import io.qonnect.gateway.model.GatewayModels;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.event.Event;
+import io.qonnect.kb.invite.InvitationRecord;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.record.ChangeHeaders;
 import io.qonnect.kb.record.Json;
@@ -228,6 +229,11 @@ class HubCrashIT {
         @Override
         public long order(io.qonnect.kb.order.OperatorOrder order, String author) {
             throw new AssertionError("a hub gives no order");
+        }
+
+        @Override
+        public long invitation(InvitationRecord claim) {
+            throw new AssertionError("a hub claims no invitation");
         }
 
         @Override

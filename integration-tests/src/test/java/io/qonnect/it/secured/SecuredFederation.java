@@ -2,6 +2,7 @@ package io.qonnect.it.secured;
 
 import static org.awaitility.Awaitility.await;
 
+import io.qonnect.client.kafka.AgentUserCreator;
 import io.qonnect.client.rights.KafkaAcls;
 import io.qonnect.client.rights.KafkaAcls.Role;
 import io.qonnect.connections.kafka.KafkaConnectionSettings;
@@ -30,13 +31,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
-import org.apache.kafka.common.acl.AclPermissionType;
-import org.apache.kafka.common.resource.PatternType;
-import org.apache.kafka.common.resource.Resource;
-import org.apache.kafka.common.resource.ResourcePattern;
-import org.apache.kafka.common.utils.SecurityUtils;
 
 /**
  * A federation with access control: a broker with TLS, passwords and ACLs, an etcd with client certificates, and a
@@ -84,25 +79,10 @@ final class SecuredFederation implements AutoCloseable {
     }
 
     private void allow(String principal, Role role) throws InterruptedException, ExecutionException {
-        List<AclBinding> rights = new ArrayList<>();
-        for (KafkaAcls.AclRule right : KafkaAcls.of(role, CLUSTER)) {
-            ResourcePattern what = new ResourcePattern(
-                    SecurityUtils.resourceType(capital(right.resource())),
-                    right.name().isEmpty() ? Resource.CLUSTER_NAME : right.name(),
-                    right.prefix() ? PatternType.PREFIXED : PatternType.LITERAL);
-            right.operations()
-                    .forEach(operation -> rights.add(new AclBinding(
-                            what,
-                            new AccessControlEntry(
-                                    principal, "*", SecurityUtils.operation(operation), AclPermissionType.ALLOW))));
-        }
+        List<AclBinding> rights = AgentUserCreator.bindings(KafkaAcls.of(role, CLUSTER), principal);
         try (var admin = broker.admin()) {
             admin.createAcls(rights).all().get();
         }
-    }
-
-    private static String capital(String word) {
-        return Character.toUpperCase(word.charAt(0)) + word.substring(1);
     }
 
     /** Returns the etcd credentials of a lead and of {@code doctor}. */

@@ -47,6 +47,9 @@ public final class Topics {
     /** The public key for which Secrets are sealed. The topic is empty in a federation that has never sealed. */
     public static final String KEYS = "qonnect.keys.v1";
 
+    /** The steps by which an agent trades the token of an invitation for its settings. */
+    public static final String INVITATIONS = "qonnect.invitations.v1";
+
     /** The limits of namespaces, after validation. */
     public static final String TENANTS = "qonnect.tenants.v1";
 
@@ -84,9 +87,9 @@ public final class Topics {
         return "qonnect.commands." + DnsLabel.require("cluster", cluster) + ".v1";
     }
 
-    /** Whether processes start without this topic. Only {@code rollout} needs {@link #BASELINES}, and only sealing {@link #KEYS}. */
+    /** Whether processes start without this topic. Each such topic serves one feature, as {@link #BASELINES} serves {@code rollout}. */
     public static boolean isOptional(String topic) {
-        return topic.equals(BASELINES) || topic.equals(KEYS);
+        return topic.equals(BASELINES) || topic.equals(KEYS) || topic.equals(INVITATIONS);
     }
 
     /** Returns the dead-letter topic of a topic. */
@@ -196,6 +199,8 @@ public final class Topics {
         all.add(new TopicSpec(TENANTS, "<ns>", "Tenant", "Intake", 1, compacted(MIB)));
         all.add(new TopicSpec(BASELINES, "<ns>/<name>", "Wish", "lead", 1, compacted(4 * MIB)));
         all.add(new TopicSpec(KEYS, "federation", "SealingStatus", "Intake", 1, compacted(MIB)));
+        all.add(new TopicSpec(
+                INVITATIONS, "cluster", "InvitationRecord", "operators' tools, gateway, lead", 1, invitations()));
         all.add(deadLetterSpec(SPECS));
         all.add(deadLetterSpec(CLUSTERS));
         return all;
@@ -260,6 +265,16 @@ public final class Topics {
     private static Map<String, String> readings() {
         Map<String, String> config = withRetention(Duration.ofDays(8), ReadingParser.MAX_BYTES);
         config.put("retention.bytes", Integer.toString(1024 * MIB));
+        return config;
+    }
+
+    /**
+     * Returns the settings of the topic {@code invitations}. Kafka deletes the sealed password of an invitation soon
+     * after its hour, whether or not a process of QONNECT runs. Older records go first, so no claim goes before its offer.
+     */
+    private static Map<String, String> invitations() {
+        Map<String, String> config = withRetention(Duration.ofHours(1), MIB);
+        config.put("segment.ms", millis(Duration.ofMinutes(10)));
         return config;
     }
 

@@ -66,7 +66,16 @@ public final class CertificateAuthority {
      */
     public Identity identity(String file, X500Principal subject) {
         NamedKeyPair owner = NamedKeyPair.named(subject);
-        String certificate = signed(owner);
+        return store(file, owner, signed(owner));
+    }
+
+    /** Signs a new certificate for a server at an IP address. */
+    public Identity identityAt(String subject, String address) {
+        NamedKeyPair owner = NamedKeyPair.named(new X500Principal("CN=" + subject));
+        return store(subject, owner, CertificateFactory.pem(CertificateFactory.sign(issuer, owner, validity, address)));
+    }
+
+    private Identity store(String file, NamedKeyPair owner, String certificate) {
         String key =
                 CertificateFactory.pem("PRIVATE KEY", owner.keys().getPrivate().getEncoded());
         Identity identity = new Identity(

@@ -46,8 +46,8 @@ public final class KafkaUsers {
         return HexFormat.of().formatHex(bytes);
     }
 
-    /** Returns the server properties that enable these users on the broker's client listener. */
-    public Map<String, String> brokerSettings(String listener) {
+    /** Returns the server properties that enable these users on the broker's client listener, and SCRAM for users that are created later. */
+    public Map<String, String> brokerSettings(String listener, String address) {
         String prefix = "listener.name." + listener.toLowerCase(Locale.ROOT) + ".";
         String users = passwords.entrySet().stream()
                 .map(user -> " user_" + user.getKey() + "=\"" + user.getValue() + "\"")
@@ -56,10 +56,13 @@ public final class KafkaUsers {
         settings.put(prefix + "ssl.keystore.type", "PEM");
         settings.put(
                 prefix + "ssl.keystore.location",
-                authority.identity("broker").both().toString());
+                authority.identityAt("broker", address).both().toString());
         settings.put(prefix + "ssl.truststore.type", "PEM");
         settings.put(prefix + "ssl.truststore.location", authority.certificate().toString());
-        settings.put("sasl.enabled.mechanisms", "PLAIN");
+        settings.put("sasl.enabled.mechanisms", "PLAIN,SCRAM-SHA-512");
+        settings.put(
+                prefix + "scram-sha-512.sasl.jaas.config",
+                "org.apache.kafka.common.security.scram.ScramLoginModule required;");
         settings.put("sasl.mechanism.inter.broker.protocol", "PLAIN");
         settings.put(
                 prefix + "plain.sasl.jaas.config",

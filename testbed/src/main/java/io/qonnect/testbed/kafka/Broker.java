@@ -68,7 +68,12 @@ public final class Broker extends ManagedChildProcess {
 
     /** Starts a broker that accepts only the given users; it ends with this JVM. */
     public static Broker start(String name, Path folder, KafkaUsers users) {
-        return start(name, folder, false, users, Map.of(), ServerLocation.LOOPBACK);
+        return start(name, folder, users, ServerLocation.LOOPBACK);
+    }
+
+    /** Starts a broker at the given location that accepts only the given users; it ends with this JVM. */
+    public static Broker start(String name, Path folder, KafkaUsers users, ServerLocation location) {
+        return start(name, folder, false, users, Map.of(), location);
     }
 
     /** Starts a broker at the given location; it ends with this JVM. */

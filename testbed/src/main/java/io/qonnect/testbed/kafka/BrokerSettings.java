@@ -49,7 +49,7 @@ final class BrokerSettings {
         all.put("inter.broker.listener.name", "CLIENTS");
         all.put("log.dirs", data.toString());
         if (users != null) {
-            all.putAll(users.brokerSettings("CLIENTS"));
+            all.putAll(users.brokerSettings("CLIENTS", address));
         }
         all.putAll(Map.of(
                 "auto.create.topics.enable", "false",

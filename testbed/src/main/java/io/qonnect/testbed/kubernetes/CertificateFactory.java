@@ -60,6 +60,11 @@ public final class CertificateFactory {
      * certificate authority.
      */
     public static X509Certificate sign(NamedKeyPair issuer, NamedKeyPair subject, Duration validity) {
+        return sign(issuer, subject, validity, "127.0.0.1");
+    }
+
+    /** Signs a certificate for an IP address and {@code localhost}. */
+    public static X509Certificate sign(NamedKeyPair issuer, NamedKeyPair subject, Duration validity, String address) {
         Instant now = Instant.now();
         var certificate = new JcaX509v3CertificateBuilder(
                 issuer.name(),
@@ -74,7 +79,7 @@ public final class CertificateFactory {
                 KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth
             }));
             certificate.addExtension(Extension.subjectAlternativeName, false, new GeneralNames(new GeneralName[] {
-                new GeneralName(GeneralName.iPAddress, "127.0.0.1"), new GeneralName(GeneralName.dNSName, "localhost")
+                new GeneralName(GeneralName.iPAddress, address), new GeneralName(GeneralName.dNSName, "localhost")
             }));
             var signer = new JcaContentSignerBuilder("SHA256withECDSA")
                     .build(issuer.keys().getPrivate());

@@ -35,6 +35,7 @@ import picocli.CommandLine.Parameters;
         footer = {
             "",
             "Examples:",
+            "  qonnect join edge-7 --tier edge --invite --gateway-url https://qonnect.example.org --admin-config admin.properties",
             "  qonnect join edge-7 --tier edge --expose nodes --fact price=\"0.02 EUR/h\"",
             "  qonnect join gke-1 --tier cloud --max-cpu 64 --max-memory 256Gi"
         })
@@ -135,6 +136,9 @@ public final class JoinCommand extends BaseCommand {
     boolean ifAbsent;
 
     @Mixin
+    InviteOptions invitation = new InviteOptions();
+
+    @Mixin
     ConnectionOptions connection = new ConnectionOptions();
 
     @Override
@@ -143,43 +147,71 @@ public final class JoinCommand extends BaseCommand {
             throw RequestFailed.refused("NAME is \"" + name
                     + "\"; it must be a DNS label: 1 to 63 of a-z, 0-9 and '-', not starting or ending with '-'.");
         }
+        invitation.check();
         ClusterRegistration registration = registration();
         byte[] bytes = RegistrationWriter.bytes(registration);
         ClusterRegistration present =
                 connection.view(ConnectionOptions.ViewTopic.Clusters).clusters().get(name);
+        if (present != null && invitation.renew) {
+            renew(present);
+            return ExitCode.OK;
+        }
         if (present != null && ifAbsent) {
-            console().data(name + " is a member already, and keeps its registration");
+            report(name + " is a member already, and keeps its registration");
             return ExitCode.OK;
         }
         if (present != null && !present.equals(registration)) {
             throw RequestFailed.notAccepted(name + " is a member already, with another registration. Change that with `"
                     + console().commands().of("set cluster " + name + " FIELD=VALUE") + "`.");
         }
+        ClusterInviter inviter =
+                invitation.invite ? ClusterInviter.prepare(invitation, connection, name, present != null) : null;
         List<String> problems = malformed(name, RequiredTopicCreator.ensure(connection.kafka(), topics(name)));
         if (!problems.isEmpty()) {
             throw RequestFailed.notAccepted(problems);
         }
         try (RecordSender sender = connection.sender()) {
             RecordMetadata at = sender.send(Topics.CLUSTERS, RecordSender.CLUSTER, name, bytes);
-            console()
-                    .data(name + " joined: topics "
-                            + Topics.ofCluster(name).stream()
-                                    .map(TopicSpec::name)
-                                    .collect(Collectors.joining(", "))
-                            + "; " + at.topic() + " offset "
-                            + at.offset());
+            report(name + " joined: topics "
+                    + Topics.ofCluster(name).stream().map(TopicSpec::name).collect(Collectors.joining(", "))
+                    + "; " + at.topic() + " offset "
+                    + at.offset());
         }
-        AgentSetupInstructions.lines(
-                        name,
-                        connection.kafka().bootstrapServers(),
-                        connection.configFile().orElse(null),
-                        connection.profile(),
-                        registration.connectivityOrNone().effectiveDriver())
-                .forEach(console()::message);
+        if (inviter != null) {
+            inviter.invite(registration, console());
+        } else {
+            AgentSetupInstructions.lines(
+                            name,
+                            connection.kafka().bootstrapServers(),
+                            connection.configFile().orElse(null),
+                            connection.profile(),
+                            registration.connectivityOrNone().effectiveDriver())
+                    .forEach(console()::message);
+        }
         ConnectivityHints.definitions(registration.connectivityOrNone()).ifPresent(console()::message);
         ConnectivityHints.warning(registration, console().commands()).ifPresent(console()::message);
         console().suggestNext("get clusters " + name + " -w");
         return ExitCode.OK;
+    }
+
+    /** Invites a member again. Its registration stays, with whatever has changed there since the cluster joined. */
+    private void renew(ClusterRegistration member) {
+        if (member.forgotten()) {
+            throw RequestFailed.notAccepted(
+                    name + " was given up, and gets no invitation. Let its replacement join with a new name.");
+        }
+        ClusterInviter inviter = ClusterInviter.prepare(invitation, connection, name, true);
+        report(name + " is a member already, and keeps its registration");
+        inviter.invite(member, console());
+    }
+
+    /** Prints what was done. With an invitation, standard output has only the line to run. */
+    private void report(String text) {
+        if (invitation.invite) {
+            console().message(text);
+        } else {
+            console().data(text);
+        }
     }
 
     /**

@@ -1,0 +1,177 @@
+package io.qonnect.cli.command.cluster;
+
+import io.qonnect.cli.command.options.ConnectionOptions;
+import io.qonnect.cli.console.Console;
+import io.qonnect.client.RequestFailed;
+import io.qonnect.client.kafka.AgentUserCheck;
+import io.qonnect.client.kafka.AgentUserCreator;
+import io.qonnect.client.kafka.RecordSender;
+import io.qonnect.client.kafka.TopicFollower;
+import io.qonnect.client.view.FederationView;
+import io.qonnect.client.view.TopicRecord;
+import io.qonnect.connections.kafka.KafkaConnectionSettings;
+import io.qonnect.kb.cluster.ClusterRegistration;
+import io.qonnect.kb.invite.InvitationRecord;
+import io.qonnect.kb.invite.InvitationSealer;
+import io.qonnect.kb.invite.InvitationToken;
+import io.qonnect.kb.record.Json;
+import io.qonnect.kb.seal.SealException;
+import io.qonnect.kb.seal.SealingStatus;
+import io.qonnect.kb.topic.Topics;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes the invitation of {@code join --invite}. Whatever can be refused beforehand is refused by {@link #prepare}, before
+ * the cluster is registered.
+ */
+final class ClusterInviter {
+    /** Leaves room for two seals and base64 within a record, and within the Secret in which the agent keeps the settings. */
+    private static final int MAX_SETTINGS_BYTES = 256 * 1024;
+
+    private final InviteOptions options;
+    private final ConnectionOptions connection;
+    private final InvitationToken token;
+    private final String agentServers;
+    private final @Nullable AgentUserCreator users;
+    private final Map<String, String> security;
+    private final @Nullable String sealedSecurity;
+    private final List<String> warnings = new ArrayList<>();
+    private boolean replacesPassword;
+
+    private ClusterInviter(InviteOptions options, ConnectionOptions connection, String cluster) {
+        this.options = options;
+        this.connection = connection;
+        token = options.token(cluster, connection);
+        KafkaConnectionSettings kafka = connection.kafka();
+        agentServers = Objects.requireNonNullElse(options.agentServers, kafka.bootstrapServers());
+        if (options.adminConfig != null) {
+            users = new AgentUserCreator(
+                    new KafkaConnectionSettings(
+                            kafka.bootstrapServers(),
+                            InviteOptions.portableSettings(InviteOptions.ADMIN_CONFIG, options.adminConfig)),
+                    cluster);
+            security = users.agentSettings();
+        } else {
+            users = null;
+            security = options.agentConfig == null
+                    ? withoutUser(kafka)
+                    : InviteOptions.portableSettings(InviteOptions.AGENT_CONFIG, options.agentConfig);
+        }
+        sealedSecurity = security.isEmpty() ? null : seal();
+    }
+
+    /**
+     * Checks options, key and Kafka user, and changes nothing.
+     *
+     * @param isMember whether the cluster is registered already
+     */
+    static ClusterInviter prepare(
+            InviteOptions options, ConnectionOptions connection, String cluster, boolean isMember) {
+        ClusterInviter inviter = new ClusterInviter(options, connection, cluster);
+        if (isMember && !options.renew && hasReported(connection, cluster)) {
+            throw RequestFailed.notAccepted(
+                    cluster + " has an agent already. To give that agent or its successor new settings, add --renew.");
+        }
+        if (inviter.users != null) {
+            inviter.replacesPassword = inviter.users.requireOwnName(options.renew);
+        } else if (!inviter.security.isEmpty()) {
+            inviter.tryUser(false);
+        }
+        return inviter;
+    }
+
+    private static Map<String, String> withoutUser(KafkaConnectionSettings kafka) {
+        if (!kafka.security().isEmpty()) {
+            throw RequestFailed.usage(
+                    "This Kafka asks for TLS or credentials, so the agent needs settings of its own. Add "
+                            + InviteOptions.ADMIN_CONFIG + " FILE to create its user, or " + InviteOptions.AGENT_CONFIG
+                            + " FILE for a user that exists.");
+        }
+        return Map.of();
+    }
+
+    private String seal() {
+        if (Json.bytes(security).length > MAX_SETTINGS_BYTES) {
+            throw RequestFailed.refused(
+                    "The agent's Kafka settings have more than 256 KiB with their key stores. Name a trust store with only the authority of the brokers.");
+        }
+        FederationView view = new FederationView();
+        read(connection, Topics.KEYS, view::accept);
+        SealingStatus sealing = view.sealing()
+                .filter(status -> !status.undone())
+                .orElseThrow(
+                        () -> RequestFailed.notAccepted(
+                                "An invitation carries the agent's Kafka credentials, and this federation has no key to seal them for. Turn sealing on (docs/sealing.md), or join without --invite. Nothing was done."));
+        try {
+            return InvitationSealer.sealOffer(token, security, sealing.publicKey());
+        } catch (SealException unusable) {
+            throw RequestFailed.notAccepted(
+                    "The key in " + Topics.KEYS + " " + unusable.getMessage() + ". Nothing was done.");
+        }
+    }
+
+    private static boolean hasReported(ConnectionOptions connection, String cluster) {
+        AtomicBoolean found = new AtomicBoolean();
+        read(connection, Topics.reports(cluster), record -> found.set(true));
+        return found.get();
+    }
+
+    private static void read(ConnectionOptions connection, String topic, Consumer<TopicRecord> sink) {
+        try (TopicFollower follower = new TopicFollower(connection.kafka(), topic::equals, sink)) {
+            follower.readToEnd();
+        }
+    }
+
+    private void tryUser(boolean isNew) {
+        AgentUserCheck.run(new KafkaConnectionSettings(agentServers, security), isNew)
+                .ifPresent(warnings::add);
+    }
+
+    /** Creates the agent's user if that was asked for, writes the invitation, and prints the line that uses it. */
+    void invite(ClusterRegistration registration, Console console) {
+        Duration lifetime = options.lifetime();
+        InvitationRecord offer = InvitationRecord.offer(
+                token, new InvitationRecord.Offer(lifetime.toSeconds(), agentServers, sealedSecurity));
+        Instant expires;
+        // the record comes first: if Kafka refuses it, an agent that runs keeps its password
+        try (RecordSender sender = connection.sender()) {
+            expires = Instant.ofEpochMilli(
+                            sender.send(Topics.INVITATIONS, InvitationRecord.TYPE, token.cluster(), Json.bytes(offer))
+                                    .timestamp())
+                    .plus(lifetime);
+        }
+        if (users != null) {
+            createUser(users, console);
+        }
+        warnings.forEach(warning -> console.message("Warning: " + warning));
+        console.message("Run this line as an administrator of " + token.cluster() + ". It works once, until "
+                + expires.truncatedTo(ChronoUnit.SECONDS) + "; keep it secret till then.");
+        console.data(AgentInstallLine.of(token.expiringAt(expires), options.chart, registration.connectivityOrNone()));
+    }
+
+    private void createUser(AgentUserCreator creator, Console console) {
+        creator.create();
+        try {
+            tryUser(true);
+        } catch (RequestFailed unfit) {
+            if (!replacesPassword) {
+                creator.delete();
+            }
+            throw unfit;
+        }
+        console.message(
+                replacesPassword
+                        ? "The Kafka user " + token.cluster()
+                                + " has a new password. Earlier invitations no longer work, and an agent that runs cannot connect again until it gets this one."
+                        : "The Kafka user " + token.cluster() + " was created, with the permissions of an agent.");
+    }
+}

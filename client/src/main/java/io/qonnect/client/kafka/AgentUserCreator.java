@@ -1,0 +1,204 @@
+package io.qonnect.client.kafka;
+
+import io.qonnect.client.RequestFailed;
+import io.qonnect.client.rights.KafkaAcls;
+import io.qonnect.connections.kafka.KafkaConnectionSettings;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
+import java.util.regex.Pattern;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ScramCredentialInfo;
+import org.apache.kafka.clients.admin.ScramMechanism;
+import org.apache.kafka.clients.admin.UserScramCredentialDeletion;
+import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
+import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AccessControlEntryFilter;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclBindingFilter;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.errors.AuthenticationException;
+import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.errors.SecurityDisabledException;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.Resource;
+import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourcePatternFilter;
+import org.apache.kafka.common.resource.ResourceType;
+import org.apache.kafka.common.utils.SecurityUtils;
+import org.jspecify.annotations.Nullable;
+
+/** Creates the SCRAM user of a cluster's agent, with the permissions that {@code qonnect acls agent} prints. */
+public final class AgentUserCreator {
+    /** The fewest iterations that Kafka accepts. More would not protect 256 random bits any better. */
+    private static final int ITERATIONS = 4096;
+
+    private static final int PASSWORD_BYTES = 32;
+
+    /** The administrator's settings that say how to reach and trust the brokers, and not who the administrator is. */
+    private static final Pattern SHARED = Pattern.compile(
+            "ssl\\.(truststore\\..+|endpoint\\.identification\\.algorithm|protocol|enabled\\.protocols|cipher\\.suites)"
+                    + "|client\\.dns\\.lookup|connections\\.max\\.idle\\.ms");
+
+    private final KafkaConnectionSettings administrator;
+    private final String cluster;
+    private final String password;
+    private final ScramMechanism mechanism;
+
+    public AgentUserCreator(KafkaConnectionSettings administrator, String cluster) {
+        this.administrator = administrator;
+        this.cluster = cluster;
+        byte[] random = new byte[PASSWORD_BYTES];
+        new SecureRandom().nextBytes(random);
+        this.password = HexFormat.of().formatHex(random);
+        boolean usesSha256 = ScramMechanism.SCRAM_SHA_256
+                .mechanismName()
+                .equals(administrator.security().get("sasl.mechanism"));
+        this.mechanism = usesSha256 ? ScramMechanism.SCRAM_SHA_256 : ScramMechanism.SCRAM_SHA_512;
+    }
+
+    /** Returns the agent's client settings, with the password that {@link #create} sets. */
+    public Map<String, String> agentSettings() {
+        Map<String, String> settings = new TreeMap<>(administrator.security());
+        settings.keySet().removeIf(SHARED.asMatchPredicate().negate());
+        boolean usesTls = administrator
+                .security()
+                .getOrDefault("security.protocol", "")
+                .toUpperCase(Locale.ROOT)
+                .endsWith("SSL");
+        settings.put("security.protocol", usesTls ? "SASL_SSL" : "SASL_PLAINTEXT");
+        settings.put("sasl.mechanism", mechanism.mechanismName());
+        settings.put(
+                "sasl.jaas.config",
+                "org.apache.kafka.common.security.scram.ScramLoginModule required username=\"" + cluster
+                        + "\" password=\"" + password + "\";");
+        return settings;
+    }
+
+    /**
+     * Fails if Kafka knows the cluster's name as somebody else's user. That user would lose its password, and the agent
+     * would get that user's rights.
+     *
+     * @param isRenewal whether the operator has confirmed that the user is the agent's; counts only if Kafka has no
+     *     permissions that could show it
+     * @return whether the agent's user has a password already
+     */
+    public boolean requireOwnName(boolean isRenewal) {
+        try (Admin admin = AgentUserCheck.open(administrator)) {
+            return requireOwnName(admin, isRenewal);
+        }
+    }
+
+    private boolean requireOwnName(Admin admin, boolean isRenewal) {
+        boolean hasPassword = get(admin.describeUserScramCredentials(List.of(cluster))
+                        .users())
+                .contains(cluster);
+        Optional<Collection<AclBinding>> held = ifAuthorizing(admin.describeAcls(new AclBindingFilter(
+                        ResourcePatternFilter.ANY,
+                        new AccessControlEntryFilter(principal(), null, AclOperation.ANY, AclPermissionType.ANY)))
+                .values());
+        boolean isForeign = held.map(rights -> !rights().containsAll(rights) || (hasPassword && rights.isEmpty()))
+                .orElse(hasPassword && !isRenewal);
+        if (isForeign) {
+            throw RequestFailed.notAccepted("Kafka has a user " + cluster + " already, "
+                    + (held.isPresent()
+                            ? "whose permissions are not those of this cluster's agent. Choose"
+                            : "which may be somebody else's. Add --renew if it is the agent's, or choose")
+                    + " another name, delete that user, or give its settings with --agent-config. Nothing was done.");
+        }
+        return hasPassword;
+    }
+
+    /** Grants the permissions and sets the password. The permissions come first, as they mark the user as the agent's. */
+    public void create() {
+        try (Admin admin = AgentUserCheck.open(administrator)) {
+            var unused = ifAuthorizing(admin.createAcls(rights()).all());
+            get(admin.alterUserScramCredentials(List.of(new UserScramCredentialUpsertion(
+                            cluster, new ScramCredentialInfo(mechanism, ITERATIONS), password)))
+                    .all());
+        }
+    }
+
+    /** Undoes {@link #create}. */
+    public void delete() {
+        try (Admin admin = AgentUserCheck.open(administrator)) {
+            get(admin.alterUserScramCredentials(List.of(new UserScramCredentialDeletion(cluster, mechanism)))
+                    .all());
+            var unused = ifAuthorizing(
+                    admin.deleteAcls(rights().stream().map(AclBinding::toFilter).toList())
+                            .all());
+        }
+    }
+
+    private String principal() {
+        return "User:" + cluster;
+    }
+
+    private List<AclBinding> rights() {
+        return bindings(KafkaAcls.of(KafkaAcls.Role.agent, cluster), principal());
+    }
+
+    /** Returns the rules of a role as Kafka's administration client takes them. */
+    public static List<AclBinding> bindings(List<KafkaAcls.AclRule> rules, String principal) {
+        List<AclBinding> bindings = new ArrayList<>();
+        for (KafkaAcls.AclRule rule : rules) {
+            ResourcePattern resource = new ResourcePattern(
+                    ResourceType.fromString(rule.resource()),
+                    rule.name().isEmpty() ? Resource.CLUSTER_NAME : rule.name(),
+                    rule.prefix() ? PatternType.PREFIXED : PatternType.LITERAL);
+            for (String operation : rule.operations()) {
+                bindings.add(new AclBinding(
+                        resource,
+                        new AccessControlEntry(
+                                principal, "*", SecurityUtils.operation(operation), AclPermissionType.ALLOW)));
+            }
+        }
+        return bindings;
+    }
+
+    /** Returns the result of a request about permissions; empty = it has none, or the brokers have no authorizer. */
+    private <T> Optional<T> ifAuthorizing(KafkaFuture<T> request) {
+        try {
+            return Optional.ofNullable(request.get());
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof SecurityDisabledException) {
+                return Optional.empty();
+            }
+            throw failed(e.getCause());
+        } catch (InterruptedException e) {
+            throw AgentUserCheck.interrupted();
+        }
+    }
+
+    private <T> T get(KafkaFuture<T> request) {
+        try {
+            return request.get();
+        } catch (ExecutionException e) {
+            throw failed(e.getCause());
+        } catch (InterruptedException e) {
+            throw AgentUserCheck.interrupted();
+        }
+    }
+
+    private RequestFailed failed(@Nullable Throwable cause) {
+        String remedy = cause instanceof AuthorizationException
+                ? "The user of --admin-config needs Alter and Describe on the cluster."
+                : cause instanceof AuthenticationException
+                        ? "Correct the file of --admin-config."
+                        : "If this Kafka manages its users elsewhere, create the user there and name its settings with --agent-config.";
+        String why = "Kafka at " + administrator.bootstrapServers() + " did not set up the user " + cluster + " ("
+                + AgentUserCheck.reason(cause) + "). " + remedy + " Running the same again is safe.";
+        return cause instanceof org.apache.kafka.common.errors.TimeoutException
+                ? RequestFailed.unknown(why)
+                : RequestFailed.notAccepted(why);
+    }
+}
