@@ -672,6 +672,32 @@ paths:
           content: {application/json: {schema: {$ref: "#/components/schemas/WhatIfAnswer"}}}
         "202": {$ref: "#/components/responses/Accepted"}
         default: {$ref: "#/components/responses/Problem"}
+  /clusters/{cluster}/revoke:
+    post:
+      operationId: revoke
+      tags: [clusters]
+      description: "Stops trusting a cluster: it gets no more commands, its reports are ignored, and its components go elsewhere. Only the command line can undo this."
+      parameters:
+      - $ref: "#/components/parameters/ofCluster"
+      - $ref: "#/components/parameters/dryRun"
+      responses:
+        "200":
+          description: The preview, with `dryRun=true`
+          content: {application/json: {schema: {$ref: "#/components/schemas/WhatIfAnswer"}}}
+        "202": {$ref: "#/components/responses/Accepted"}
+        default: {$ref: "#/components/responses/Problem"}
+  /clusters/{cluster}/secrets:
+    get:
+      operationId: listSentSecrets
+      tags: [clusters]
+      description: "The names of the Secrets that a cluster was ever sent, in the namespaces that you may view."
+      parameters:
+      - $ref: "#/components/parameters/ofCluster"
+      responses:
+        "200":
+          description: The Secrets, and the time for which the list is complete
+          content: {application/json: {schema: {$ref: "#/components/schemas/SentSecretList"}}}
+        default: {$ref: "#/components/responses/Problem"}
   /clusters/{cluster}/drain:
     post:
       operationId: drain
@@ -1210,7 +1236,27 @@ components:
         card: {$ref: "#/components/schemas/ClusterCard"}
     ClusterState:
       description: The state of a cluster.
-      enum: [Ready, Cordoned, Draining, NotReady, Silent, Unregistered]
+      enum: [Ready, Cordoned, Draining, NotReady, Silent, Unregistered, Revoked]
+    SentSecretList:
+      description: The Secrets that one cluster was ever sent, by name.
+      type: object
+      required: [cluster, secrets, fromStart, completeness]
+      properties:
+        cluster: {type: string}
+        secrets:
+          type: array
+          items: {$ref: "#/components/schemas/SentSecret"}
+        since: {type: string, format: date-time, description: "the time from which the list is complete; absent = no lead has decided anything"}
+        fromStart: {type: boolean, description: "whether that time is the first decision in this Kafka"}
+        completeness: {type: string, description: "the same as a sentence"}
+    SentSecret:
+      description: A Secret that a cluster was sent.
+      type: object
+      required: [application, object, current]
+      properties:
+        application: {type: string, description: "namespace/name"}
+        object: {type: string, description: "such as `Secret/db`, or a custom resource that has a Secret as a template"}
+        current: {type: boolean, description: "whether the application's newest version still has the object"}
     ClusterStatus:
       description: The status of a cluster.
       type: object

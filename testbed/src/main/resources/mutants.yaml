@@ -416,6 +416,38 @@
       find: '} else if (!undeclared.isEmpty()) {'
       put: '} else if (false) {'
 
+- name: revoked-cluster-gets-commands
+  breaks: 'a revoked cluster gets the commands of the copies that it still has'
+  scenario: reports
+  patches:
+    - source: io/qonnect/planner/output/RevocationGate.java
+      find: 'if (ofCluster == null) {'
+      put: 'if (true) {'
+
+- name: revoked-cluster-is-heard
+  breaks: 'heartbeats bring a revoked cluster back'
+  scenario: reports
+  patches:
+    - source: io/qonnect/planner/lead/ClusterInputHandler.java
+      find: 'List<Event> report(InputArrival arrival, LeadInput.ReportRead read) {'
+      put: 'List<Event> report(InputArrival arrival, LeadInput.ReportRead read) { if (read.report().heartbeat() != null) { heartbeat(arrival, read, read.report().heartbeat()); }'
+
+- name: named-cluster-gets-all-secrets
+  breaks: 'a cluster with secrets: Named gets the Secrets of a component that allows any cluster'
+  scenario: reports
+  patches:
+    - source: io/qonnect/qos/filter/ClusterAttributes.java
+      find: 'if (!onlyNamedSecrets) {'
+      put: 'if (true) {'
+
+- name: shared-secret-is-not-recorded
+  breaks: 'a Secret that a component only uses is missing from the list of revoke'
+  scenario: reports
+  patches:
+    - source: io/qonnect/planner/copies/draft/ObjectOwnershipTracker.java
+      find: 'ids.addAll(component.shared());'
+      put: ''
+
 # Components in several clusters
 
 - name: across-ignored

@@ -637,3 +637,14 @@ interface Answer {
   after: Consumption;
   remarks: string[];
 }
+
+interface SentSecret {
+  application: string;
+  object: string;
+  current: boolean;
+}
+
+interface SentSecretList {
+  secrets: SentSecret[];
+  completeness: string;
+}

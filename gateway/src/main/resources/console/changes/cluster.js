@@ -5,6 +5,12 @@ const CHANGES = [
   { name: 'uncordon', verb: 'Uncordon', effect: 'The cluster takes components again.' },
   { name: 'cordon', verb: 'Cordon', effect: 'The cluster takes no new components. What runs there stays.' },
   { name: 'drain', verb: 'Drain', effect: 'The cluster takes no new components, and those that it runs move away.' },
+  {
+    name: 'revoke',
+    verb: 'Revoke',
+    effect:
+      'For a cluster that is stolen or broken into. It gets no more commands, its reports are ignored, and its components start elsewhere. Only the command line can undo this.',
+  },
 ];
 
 /**
@@ -15,7 +21,8 @@ const NEEDLESS = {
   Ready: ['uncordon'],
   Cordoned: ['cordon'],
   Draining: ['cordon', 'drain'],
-  Unregistered: ['uncordon', 'cordon', 'drain'],
+  Unregistered: ['uncordon', 'cordon', 'drain', 'revoke'],
+  Revoked: ['uncordon', 'cordon', 'drain', 'revoke'],
 };
 
 /** @param {{card: ClusterCard}} props */

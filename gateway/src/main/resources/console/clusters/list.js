@@ -7,7 +7,7 @@ import { ClusterLink, NONE } from '../parts/links.js';
 import { Meter, Status, Tier } from '../parts/status.js';
 import { ChoiceFilter, LabelFilter, PagedTable, TextFilter } from '../parts/table.js';
 
-const STATES = ['Ready', 'Cordoned', 'Draining', 'NotReady', 'Silent', 'Unregistered'];
+const STATES = ['Ready', 'Cordoned', 'Draining', 'NotReady', 'Silent', 'Unregistered', 'Revoked'];
 
 /** @type {(metric: string) => (typeof COLUMNS)[number]} */
 const valueColumn = (metric) => [

@@ -12,6 +12,7 @@ import { PagedTable, Table } from '../parts/table.js';
 import { SlotState } from '../spread/slots.js';
 import { Curves } from './curves.js';
 import { NodePools } from './pools.js';
+import { SentSecrets } from './sent-secrets.js';
 
 /** @type {import('../parts/table.js').Columns<[string, Fact]>} */
 const VALUES = [
@@ -63,7 +64,7 @@ export function ClusterPage({ name }) {
 const rank = (metric) => (MAIN_METRICS.includes(metric) ? MAIN_METRICS.indexOf(metric) : MAIN_METRICS.length);
 
 /** @param {ClusterDetail} props */
-function Content({ card: { cluster, tier, region, reason, reserved, silentSince }, status }) {
+function Content({ card: { cluster, tier, region, state, reason, reserved, silentSince }, status }) {
   const labels = Object.entries(status.labels).map(([key, value]) => html`<span class="chip">${key}=${value}</span>`);
   const known = Object.entries(status.facts)
     .filter(([, fact]) => fact.value != null || fact.problem)
@@ -85,7 +86,7 @@ function Content({ card: { cluster, tier, region, reason, reserved, silentSince 
         ? ['Silent since', html`<${Time} at=${silentSince} />`]
         : ['Last report', html`<${Age} at=${status.lastReport} />`],
     ]} />
-    <${Curves} cluster=${cluster} facts=${status.facts} />
+    ${state === 'Revoked' ? html`<${SentSecrets} cluster=${cluster} />` : html`<${Curves} cluster=${cluster} facts=${status.facts} />`}
     <div class="columns top-aligned">
       <div class="stack">
       <${Card} title="What runs here" aside=${questions}>

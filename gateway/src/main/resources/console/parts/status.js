@@ -34,7 +34,7 @@ const TONES = {
     'Warning',
     'warning',
   ],
-  bad: ['Down', 'Lost', 'NotAvailable', 'Disconnected', 'NotReady', 'Stranded', 'Failing', 'problem'],
+  bad: ['Down', 'Lost', 'NotAvailable', 'Disconnected', 'NotReady', 'Revoked', 'Stranded', 'Failing', 'problem'],
 };
 
 /** @param {string} state */

@@ -15,12 +15,12 @@ import io.qonnect.planner.lead.LeadInput;
 import io.qonnect.routes.camel.CamelRuntime;
 import io.qonnect.routes.config.ReplicaConfig;
 import io.qonnect.routes.etcd.EtcdLease;
-import io.qonnect.routes.kafka.BaselineSender;
 import io.qonnect.routes.kafka.DecisionLogWriter;
 import io.qonnect.routes.kafka.EventAndRescoreSender;
 import io.qonnect.routes.kafka.InputReader;
 import io.qonnect.routes.kafka.InvitationResponder;
 import io.qonnect.routes.kafka.KafkaSettings;
+import io.qonnect.routes.kafka.OptionalTopicSender;
 import io.qonnect.routes.kafka.ServiceLevelFeed;
 import io.qonnect.routes.kafka.StreamsLagGauges;
 import io.qonnect.routes.kafka.TopicLister;
@@ -74,8 +74,9 @@ public final class LeadReplica implements AutoCloseable {
     private final InvitationResponder invitations;
     private final DecisionLogWriter log;
     private final EventAndRescoreSender outbox;
-    private final BaselineSender baselines;
     private final KeyringWatcher keys;
+    private final OptionalTopicSender baselines;
+    private final OptionalTopicSender sentSecrets;
     private final CamelRuntime camel;
     private final EtcdLease lease;
     private final LeadLoop loop;
@@ -107,8 +108,9 @@ public final class LeadReplica implements AutoCloseable {
                 kafka, camel.leadership()::leads, this::answer, (failed, cause) -> fatal.accept(cause));
         log = new DecisionLogWriter(kafka, mailbox, admin);
         outbox = new EventAndRescoreSender(kafka);
-        baselines = new BaselineSender(kafka);
         keys = new KeyringWatcher(config.keys(), mailbox);
+        baselines = new OptionalTopicSender(kafka, "baselines", Topics.BASELINES, "io.qonnect.baseline.v1");
+        sentSecrets = new OptionalTopicSender(kafka, "sent-secrets", Topics.SENT_SECRETS, "io.qonnect.sent-secret.v1");
         lease = new EtcdLease(
                 config.etcd(),
                 config.settings().systemId(),
@@ -123,7 +125,13 @@ public final class LeadReplica implements AutoCloseable {
                 config.settings(),
                 mailbox,
                 new LeadLoopAdapters(
-                        log, new CompositeInputs(reader, members), giveUp, outbox, camel.output(), baselines));
+                        log,
+                        new CompositeInputs(reader, members),
+                        giveUp,
+                        outbox,
+                        camel.output(),
+                        write -> baselines.write(write.application().toString(), write.baseline()),
+                        write -> sentSecrets.write(write.key(), write.value())));
         streamsLag = new StreamsLagGauges(admin);
         thread = new Thread(() -> loop.runReportingErrors(fatal), "lead");
     }
@@ -216,7 +224,7 @@ public final class LeadReplica implements AutoCloseable {
             try {
                 topics.ensure(Topics.shared(config.partitions()))
                         .forEach(why -> LOG.warn(
-                                "A topic that only roll-outs need is missing; create it, and apply the permissions of 'qonnect acls'. why={}",
+                                "An optional topic is missing; create it, and apply the permissions of 'qonnect acls'. why={}",
                                 why));
                 FINDINGS.log(topics.check(Topics.shared()));
                 return;
@@ -304,6 +312,7 @@ public final class LeadReplica implements AutoCloseable {
         outbox.close();
         baselines.close();
         keys.close();
+        sentSecrets.close();
         admin.close(Duration.ofSeconds(1));
     }
 

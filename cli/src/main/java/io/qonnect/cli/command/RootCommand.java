@@ -23,6 +23,7 @@ import io.qonnect.cli.command.cluster.JoinCommand;
 import io.qonnect.cli.command.cluster.PublishReadingCommand;
 import io.qonnect.cli.command.cluster.RbacCommand;
 import io.qonnect.cli.command.cluster.RemoveCommand;
+import io.qonnect.cli.command.cluster.RevokeCommand;
 import io.qonnect.cli.command.cluster.UncordonCommand;
 import io.qonnect.cli.command.inspect.AdviseCommand;
 import io.qonnect.cli.command.inspect.BacktestCommand;
@@ -90,6 +91,7 @@ public final class RootCommand extends BaseCommand implements Terminal.Owner, Ga
             UncordonCommand.class,
             DrainCommand.class,
             RemoveCommand.class,
+            RevokeCommand.class,
             ResumeCommand.class,
             EventsCommand.class,
             WhatIfCommand.class,

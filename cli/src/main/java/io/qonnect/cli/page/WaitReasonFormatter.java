@@ -198,6 +198,7 @@ final class WaitReasonFormatter {
             case NOT_IN_AFFINITY -> "widen the component's clusterAffinity";
             case LABEL_NOT_DECLARED ->
                 "if the label is true, declare it: " + commands.of("set cluster " + cluster + " label.KEY=VALUE");
+            case NOT_NAMED -> "name the cluster in clusterAffinity.clusterNames, or its tier in the component's tiers";
             case CORDONED -> commands.of("uncordon " + cluster);
             case NOT_READY -> "bring the agent and the nodes there back";
             case INSUFFICIENT_CAPACITY -> "make room there, or request less";

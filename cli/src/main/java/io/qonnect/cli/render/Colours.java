@@ -18,7 +18,7 @@ public record Colours(boolean on) {
      * match.
      */
     private static final Pattern BAD = Pattern.compile(
-            "\\b(Pending|NotAvailable|Stalled|Disconnected|FailingOver|Stranded|Failed|NotReady|Silent|Unregistered|Warning)\\b");
+            "\\b(Pending|NotAvailable|Stalled|Disconnected|FailingOver|Stranded|Failed|NotReady|Silent|Unregistered|Revoked|Warning)\\b");
 
     private static final Pattern BUSY =
             Pattern.compile("\\b(Accepted|Placing|Moving|Preparing|Draining|Retiring|Retired|Deleting|Cordoned)\\b");

@@ -55,6 +55,7 @@ final class ClusterChecks {
         List<String> offline = new ArrayList<>();
         for (ClusterStatus cluster : clusters) {
             if (sites.contains(cluster.cluster())
+                    && cluster.state() != ClusterStatus.State.Revoked
                     && (view.isOffline(cluster.cluster()) || cluster.state() == ClusterStatus.State.NotReady)) {
                 offline.add(cluster.cluster());
                 continue;
@@ -83,7 +84,8 @@ final class ClusterChecks {
     }
 
     private static Optional<Finding> finding(ClusterStatus cluster, DiagnosisInput snapshot) {
-        if (cluster.lastReport() == null && cluster.state() != ClusterStatus.State.Unregistered) {
+        boolean revoked = cluster.state() == ClusterStatus.State.Revoked;
+        if (cluster.lastReport() == null && !revoked && cluster.state() != ClusterStatus.State.Unregistered) {
             return Optional.of(Finding.warning(
                     Area.clusters,
                     cluster.cluster() + " has joined, but has never reported.",
@@ -98,7 +100,7 @@ final class ClusterChecks {
                         EventReasons.CLUSTER_APPEARED)
                 .filter(e -> e.reason().equals(EventReasons.CLUSTER_LOST))
                 .filter(e -> !hasRecovered(cluster, e, snapshot.view()));
-        if (lost.isPresent()) {
+        if (lost.isPresent() && !revoked) {
             return Optional.of(Finding.problem(
                             Area.clusters,
                             cluster.cluster() + " is lost. " + components(cluster),
@@ -119,6 +121,12 @@ final class ClusterChecks {
                                 "`" + snapshot.commands().of("uncordon " + cluster.cluster()) + "` opens it again.",
                                 RunbookEntry.CLUSTER_CLOSED)
                         .withRemedies(new Remedy(Remedy.Kind.uncordon, Subject.cluster(cluster.cluster()))));
+            case Revoked ->
+                Optional.of(Finding.warning(
+                        Area.clusters,
+                        cluster.cluster() + " is revoked. " + components(cluster),
+                        restore(snapshot, cluster.cluster()),
+                        RunbookEntry.CLUSTER_REVOKED));
             case Unregistered ->
                 Optional.of(Finding.warning(
                         Area.clusters,
@@ -174,8 +182,13 @@ final class ClusterChecks {
                 : DisplayFormatter.plain(reason.endsWith(".") ? reason : reason + ".");
     }
 
-    /** Says what to do about a lost cluster. */
+    /** Says what to do about a lost or revoked cluster. */
     static String restore(DiagnosisInput snapshot, String cluster) {
+        if (snapshot.view().isRevoked(cluster)) {
+            return "Change the passwords that `" + snapshot.commands().of("revoke " + cluster + " --dry-run")
+                    + "` lists. Then give the cluster up: `"
+                    + snapshot.commands().of("remove " + cluster + " --forget") + "`.";
+        }
         return "Bring " + cluster + " or its agent back. If it is gone for good: `"
                 + snapshot.commands().of("remove " + cluster + " --forget") + "`.";
     }

@@ -101,7 +101,7 @@ final class IncidentChecks {
                         action(),
                         failoversHeld
                                 ? RunbookEntry.MASS_FAILURE
-                                : suspected ? RunbookEntry.CLUSTER_SUSPECTED : RunbookEntry.CLUSTER_LOST)
+                                : suspected ? RunbookEntry.CLUSTER_SUSPECTED : lossEntry())
                 .withHarm(harm)
                 .withSince(incident.silentSince())
                 .withImpact(impact)
@@ -117,6 +117,10 @@ final class IncidentChecks {
                         .distinct()
                         .limit(MAX_REMEDIES)
                         .toList());
+    }
+
+    private RunbookEntry lossEntry() {
+        return snapshot.view().isRevoked(incident.cluster()) ? RunbookEntry.CLUSTER_REVOKED : RunbookEntry.CLUSTER_LOST;
     }
 
     private Impact.Victim victim(Incident.Down down) {
@@ -149,7 +153,11 @@ final class IncidentChecks {
                 || clusters.stream().allMatch(snapshot.view().silences()::isLost);
         if (clusters.size() == 1) {
             return "The cluster " + incident.cluster()
-                    + (incident.clusterBack() ? " was lost, and is back" : lost ? " is lost" : " is silent");
+                    + (incident.clusterBack()
+                            ? " was lost, and is back"
+                            : snapshot.view().isRevoked(incident.cluster())
+                                    ? " is revoked"
+                                    : lost ? " is lost" : " is silent");
         }
         return wholeTier()
                         .map(tier -> "All " + tier + " clusters")

@@ -17,6 +17,7 @@ public enum RunbookEntry {
     CLAIM_ELSEWHERE("ClaimElsewhere"),
     CLUSTER_CLOSED("A cluster is cordoned or drained"),
     CLUSTER_LOST(EventReasons.CLUSTER_LOST),
+    CLUSTER_REVOKED(EventReasons.CLUSTER_REVOKED),
     CLUSTER_SUSPECTED(EventReasons.CLUSTER_SUSPECTED),
     COPY_FAILED(EventReasons.COPY_FAILED),
     COPY_NOT_AVAILABLE(EventReasons.COPY_NOT_AVAILABLE),

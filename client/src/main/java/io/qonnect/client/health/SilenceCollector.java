@@ -1,6 +1,7 @@
 package io.qonnect.client.health;
 
 import io.qonnect.kb.cluster.ClusterProfile;
+import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.Outage;
 import io.qonnect.kb.event.Event;
@@ -12,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the silent and the lost clusters from the times of records, without a clock. A cluster is silent when several of
@@ -52,7 +54,11 @@ public final class SilenceCollector {
         /** The newest time from which a decision counts an outage because the cluster was lost. */
         long outageSince;
 
+        /** The first registration that revokes the cluster; 0 = it is not revoked. */
+        long revokedAt;
+
         void copyFrom(Signs source) {
+            revokedAt = source.revokedAt;
             heardAt = source.heardAt;
             allowedMillis = source.allowedMillis;
             answers = source.answers;
@@ -80,6 +86,17 @@ public final class SilenceCollector {
             signs.answeredAt = at;
         }
         newest = Math.max(newest, at);
+    }
+
+    /** Makes a revoked cluster lost from the time of its revocation, and forgets its heartbeats; null = it is not registered. */
+    public void acceptRegistration(String cluster, @Nullable ClusterRegistration registration, long at) {
+        if (registration != null && registration.revoked()) {
+            Signs signs = signs(cluster);
+            signs.heardAt = 0;
+            signs.revokedAt = signs.revokedAt == 0 ? at : signs.revokedAt;
+        } else if (clusters.containsKey(cluster)) {
+            signs(cluster).revokedAt = 0;
+        }
     }
 
     public void acceptProfile(ClusterProfile profile, long at) {
@@ -122,6 +139,9 @@ public final class SilenceCollector {
     /** Returns the silence of a cluster; empty = the cluster reports as usual, or was never heard. */
     public Optional<Silence> of(String cluster) {
         Signs signs = clusters.get(cluster);
+        if (signs != null && signs.revokedAt != 0) {
+            return Optional.of(new Silence(Instant.ofEpochMilli(signs.revokedAt), false));
+        }
         if (signs == null || signs.heardAt == 0) {
             return Optional.empty();
         }
@@ -136,7 +156,7 @@ public final class SilenceCollector {
     public boolean isLost(String cluster) {
         Signs signs = clusters.get(cluster);
         if (signs == null || signs.heardAt == 0) {
-            return false;
+            return signs != null && signs.revokedAt != 0;
         }
         // The times come from two clocks, hence the allowance. A cluster without a ready node is lost although its
         // heartbeats go on

@@ -41,7 +41,9 @@ final class IncidentActionFinder {
                 .forEach(remedy -> helped.computeIfAbsent(remedy, none -> new ArrayList<>())
                         .add(victim)));
         // one lost cluster after the other would crowd out the actions that work without them
-        List<Victim> awaiting = suffering.stream().filter(this::awaitsCluster).toList();
+        List<Victim> awaiting = suffering.stream()
+                .filter(victim -> awaitsCluster(victim) && !view.isRevoked(victim.cluster()))
+                .toList();
         Stream<Action> restore = awaiting.isEmpty() ? Stream.empty() : Stream.of(restore(awaiting));
         List<Action> own = helped.entrySet().stream()
                 .map(entry -> entry.getKey()

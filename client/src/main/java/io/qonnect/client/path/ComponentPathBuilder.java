@@ -53,6 +53,7 @@ public final class ComponentPathBuilder {
                     RejectionCode.NOT_REGISTERED,
                     RejectionCode.TIER_MISMATCH,
                     RejectionCode.NOT_IN_AFFINITY,
+                    RejectionCode.NOT_NAMED,
                     RejectionCode.LABEL_NOT_DECLARED)
             .map(RejectionCode::text)
             .collect(Collectors.toUnmodifiableSet());

@@ -6,6 +6,7 @@ import io.qonnect.kb.cluster.CarbonKind;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.Metric;
 import io.qonnect.kb.cluster.NodeAutoscalingLimits;
+import io.qonnect.kb.cluster.SecretScope;
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.quantity.ParsedQuantity;
 import io.qonnect.kb.reading.LenientMetricValueParser;
@@ -38,8 +39,8 @@ public final class ClusterRegistrationEditor {
     private @Nullable String region;
     private @Nullable String gateway;
     private boolean cordoned;
-    private final boolean draining;
-    private final boolean forgotten;
+    private final ClusterRegistration old;
+    private @Nullable SecretScope secrets;
     private final Map<String, String> labels;
     private final Map<String, String> facts;
 
@@ -56,8 +57,8 @@ public final class ClusterRegistrationEditor {
         region = old.region();
         gateway = old.gatewayAddress();
         cordoned = old.cordoned();
-        draining = old.draining();
-        forgotten = old.forgotten();
+        this.old = old;
+        secrets = old.secrets();
         labels = new TreeMap<>(old.labels());
         facts = new TreeMap<>(old.facts());
         NodeAutoscalingLimits limits = old.elastic();
@@ -80,21 +81,34 @@ public final class ClusterRegistrationEditor {
         if (!change.problems.isEmpty()) {
             throw RequestFailed.refused(change.problems);
         }
-        return new ClusterRegistration(
-                        old.name(),
-                        change.tier,
-                        change.region,
-                        change.gateway,
-                        change.labels,
-                        change.facts,
-                        change.cordoned,
-                        change.draining,
-                        change.forgotten,
-                        old.forced(),
-                        limits,
-                        null,
-                        old.extra())
-                .withConnectivity(change.connectivity.result());
+        return old.withTier(change.tier)
+                .withRegion(change.region)
+                .withGatewayAddress(change.gateway)
+                .withLabels(change.labels)
+                .withFacts(change.facts)
+                .withCordoned(change.cordoned)
+                .withElastic(limits)
+                .withConnectivity(change.connectivity.result())
+                .withSecrets(change.secrets);
+    }
+
+    /** Returns the registration without cordon or drain. Throws {@link RequestFailed} if the cluster is revoked. */
+    public static ClusterRegistration uncordon(ClusterRegistration old) {
+        requireNotRevoked(old);
+        return old.asOpen();
+    }
+
+    /** Throws {@link RequestFailed} if the cluster is revoked, so that no other command lets it back in. */
+    public static void requireNotRevoked(ClusterRegistration registration) {
+        if (registration.revoked()) {
+            throw RequestFailed.refused(staysRevoked(registration));
+        }
+    }
+
+    private static String staysRevoked(ClusterRegistration registration) {
+        return registration.name()
+                + " is revoked, and stays so. Give a replacement another name. Only if the cluster is safe again, end that with `revoke "
+                + registration.name() + " --undo`.";
     }
 
     /** Returns the cluster's autoscaling limits; null = it has none, or both limits were removed. */
@@ -119,6 +133,7 @@ public final class ClusterRegistrationEditor {
             case "region" -> region = value.isBlank() ? null : value;
             case "gateway", "gatewayAddress" -> gateway = value.isBlank() ? null : value;
             case "cordoned" -> cordon(value);
+            case "secrets" -> secrets(value);
             case "billing" -> billing(value);
             case "carbon-kind" -> carbonKind(value);
             case MAX_CPU, MAX_MEMORY, NODE_CPU, NODE_MEMORY -> put(autoscalingLimits, field, value);
@@ -132,6 +147,16 @@ public final class ClusterRegistrationEditor {
                 .findFirst();
         known.ifPresentOrElse(
                 t -> tier = t, () -> problems.add("tier is \"" + value + "\"; it must be cloud, fog or edge."));
+    }
+
+    private void secrets(String value) {
+        if (value.isBlank() || value.equalsIgnoreCase(SecretScope.All.name())) {
+            secrets = null;
+        } else if (value.equalsIgnoreCase(SecretScope.Named.name())) {
+            secrets = SecretScope.Named;
+        } else {
+            problems.add("secrets is \"" + value + "\"; it must be All or Named.");
+        }
     }
 
     private void billing(String value) {
@@ -151,7 +176,9 @@ public final class ClusterRegistrationEditor {
     }
 
     private void cordon(String value) {
-        if (value.equals("true") || value.equals("false")) {
+        if (value.equals("false") && old.revoked()) {
+            problems.add(staysRevoked(old));
+        } else if (value.equals("true") || value.equals("false")) {
             cordoned = value.equals("true");
         } else {
             problems.add("cordoned is \"" + value + "\"; it must be true or false.");
@@ -170,7 +197,7 @@ public final class ClusterRegistrationEditor {
         String id = metric.map(Metric::id).orElse(field);
         if (!Metric.isId(id) || !Metric.hint(id).isEmpty()) {
             problems.add("Field is \"" + field
-                    + "\"; it must be tier, region, gateway, cordoned, billing, carbon-kind, label.NAME, "
+                    + "\"; it must be tier, region, gateway, cordoned, secrets, billing, carbon-kind, label.NAME, "
                     + String.join(", ", ELASTIC) + ", " + String.join(", ", CONNECTIVITY)
                     + ", distance.CLUSTER, load-balancer.class, load-balancer.source-ranges, load-balancer.annotation.KEY, "
                     + Arrays.stream(Metric.values())

@@ -272,6 +272,6 @@ public final class ClusterDrainStatus {
     /** Whether the cluster's agent reports and a node is ready; false for a cluster that has never reported. */
     public boolean ready() {
         var profile = view.profiles().get(cluster);
-        return profile != null && profile.ready();
+        return profile != null && profile.ready() && !view.isRevoked(cluster);
     }
 }

@@ -34,8 +34,11 @@ final class ClusterRecordCollector {
         }
     }
 
-    /**
-     * Notes which metrics of a cluster have changed their value between two {@link ClusterProfile} records.
+    void forgetReports(String cluster) {
+        reports.remove(cluster);
+    }
+
+    /** Notes which metrics of a cluster have changed their value between two {@link ClusterProfile} records.
      *
      * @param before the previous record; null = there is none, which clears the noted metrics
      */

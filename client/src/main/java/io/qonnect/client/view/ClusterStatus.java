@@ -71,7 +71,9 @@ public record ClusterStatus(
         /** The cluster is registered and has never reported. */
         Silent,
         /** The cluster reports and is not registered. */
-        Unregistered
+        Unregistered,
+        /** The cluster is no longer trusted: it gets no commands, and its reports are ignored. */
+        Revoked
     }
 
     /** Returns every cluster that is registered or reports. A removed cluster is listed until its agent stops. */
@@ -88,6 +90,9 @@ public record ClusterStatus(
         view.profiles().values().stream()
                 .filter(p -> p.registered() || p.ready())
                 .forEach(p -> names.add(p.cluster()));
+        view.clusters().values().stream()
+                .filter(ClusterRegistration::isRemoved)
+                .forEach(removed -> names.remove(removed.name()));
         Map<String, Integer> copies = new HashMap<>();
         view.decisionState().decisions().entrySet().stream()
                 .filter(entry -> counted.test(entry.getKey()))
@@ -103,6 +108,23 @@ public record ClusterStatus(
         ClusterRegistration registration = view.clusters().get(name);
         ClusterProfile profile = view.profiles().get(name);
         Instant lastReportAt = view.lastReport(name).map(Instant::ofEpochMilli).orElse(null);
+        if (registration != null && registration.revoked()) {
+            return new ClusterStatus(
+                    name,
+                    registration.tier(),
+                    State.Revoked,
+                    "It gets no commands, and its reports are ignored.",
+                    registration.region(),
+                    registration.gatewayAddress(),
+                    copies,
+                    Capacity.NONE,
+                    Map.of(),
+                    registration.labels(),
+                    null,
+                    List.of(),
+                    State.Revoked.name(),
+                    null);
+        }
         if (profile == null) {
             return new ClusterStatus(
                     name,

@@ -9,6 +9,7 @@ import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.ServedApi;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.DecisionLogReducer;
+import io.qonnect.kb.disclosure.SentSecretIndex;
 import io.qonnect.kb.event.Event;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
@@ -36,6 +37,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -77,7 +79,10 @@ public final class FederationView {
     private LeadTermCollector terms = new LeadTermCollector();
     private MoveCollector moves = new MoveCollector();
     private final Map<DecisionLogReducer.Verdict, Long> verdicts = new EnumMap<>(DecisionLogReducer.Verdict.class);
-    private ReferencedStamp cited = new ReferencedStamp(Stamp.NONE, "nothing");
+    private final SentSecretIndex sentSecrets = new SentSecretIndex();
+    /** The newest decision that each cluster refers to. The empty name stands for the topic {@code placements}. */
+    private final Map<String, ReferencedStamp> cited = new TreeMap<>();
+
     private @Nullable SealingStatus sealing;
     private long unreadable;
 
@@ -105,6 +110,7 @@ public final class FederationView {
             case Topics.TENANTS -> read(entry, Tenant.class).ifPresent(this::store);
             case Topics.KEYS -> sealing = read(entry, SealingStatus.class).orElse(null);
             case Topics.CLUSTERS -> acceptCluster(entry);
+            case Topics.SENT_SECRETS -> sentSecrets.onStored(entry.offset(), entry.key(), entry.value());
             case Topics.CLUSTER_PROFILES -> acceptProfile(entry);
             case Topics.PLACEMENTS -> acceptPlacement(entry);
             case Topics.SCORE_SHEETS -> read(entry, ScoreSheet.class).ifPresent(this::store);
@@ -125,6 +131,7 @@ public final class FederationView {
             terms = new LeadTermCollector();
             moves = new MoveCollector();
             verdicts.clear();
+            sentSecrets.onDecisionsLost();
         }
     }
 
@@ -164,12 +171,15 @@ public final class FederationView {
         silences.copyFrom(source.silences);
         unreadable = source.unreadable;
         if (reader.showsAll()) {
-            cited = source.cited;
+            MapCopier.replace(cited, source.cited);
             clusterLog.copyFrom(source.clusterLog);
         }
         copyApplications(source, topics);
         if (topics.test(Topics.CLUSTERS)) {
             MapCopier.replace(clusters, source.clusters);
+        }
+        if (topics.test(Topics.SENT_SECRETS)) {
+            sentSecrets.copyFrom(source.sentSecrets, reader::shows);
         }
         if (topics.test(Topics.CLUSTER_PROFILES)) {
             MapCopier.replace(profiles, source.profiles);
@@ -246,6 +256,9 @@ public final class FederationView {
 
     private void acceptOther(TopicRecord entry) {
         Optional<String> cluster = Topics.clusterOfReports(entry.topic());
+        if (cluster.filter(this::isRevoked).isPresent()) {
+            return;
+        }
         if (cluster.isPresent() && entry.value() == null) {
             network.accept(cluster.get(), entry.key(), null);
             clusterLog.report(cluster.get(), entry, null);
@@ -311,6 +324,29 @@ public final class FederationView {
             clusters.remove(key);
         }
         read(entry, ClusterRegistration.class).filter(c -> c.name().equals(key)).ifPresent(c -> clusters.put(key, c));
+        silences.acceptRegistration(key, clusters.get(key), entry.timestamp());
+        if (isRevoked(key)) {
+            discardReports(key);
+        }
+    }
+
+    /** Discards what a revoked cluster has reported, so that it does not matter which of the two topics was read first. */
+    private void discardReports(String cluster) {
+        Stream.of(reports, heartbeats, servedApis, expiringClaims, lastReports, cited)
+                .forEach(byCluster -> byCluster.remove(cluster));
+        network.forget(cluster);
+        clusterLog.forgetReports(cluster);
+    }
+
+    /** Whether a cluster is revoked. The view then has none of its reports. */
+    public boolean isRevoked(String cluster) {
+        ClusterRegistration registration = clusters.get(cluster);
+        return registration != null && registration.revoked();
+    }
+
+    /** Returns the Secrets that clusters were sent. The index is complete only if the view has read every decision. */
+    public SentSecretIndex sentSecrets() {
+        return sentSecrets;
     }
 
     /**
@@ -330,13 +366,15 @@ public final class FederationView {
     }
 
     private void acceptPlacement(TopicRecord entry) {
-        read(entry, Placement.class).ifPresent(p -> recordStamp(p.stamp(), "the placement of " + p.component()));
+        read(entry, Placement.class).ifPresent(p -> recordStamp("", p.stamp(), "the placement of " + p.component()));
     }
 
-    private void recordStamp(Stamp stamp, String by) {
-        if (stamp.isAbove(cited.stamp())) {
-            cited = new ReferencedStamp(stamp, by);
-        }
+    private void recordStamp(String cluster, Stamp stamp, String by) {
+        cited.merge(cluster, new ReferencedStamp(stamp, by), FederationView::newer);
+    }
+
+    private static ReferencedStamp newer(ReferencedStamp one, ReferencedStamp other) {
+        return other.stamp().isAbove(one.stamp()) ? other : one;
     }
 
     private void acceptDecision(TopicRecord entry) {
@@ -344,6 +382,7 @@ public final class FederationView {
         DecisionLogReducer.Verdict verdict = decision.map(d -> reducer.accept(entry.offset(), d))
                 .orElseGet(() -> reducer.acceptUnreadable(entry.offset()));
         verdicts.merge(verdict, 1L, Long::sum);
+        decision.ifPresent(read -> sentSecrets.onDecision(entry.offset(), read, Set.of()));
         if (verdict == DecisionLogReducer.Verdict.Effective) {
             terms.accept(decision.orElseThrow());
             moves.accept(decision.orElseThrow());
@@ -377,7 +416,7 @@ public final class FederationView {
         ComponentReport body = report.component();
         if (body != null) {
             healthChanges.accept(cluster, body, Instant.ofEpochMilli(entry.timestamp()));
-            recordStamp(body.stamp(), "the agent of " + cluster + " for " + body.component());
+            recordStamp(cluster, body.stamp(), "the agent of " + cluster + " for " + body.component());
             reports.computeIfAbsent(cluster, c -> new HashMap<>()).put(Report.COMPONENT_KEY + body.component(), body);
         }
     }
@@ -511,7 +550,7 @@ public final class FederationView {
      * {@code decisions} topic ends before this decision, it has lost records.
      */
     public ReferencedStamp highestReferencedStamp() {
-        return cited;
+        return cited.values().stream().reduce(new ReferencedStamp(Stamp.NONE, "nothing"), FederationView::newer);
     }
 
     /**

@@ -39,8 +39,12 @@ public final class NetworkView {
         Optional.ofNullable(report.network()).ifPresent(body -> networks.put(cluster, body));
     }
 
-    /**
-     * Returns, for each application, the agent's last report on the routing of Service calls to and from the given
+    void forget(String cluster) {
+        links.remove(cluster);
+        networks.remove(cluster);
+    }
+
+    /** Returns, for each application, the agent's last report on the routing of Service calls to and from the given
      * cluster.
      */
     public Map<AppKey, LinkReport> links(String cluster) {

@@ -9,6 +9,7 @@ import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.cluster.reading.ClusterReader;
 import io.qonnect.kb.link.ConnectivityDriverType;
 import io.qonnect.kb.record.Json;
+import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -84,5 +85,41 @@ class ClusterRegistrationEditorTest {
                 .hasMessageContaining("price is \"3\", a number without a unit")
                 .hasMessageContaining("tier is \"sky\"; it must be cloud, fog or edge.")
                 .hasMessageContaining("Field is \"colour\"");
+    }
+
+    @Test
+    void declaresWhichSecretsAClusterGets() {
+        ClusterRegistration named = ClusterRegistrationEditor.apply(OLD, Map.of("secrets", "Named"));
+
+        assertThat(ClusterReader.read("fog-cost", Json.bytes(named))
+                        .orElseThrow()
+                        .hasOnlyNamedSecrets())
+                .isTrue();
+        assertThat(Json.bytes(ClusterRegistrationEditor.apply(named, Map.of("secrets", "All"))))
+                .isEqualTo(Json.bytes(OLD));
+        assertThatThrownBy(() -> ClusterRegistrationEditor.apply(OLD, Map.of("secrets", "None")))
+                .hasMessageContaining("All or Named");
+    }
+
+    @Test
+    void endsNoRevocation() {
+        ClusterRegistration revoked = OLD.asRevoked();
+
+        assertThat(ClusterRegistrationEditor.apply(revoked, Map.of("tier", "edge"))
+                        .revoked())
+                .isTrue();
+        assertThatThrownBy(() -> ClusterRegistrationEditor.apply(revoked, Map.of("cordoned", "false")))
+                .hasMessageContaining("is revoked");
+        assertThatThrownBy(() -> ClusterRegistrationEditor.uncordon(revoked)).hasMessageContaining("--undo");
+    }
+
+    @Test
+    void readsARevocationThatAnEarlierReleaseHasUncordoned() {
+        byte[] written = "{name: fog-cost, tier: fog, cordoned: false, draining: false, revoked: true}"
+                .getBytes(StandardCharsets.UTF_8);
+
+        assertThat(ClusterReader.read("fog-cost", written).orElseThrow())
+                .returns(true, ClusterRegistration::draining)
+                .returns(true, ClusterRegistration::revoked);
     }
 }

@@ -30,6 +30,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -200,5 +201,13 @@ public final class LedFleet {
 
     private void put(String topic, String key, Object value) {
         view.accept(new TopicRecord(topic, 0, offset++, now, key, Json.bytes(value)));
+    }
+
+    /** Changes a registration, for the lead and in the view. */
+    public LedFleet declare(String cluster, UnaryOperator<ClusterRegistration> change) {
+        ClusterRegistration changed = change.apply(view.clusters().get(cluster));
+        lead.declare(cluster, old -> changed);
+        put(Topics.CLUSTERS, cluster, changed);
+        return this;
     }
 }

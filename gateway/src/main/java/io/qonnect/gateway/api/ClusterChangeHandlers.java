@@ -37,11 +37,15 @@ final class ClusterChangeHandlers {
     }
 
     ApiReply uncordon(ApiRequest request) {
-        return change(request, ClusterRegistration::asOpen);
+        return change(request, ClusterRegistrationEditor::uncordon);
     }
 
     ApiReply drain(ApiRequest request) {
         return change(request, request.flag("force") ? ClusterRegistration::asForced : ClusterRegistration::asDraining);
+    }
+
+    ApiReply revoke(ApiRequest request) {
+        return change(request, ClusterRegistration::asRevoked);
     }
 
     ApiReply declare(ApiRequest request) {

@@ -7,11 +7,13 @@ import io.qonnect.client.path.ValueCurve;
 import io.qonnect.client.select.LabelSelector;
 import io.qonnect.client.view.ClusterStatus;
 import io.qonnect.client.view.FederationView;
+import io.qonnect.client.view.SentSecretList;
 import io.qonnect.gateway.access.Rights;
 import io.qonnect.gateway.model.ClusterMetricHistory;
 import io.qonnect.gateway.model.CurrentFederationState;
 import io.qonnect.gateway.model.GatewayModels;
 import io.qonnect.kb.cluster.ClusterProfile;
+import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.Fact;
 import io.qonnect.kb.cluster.FactState;
 import io.qonnect.kb.cluster.Metric;
@@ -162,8 +164,24 @@ final class ClusterQueryHandlers {
 
     ApiReply names(ApiRequest request) {
         return ApiReply.json(new ClusterNames(models.present()
-                .read(present ->
-                        present.view().clusters().keySet().stream().sorted().toList())));
+                .read(present -> present.view().clusters().values().stream()
+                        .filter(cluster -> !cluster.isRemoved())
+                        .map(ClusterRegistration::name)
+                        .sorted()
+                        .toList())));
+    }
+
+    /** Lists the Secrets that a cluster was sent. The cluster may have been removed since. */
+    ApiReply sentSecrets(ApiRequest request) {
+        String name = request.name("cluster");
+        return ApiReply.json(models.present().read(present -> {
+            FederationView view = present.view();
+            if (!view.clusters().containsKey(name)
+                    && view.sentSecrets().sentTo(name).noneMatch(secret -> request.includes(secret.application()))) {
+                throw missing(name);
+            }
+            return SentSecretList.of(view, name, request::includes);
+        }));
     }
 
     static ApiError missing(String cluster) {

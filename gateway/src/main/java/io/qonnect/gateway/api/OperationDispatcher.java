@@ -78,6 +78,8 @@ public final class OperationDispatcher {
         byId.put("listSources", new SourceQueryHandlers(models)::list);
 
         ClusterChangeHandlers clusterChanges = new ClusterChangeHandlers(model, writer);
+        byId.put("listSentSecrets", clusters::sentSecrets);
+        byId.put("revoke", clusterChanges::revoke);
         byId.put("cordon", clusterChanges::cordon);
         byId.put("uncordon", clusterChanges::uncordon);
         byId.put("drain", clusterChanges::drain);

@@ -74,6 +74,7 @@ public final class FederationModel {
                                 Topics.EVENTS,
                                 Topics.TENANTS,
                                 Topics.KEYS,
+                                Topics.SENT_SECRETS,
                                 Topics.ORDERS,
                                 Topics.INVITATIONS,
                                 Topics.deadLetters(Topics.SPECS))

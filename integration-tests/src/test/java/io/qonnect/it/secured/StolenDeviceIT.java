@@ -120,6 +120,53 @@ class StolenDeviceIT {
         }
     }
 
+    @Test
+    void getsNothingOnceItIsRevokedAlthoughItKeepsItsPermissions() throws Exception {
+        try (SecuredFederation federation = new SecuredFederation(folder)) {
+            run(federation, "join", CLUSTER, "--tier", "edge");
+            var first = federation.startLead("lead-1", federation.etcdEnvironment());
+            List.of(
+                            first,
+                            federation.startStreams("streams-1", federation.users.clientFile("qonnect-streams")),
+                            federation.startAgent("agent", federation.users.clientFile(CLUSTER)))
+                    .forEach(federation::awaitReady);
+            run(federation, "publish", "-f", file("former", "", "former-password"), "--wait");
+            run(federation, "delete", "former", "--wait");
+            run(federation, "publish", "-f", file("shop", "", "first-password"), "--wait");
+            eventually(() -> assertThat(valuesOf(federation, Topics.SENT_SECRETS))
+                    .contains("former", "shop")
+                    .doesNotContain("password"));
+
+            assertThat(run(federation, "revoke", CLUSTER))
+                    .containsPattern("former +Secret/db +no")
+                    .containsPattern("shop +Secret/db +yes")
+                    .contains("The list is complete since");
+
+            String sent = commands(federation);
+            first.close();
+            assertThat(attempt(federation, "revoke", CLUSTER, "--timeout", "1s").code())
+                    .as("no lead confirms")
+                    .isEqualTo(ExitCode.UNKNOWN);
+            federation.awaitReady(federation.startLead("lead-2", federation.etcdEnvironment()));
+            attempt(federation, "publish", "-f", file("shop", "", "second-password"), "--wait", "--timeout", "10s");
+            run(federation, "revoke", CLUSTER);
+            assertThat(attempt(federation, "uncordon", CLUSTER).code()).isEqualTo(ExitCode.REFUSED);
+            assertThat(run(federation, "get", "clusters")).contains("Revoked");
+            assertThat(attempt(federation, "doctor").out())
+                    .contains("is revoked")
+                    .doesNotContain("Bring");
+
+            run(federation, "delete", "shop");
+            eventually(() -> run(federation, "remove", CLUSTER, "--forget", "--yes-i-mean", CLUSTER));
+
+            assertThat(attempt(federation, "get", "clusters").out()).doesNotContain(CLUSTER);
+            assertThat(attempt(federation, "join", CLUSTER, "--tier", "edge").code())
+                    .isNotEqualTo(ExitCode.OK);
+            assertThat(run(federation, "revoke", CLUSTER, "--dry-run")).containsPattern("shop +Secret/db +no");
+            assertThat(commands(federation)).isEqualTo(sent);
+        }
+    }
+
     private String file(String name, String tier, String password) throws IOException {
         return Files.writeString(folder.resolve(name + ".yaml"), SPEC.formatted(name, tier, password))
                 .toString();
@@ -150,10 +197,14 @@ class StolenDeviceIT {
 
     /** Returns all that was ever written to the cluster's commands, whether its agent could read it or not. */
     private static String commands(SecuredFederation federation) {
+        return valuesOf(federation, Topics.commands(CLUSTER));
+    }
+
+    private static String valuesOf(SecuredFederation federation, String topic) {
         StringBuilder text = new StringBuilder();
         try (var consumer = new KafkaConsumer<>(
                 access(federation, "operator").client(Map.of()), new StringDeserializer(), new StringDeserializer())) {
-            TopicPartition partition = new TopicPartition(Topics.commands(CLUSTER), 0);
+            TopicPartition partition = new TopicPartition(topic, 0);
             consumer.assign(List.of(partition));
             consumer.seekToBeginning(List.of(partition));
             long end = Objects.requireNonNull(

@@ -32,7 +32,8 @@ import org.jspecify.annotations.Nullable;
  * @param incarnation id of the agent process whose reports the profile includes; empty = none yet
  * @param sequence the highest sequence number among that agent's reports that the profile includes
  * @param pools the kinds of nodes, tainted ones included; empty = all nodes are alike, and {@link #facts} says all about them
- * @param untrustedLabels the keys of the labels that do not count for a component with Secrets, because only the cluster reports them; empty unless Streams requires declared labels
+ * @param untrustedLabels the keys of the labels that do not count for a component with Secrets, because only the cluster reports them; empty unless Streams requires declared labels, or {@code onlyNamedSecrets} is set
+ * @param onlyNamedSecrets whether the cluster is declared with {@link SecretScope#Named}
  */
 @Value.Builder
 @RecordStyle
@@ -51,10 +52,14 @@ public record ClusterProfile(
         String incarnation,
         long sequence,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<NodePool> pools,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> untrustedLabels)
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> untrustedLabels,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean onlyNamedSecrets)
         implements WithClusterProfile {
     /** The reason of a cluster whose heartbeats have ended. It names no duration, because the profile is not written again. */
     public static final String NO_HEARTBEATS = "its agent sends no heartbeats.";
+
+    /** The reason of a revoked cluster. */
+    public static final String REVOKED = "it is revoked.";
 
     public ClusterProfile {
         labels = labels == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(labels));
@@ -95,7 +100,8 @@ public record ClusterProfile(
                 incarnation,
                 sequence,
                 List.of(),
-                List.of());
+                List.of(),
+                false);
     }
 
     @JsonCreator
@@ -115,7 +121,8 @@ public record ClusterProfile(
             @JsonProperty("incarnation") String incarnation,
             @JsonProperty("sequence") long sequence,
             @JsonProperty("pools") @Nullable List<NodePool> pools,
-            @JsonProperty("untrustedLabels") @Nullable List<String> untrustedLabels) {
+            @JsonProperty("untrustedLabels") @Nullable List<String> untrustedLabels,
+            @JsonProperty("onlyNamedSecrets") boolean onlyNamedSecrets) {
         return new ClusterProfile(
                 cluster,
                 registered,
@@ -131,7 +138,8 @@ public record ClusterProfile(
                 incarnation,
                 sequence,
                 pools == null ? List.of() : pools,
-                untrustedLabels == null ? List.of() : untrustedLabels);
+                untrustedLabels == null ? List.of() : untrustedLabels,
+                onlyNamedSecrets);
     }
 
     @JsonProperty("facts")

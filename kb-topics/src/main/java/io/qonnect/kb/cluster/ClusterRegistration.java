@@ -33,6 +33,9 @@ import org.jspecify.annotations.Nullable;
  * @param forced whether the drain ends running Jobs instead of waiting for them
  * @param elastic limits up to which its autoscaler adds nodes for pending pods; null = the cluster does not scale
  * @param connectivity how it is connected with other clusters; null = nothing is declared
+ * @param revoked whether the cluster is no longer trusted: it gets no records, and its reports are ignored. A revoked
+ *     cluster is also in a forced drain, which is what processes of earlier releases follow
+ * @param secrets which Secrets the cluster may get; null = {@link SecretScope#All}
  * @param extra fields that this version does not know; kept when the record is written again
  */
 @Value.Builder
@@ -50,12 +53,20 @@ public record ClusterRegistration(
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean forced,
         @Nullable NodeAutoscalingLimits elastic,
         @Nullable Connectivity connectivity,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean revoked,
+        @Nullable SecretScope secrets,
 
         @JsonProperty(access = JsonProperty.Access.READ_WRITE) @JsonAnySetter
         Map<String, JsonNode> extra)
         implements WithClusterRegistration {
     public ClusterRegistration {
         DnsLabel.require("cluster", name);
+        // an uncordon of an earlier release clears these three fields, and keeps "revoked" as a field that it does not
+        // know
+        cordoned |= revoked;
+        draining |= revoked;
+        forced |= revoked;
+        secrets = secrets == SecretScope.All ? null : secrets;
         connectivity = Connectivity.NONE.equals(connectivity) ? null : connectivity;
         labels = labels == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(labels));
         extra = extra == null ? new LinkedHashMap<>() : new LinkedHashMap<>(extra);
@@ -106,6 +117,8 @@ public record ClusterRegistration(
                 false,
                 null,
                 null,
+                false,
+                null,
                 extra);
     }
 
@@ -133,7 +146,7 @@ public record ClusterRegistration(
     }
 
     /**
-     * Returns this registration without cordon or drain. This change alone does not bring back components that have
+     * Returns this registration without cordon or drain, unless it is revoked. This change alone does not bring back components that have
      * moved away.
      */
     public ClusterRegistration asOpen() {
@@ -141,7 +154,7 @@ public record ClusterRegistration(
                 .from(this)
                 .cordoned(false)
                 .draining(false)
-                .forgotten(false)
+                .forgotten(isRemoved())
                 .forced(false)
                 .build();
     }
@@ -175,6 +188,28 @@ public record ClusterRegistration(
                 .draining(true)
                 .forgotten(true)
                 .build();
+    }
+
+    /** Returns this registration with the cluster revoked. */
+    public ClusterRegistration asRevoked() {
+        return withRevoked(true);
+    }
+
+    /** Returns this registration without its revocation. The cluster stays cordoned. */
+    public ClusterRegistration asReinstated() {
+        return withRevoked(false).asOpen().asCordoned();
+    }
+
+    /** Whether a revoked cluster was removed. Its registration then remains only to keep the name revoked. */
+    @JsonIgnore
+    public boolean isRemoved() {
+        return revoked && forgotten;
+    }
+
+    /** Whether the cluster gets only the Secrets of components that name it. */
+    @JsonIgnore
+    public boolean hasOnlyNamedSecrets() {
+        return secrets == SecretScope.Named;
     }
 
     /** Returns a copy with other node limits; null = the cluster does not scale. */

@@ -63,6 +63,7 @@ public final class EventReasons {
     public static final String CLUSTER_SUSPECTED = "ClusterSuspected";
     public static final String CLUSTER_RECOVERED = "ClusterRecovered";
     public static final String CLUSTER_LOST = "ClusterLost";
+    public static final String CLUSTER_REVOKED = "ClusterRevoked";
     public static final String CLUSTER_RETURNING = "ClusterReturning";
     public static final String CLUSTER_RETURNED = "ClusterReturned";
     public static final String MASS_FAILURE = "MassFailure";

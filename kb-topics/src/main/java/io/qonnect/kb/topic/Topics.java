@@ -50,6 +50,12 @@ public final class Topics {
     /** The steps by which an agent trades the token of an invitation for its settings. */
     public static final String INVITATIONS = "qonnect.invitations.v1";
 
+    /**
+     * The names of the Secrets that each cluster was sent. The name begins like that of a command topic, so that the Kafka
+     * permissions which any release gave the lead let it write here. No cluster has this topic, since its name has a dot.
+     */
+    public static final String SENT_SECRETS = "qonnect.commands.secrets.sent.v1";
+
     /** The limits of namespaces, after validation. */
     public static final String TENANTS = "qonnect.tenants.v1";
 
@@ -89,7 +95,7 @@ public final class Topics {
 
     /** Whether processes start without this topic. Each such topic serves one feature, as {@link #BASELINES} serves {@code rollout}. */
     public static boolean isOptional(String topic) {
-        return topic.equals(BASELINES) || topic.equals(KEYS) || topic.equals(INVITATIONS);
+        return topic.equals(BASELINES) || topic.equals(KEYS) || topic.equals(INVITATIONS) || topic.equals(SENT_SECRETS);
     }
 
     /** Returns the dead-letter topic of a topic. */
@@ -201,6 +207,8 @@ public final class Topics {
         all.add(new TopicSpec(KEYS, "federation", "SealingStatus", "Intake", 1, compacted(MIB)));
         all.add(new TopicSpec(
                 INVITATIONS, "cluster", "InvitationRecord", "operators' tools, gateway, lead", 1, invitations()));
+        all.add(new TopicSpec(
+                SENT_SECRETS, "<cluster>/<ns>/<name>/<object>, or coverage", "SentSecret", "lead", 1, compacted(MIB)));
         all.add(deadLetterSpec(SPECS));
         all.add(deadLetterSpec(CLUSTERS));
         return all;

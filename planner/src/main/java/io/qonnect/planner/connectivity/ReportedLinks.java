@@ -88,8 +88,13 @@ public final class ReportedLinks {
         if (takesLinks) {
             withoutLinkSupport.remove(cluster);
         } else if (withoutLinkSupport.add(cluster)) {
-            List.copyOf(reports.keySet()).forEach(application -> remove(cluster, application));
+            removeAll(cluster);
         }
+    }
+
+    /** Drops the reports of a cluster on all applications. */
+    public void removeAll(String cluster) {
+        List.copyOf(reports.keySet()).forEach(application -> remove(cluster, application));
     }
 
     public boolean takesLinks(String cluster) {

@@ -42,6 +42,7 @@ final class ClusterDirectory {
                 || old.cordoned() != registration.cordoned()
                 || old.draining() != registration.draining()
                 || old.forced() != registration.forced()
+                || old.revoked() != registration.revoked()
                 || old.forgotten() != registration.forgotten();
     }
 
@@ -85,7 +86,7 @@ final class ClusterDirectory {
             return new ExclusionReason(RejectionCode.NOT_REGISTERED, cluster + " is not registered");
         }
         if (registration.draining()) {
-            return new ExclusionReason(RejectionCode.CORDONED, cluster + " is being drained");
+            return new ExclusionReason(RejectionCode.CORDONED, whyDrained(registration));
         }
         return registration.closed() ? new ExclusionReason(RejectionCode.CORDONED, cluster + " is cordoned") : null;
     }
@@ -98,7 +99,16 @@ final class ClusterDirectory {
         }
         return Optional.of(new LeaveReason(
                 LeaveReason.Kind.Drain,
-                cluster + (registration == null ? " is not registered any more" : " is being drained")));
+                registration == null ? cluster + " is not registered any more" : whyDrained(registration)));
+    }
+
+    private static String whyDrained(ClusterRegistration registration) {
+        return registration.name() + (registration.revoked() ? " is revoked" : " is being drained");
+    }
+
+    boolean revoked(String cluster) {
+        ClusterRegistration registration = registrations.get(cluster);
+        return registration != null && registration.revoked();
     }
 
     boolean forgotten(String cluster) {

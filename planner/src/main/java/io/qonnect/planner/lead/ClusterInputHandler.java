@@ -9,6 +9,7 @@ import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.event.Event;
+import io.qonnect.kb.event.EventReasons;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.report.ComponentReport;
@@ -80,6 +81,50 @@ final class ClusterInputHandler {
     }
 
     List<Event> registration(Instant at, LeadInput.RegistrationRead read) {
+        boolean wasRevoked = clusters.revoked(read.cluster());
+        List<Event> events = new ArrayList<>(register(at, read));
+        if (clusters.revoked(read.cluster())) {
+            // every record is confirmed, because `revoke` waits for this event even if it is run again
+            if (!clusters.forgotten(read.cluster())) {
+                events.add(revokedEvent(at, read.cluster()));
+            }
+            if (!wasRevoked) {
+                events.addAll(revoke(at, read.cluster()));
+            }
+        }
+        return events;
+    }
+
+    /** Makes a cluster Lost at once. Its reports are discarded, since a new process cannot tell which of them came before the revocation. */
+    private List<Event> revoke(Instant at, String cluster) {
+        clusters.discardReports(cluster);
+        heartbeatHistory.forget(cluster);
+
+        applications.markDirtyOn(cluster);
+        applications.markWaitingDirty(cluster);
+        return changes(at, liveness.declareLost(cluster, clusters.nanos()));
+    }
+
+    /** Returns an event for each revoked cluster that is not removed yet. A new lead sends these, since it may have read the revocation as a standby. */
+    List<Event> revocations(Instant at) {
+        return clusters.registered().stream()
+                .filter(cluster -> clusters.revoked(cluster) && !clusters.forgotten(cluster))
+                .map(cluster -> revokedEvent(at, cluster))
+                .toList();
+    }
+
+    private Event revokedEvent(Instant at, String cluster) {
+        return decisionEvents.event(
+                at,
+                Event.Severity.Warning,
+                EventReasons.CLUSTER_REVOKED,
+                null,
+                null,
+                cluster,
+                cluster + " is revoked: it gets no commands, and its reports are ignored");
+    }
+
+    private List<Event> register(Instant at, LeadInput.RegistrationRead read) {
         String cluster = read.cluster();
         boolean monitored = clusters.registered(cluster) || unregisteredClusters.remove(cluster);
         Optional<ClusterAttributes> attributes = clusters.attributes(cluster);
@@ -143,7 +188,7 @@ final class ClusterInputHandler {
             return List.of();
         }
         ClusterRegistration member = ClusterRegistration.open(cluster, Tier.UNKNOWN, null, null, Map.of(), Map.of());
-        return registration(at, new LeadInput.RegistrationRead(cluster, member));
+        return register(at, new LeadInput.RegistrationRead(cluster, member));
     }
 
     void onProfile(LeadInput.ProfileRead read) {
@@ -164,6 +209,9 @@ final class ClusterInputHandler {
     }
 
     List<Event> report(InputArrival arrival, LeadInput.ReportRead read) {
+        if (clusters.revoked(read.cluster())) {
+            return List.of();
+        }
         ComponentReport copy = read.report().component();
         ComponentReport before = copy == null ? null : clusters.reported(read.cluster(), copy.component());
         List<ExpiringClaim> expiringBefore = expiringIn(read.cluster());

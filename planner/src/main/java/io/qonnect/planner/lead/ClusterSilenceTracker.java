@@ -58,6 +58,11 @@ final class ClusterSilenceTracker {
         pendingRequests.clear();
     }
 
+    /** Drops the last heartbeat of a cluster, so that no silence proves its copies to be stopped. */
+    void forget(String cluster) {
+        silences.remove(cluster);
+    }
+
     @Nullable
     HeartbeatGap of(String cluster) {
         return silences.get(cluster);

@@ -449,6 +449,22 @@ final class ClusterStore implements PlanningContext {
     }
 
     @Override
+    public boolean revoked(String cluster) {
+        return directory.revoked(cluster);
+    }
+
+    /** Discards what a cluster has reported about its copies, its links and its watchdog. */
+    void discardReports(String cluster) {
+        reports.remove(cluster);
+        unread.remove(cluster);
+        expiringClaims.remove(cluster);
+        readySince.remove(cluster);
+        lastWorked.remove(cluster);
+        links.removeAll(cluster);
+        silences.forget(cluster);
+    }
+
+    @Override
     public ClusterNetwork network(String cluster) {
         return directory.network(cluster);
     }

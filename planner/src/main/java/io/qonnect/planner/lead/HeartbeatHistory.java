@@ -36,6 +36,10 @@ final class HeartbeatHistory {
         return heartbeats == null ? null : heartbeats.since();
     }
 
+    void forget(String cluster) {
+        clusters.remove(cluster);
+    }
+
     List<LivenessSignal> of(String cluster) {
         ClusterHeartbeats heartbeats = clusters.get(cluster);
         return heartbeats == null ? List.of() : List.copyOf(heartbeats.last().values());

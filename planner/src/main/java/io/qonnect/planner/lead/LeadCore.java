@@ -311,6 +311,7 @@ public final class LeadCore {
                     null,
                     null,
                     settings.name() + " leads, epoch " + leadership.epoch())));
+            emit(clusterInputs.revocations(arrival.at()));
             // the previous lead may have died before it reported that a mass failure blocks failovers
             clusters.liveness()
                     .massFailure()

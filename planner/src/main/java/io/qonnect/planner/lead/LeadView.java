@@ -60,9 +60,11 @@ public final class LeadView {
         this.clusters = clusters;
     }
 
-    /** Returns the state of each registered cluster. */
+    /** Returns the state of each registered cluster, except those that are revoked and removed. */
     public Map<String, ClusterState> clusters() {
-        return clusters.registered().stream().collect(Collectors.toMap(cluster -> cluster, clusters::state));
+        return clusters.registered().stream()
+                .filter(cluster -> !(clusters.revoked(cluster) && clusters.forgotten(cluster)))
+                .collect(Collectors.toMap(cluster -> cluster, clusters::state));
     }
 
     /** Whether a mass failure blocks failovers: so many clusters are silent that no cluster is declared Lost. */

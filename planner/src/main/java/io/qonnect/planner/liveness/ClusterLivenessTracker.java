@@ -76,6 +76,20 @@ public final class ClusterLivenessTracker {
         }
     }
 
+    /**
+     * Declares a cluster Lost on an operator's word, whatever the {@link FailoverCircuitBreaker} says. Returns the end of a
+     * mass failure, if the cluster was one of too many silent ones.
+     */
+    public List<LivenessChange> declareLost(String cluster, long nanos) {
+        add(cluster, nanos);
+        member(cluster).enter(ClusterState.Lost, nanos);
+        deadlines.clear(cluster);
+        heartbeatDelays.forget(cluster);
+        List<LivenessChange> changes = new ArrayList<>();
+        endMassFailure(changes, nanos);
+        return changes;
+    }
+
     /** Stops monitoring a cluster. */
     public void forget(String cluster) {
         members.remove(cluster);

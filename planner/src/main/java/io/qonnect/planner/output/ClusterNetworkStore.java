@@ -31,7 +31,7 @@ final class ClusterNetworkStore {
     /** Stores a cluster's registration; null = the cluster was removed. Returns whether {@link #network} has changed. */
     boolean register(String cluster, @Nullable ClusterRegistration registration) {
         ClusterNetwork before = network(cluster);
-        if (registration == null) {
+        if (registration == null || registration.revoked()) {
             networks.remove(cluster);
         } else {
             networks.put(cluster, ClusterNetwork.of(registration));

@@ -169,7 +169,8 @@ public final class ClusterSelector {
         return scores.rejections().stream()
                 .anyMatch(no -> no.cluster().equals(cluster)
                         && (no.code().equals(RejectionCode.TIER_MISMATCH.text())
-                                || no.code().equals(RejectionCode.NOT_IN_AFFINITY.text())));
+                                || no.code().equals(RejectionCode.NOT_IN_AFFINITY.text())
+                                || no.code().equals(RejectionCode.NOT_NAMED.text())));
     }
 
     /**

@@ -304,4 +304,23 @@ class LinkReconcilerTest {
 
         assertThat(next()).isEmpty();
     }
+
+    @Test
+    void leadsNoCallToARevokedClusterWhateverItReports() {
+        readBack(next());
+
+        links.onRegistration(
+                "b",
+                ClusterRegistration.open("b", Tier.fog, null, null, Map.of(), Map.of())
+                        .withConnectivity(new Connectivity(null, "flat", null, Map.of()))
+                        .asRevoked());
+        reviewsAt("10.2.0.6");
+
+        assertThat(next())
+                .filteredOn(record -> record.cluster().equals("a"))
+                .extracting(LinkReconcilerTest::text)
+                .singleElement()
+                .asString()
+                .doesNotContain("10.2.0.");
+    }
 }

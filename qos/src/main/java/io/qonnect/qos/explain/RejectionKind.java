@@ -50,6 +50,10 @@ public enum RejectionKind {
             RejectionCode.ALGORITHM_UNKNOWN.text(),
             "cannot be ranked by this version",
             "cannot be ranked by this version"),
+    NOT_NAMED(
+            RejectionCode.NOT_NAMED.text(),
+            "gets only the Secrets of components that name it",
+            "get only the Secrets of components that name them"),
     NOT_IN_AFFINITY(
             RejectionCode.NOT_IN_AFFINITY.text(),
             "is not among its allowed clusters",

@@ -1,11 +1,14 @@
 package io.qonnect.qos.filter;
 
 import io.qonnect.kb.application.ClusterAffinity;
+import io.qonnect.kb.application.ComponentSecrets;
 import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.EntrySplitter;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.qos.filter.Feasibility.Infeasible;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,23 +19,38 @@ import java.util.TreeMap;
  * both match with this record, so they agree on which clusters a component's declaration allows.
  *
  * @param untrustedLabels see {@link ClusterProfile#untrustedLabels()}
+ * @param onlyNamedSecrets see {@link ClusterProfile#onlyNamedSecrets()}
  */
-public record ClusterAttributes(String name, Tier tier, Map<String, String> labels, List<String> untrustedLabels) {
+public record ClusterAttributes(
+        String name, Tier tier, Map<String, String> labels, List<String> untrustedLabels, boolean onlyNamedSecrets) {
+    /** Creates the attributes of a cluster that may get the Secrets of every component that allows it. */
+    public ClusterAttributes(String name, Tier tier, Map<String, String> labels, List<String> untrustedLabels) {
+        this(name, tier, labels, untrustedLabels, false);
+    }
+
     public static ClusterAttributes of(ClusterProfile profile) {
-        return new ClusterAttributes(profile.cluster(), profile.tier(), profile.labels(), profile.untrustedLabels());
+        return new ClusterAttributes(
+                profile.cluster(),
+                profile.tier(),
+                profile.labels(),
+                profile.untrustedLabels(),
+                profile.onlyNamedSecrets());
     }
 
     /** Returns these attributes with the tier and the labels of a registration, which may be newer than the profile. */
     public ClusterAttributes with(ClusterRegistration registration) {
         Map<String, String> all = new TreeMap<>(labels);
         all.putAll(registration.labels());
+        boolean named = registration.hasOnlyNamedSecrets();
+        Collection<String> reported = named ? all.keySet() : untrustedLabels;
         return new ClusterAttributes(
                 name,
                 registration.tier(),
                 all,
-                untrustedLabels.stream()
+                reported.stream()
                         .filter(key -> !registration.labels().containsKey(key))
-                        .toList());
+                        .toList(),
+                named);
     }
 
     /** Whether a component's tiers and affinity allow this cluster. */
@@ -42,12 +60,40 @@ public record ClusterAttributes(String name, Tier tier, Map<String, String> labe
 
     /** Returns why a component's tiers or affinity rule this cluster out; empty = they allow it. */
     public Optional<Infeasible> mismatch(ComponentSpec component) {
-        return tierMismatch(component).or(() -> affinityMismatch(component));
+        return tierMismatch(component).or(() -> affinityMismatch(component)).or(() -> ownNamingMismatch(component));
     }
 
     /** Returns why the cluster must not get Secrets by a component's declaration; empty = it may. */
     public Optional<Infeasible> mismatchForSecrets(ComponentSpec component) {
-        return mismatch(component).or(() -> untrustedMatch(component));
+        return mismatch(component).or(() -> namingMismatch(component)).or(() -> untrustedMatch(component));
+    }
+
+    /** Returns {@link #namingMismatch} for a component that has Secrets itself. */
+    Optional<Infeasible> ownNamingMismatch(ComponentSpec component) {
+        return namingMismatch(component).filter(refusal -> ComponentSecrets.hasAny(component));
+    }
+
+    /**
+     * Returns why a cluster that gets only named Secrets is not named by a component; empty = it is, or gets all. The clusters of a tenant do not count.
+     * An entry that names no cluster passes, since the lead checks the declaration of its pods.
+     */
+    public Optional<Infeasible> namingMismatch(ComponentSpec component) {
+        if (!onlyNamedSecrets) {
+            return Optional.empty();
+        }
+        ClusterAffinity written = component.affinity().asWritten();
+        boolean named = written.clusterNames().contains(name)
+                || component.tiers().contains(tier)
+                || written.matchLabels().entrySet().stream()
+                        .anyMatch(label -> label.getValue().equals(labels.get(label.getKey()))
+                                && !untrustedLabels.contains(label.getKey()))
+                || (EntrySplitter.isSplitOff(component) && written.equals(ClusterAffinity.ANY));
+        return named
+                ? Optional.empty()
+                : Optional.of(new Infeasible(
+                        RejectionCode.NOT_NAMED,
+                        name + " gets only the Secrets of components that name it, its tier or a declared label; "
+                                + component.name() + " does not."));
     }
 
     Optional<Infeasible> tierMismatch(ComponentSpec component) {

@@ -13,6 +13,7 @@ public final class ClusterFilterChain {
             new UnregisteredClusterFilter(),
             new TierFilter(),
             new AffinityFilter(),
+            new NamedSecretsFilter(),
             new DeclaredLabelFilter(),
             new CordonFilter(),
             new ReadinessFilter(),

@@ -12,6 +12,8 @@ public enum RejectionCode {
     NOT_IN_AFFINITY("NotInAffinity", Scope.ALL),
     /** The component has Secrets, and the cluster matches its selector only by a label that nobody declared. */
     LABEL_NOT_DECLARED("LabelNotDeclared", Scope.NEW),
+    /** The component has Secrets, and does not name a cluster that gets only named Secrets. */
+    NOT_NAMED("NotNamed", Scope.ALL),
     CORDONED("Cordoned", Scope.NEW, true),
     NOT_READY("NotReady", Scope.NEW, true),
     CONSTRAINT_VIOLATED("ConstraintViolated", Scope.ALL),

@@ -37,8 +37,12 @@ final class InputPartitionSelector {
         return switch (topic) {
             // partition 0 is enough: every partition of the cluster profiles topic holds all profiles, and the other
             // topics have only one partition
-            case Topics.CLUSTERS, Topics.CLUSTER_PROFILES, Topics.ORDERS, Topics.TENANTS, Topics.BASELINES ->
-                Set.of(new TopicPartition(topic, 0));
+            case Topics.CLUSTERS,
+                    Topics.CLUSTER_PROFILES,
+                    Topics.ORDERS,
+                    Topics.TENANTS,
+                    Topics.SENT_SECRETS,
+                    Topics.BASELINES -> Set.of(new TopicPartition(topic, 0));
             default ->
                 Topics.clusterOfReports(topic).isPresent()
                                 || Topics.clusterOfCommands(topic).isPresent()
@@ -78,7 +82,8 @@ final class InputPartitionSelector {
     private static @Nullable LeadInput input(TopicPartition partition) {
         return switch (partition.topic()) {
             case Topics.APPLICATIONS, Topics.SCORE_SHEETS -> new LeadInput.PartitionCaughtUp(partition.partition());
-            case Topics.CLUSTERS, Topics.CLUSTER_PROFILES, Topics.BASELINES -> new LeadInput.SharedCaughtUp();
+            case Topics.CLUSTERS, Topics.CLUSTER_PROFILES, Topics.SENT_SECRETS, Topics.BASELINES ->
+                new LeadInput.SharedCaughtUp();
             default -> {
                 Optional<String> cluster = Topics.clusterOfReports(partition.topic());
                 yield cluster.isPresent() ? new LeadInput.ReportsCaughtUp(cluster.get()) : null;

@@ -38,9 +38,7 @@ final class OptionalTopicGuard {
         forbidden.addAll(topics);
         consumer.pause(consumer.assignment().stream().filter(this::isForbidden).toList());
         if (throttle.isDue(topics.toString(), System.nanoTime())) {
-            LOG.warn(
-                    "A topic that only roll-outs need may not be read; apply the permissions of 'qonnect acls'. topics={}",
-                    topics);
+            LOG.warn("An optional topic may not be read; apply the permissions of 'qonnect acls'. topics={}", topics);
         }
     }
 

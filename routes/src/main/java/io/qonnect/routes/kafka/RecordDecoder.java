@@ -66,6 +66,9 @@ final class RecordDecoder {
         if (topic.equals(Topics.PLACEMENTS)) {
             return Optional.of(new LeadLoopMessage.PlacementTail(componentKey(record), value));
         }
+        if (topic.equals(Topics.SENT_SECRETS)) {
+            return Optional.of(new LeadLoopMessage.SentSecretTail(record.offset(), key(record), value));
+        }
         if (topic.equals(Topics.TENANTS) && value != null) {
             return Optional.of(new LeadLoopMessage.TenantRead(Json.read(value, Tenant.class)));
         }

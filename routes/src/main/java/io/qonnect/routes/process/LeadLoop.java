@@ -15,6 +15,7 @@ import io.qonnect.planner.output.LinkInputForwarder;
 import io.qonnect.planner.output.LinkReconciler;
 import io.qonnect.planner.output.OutputReconciler;
 import io.qonnect.planner.output.QuotaPolicyReconciler;
+import io.qonnect.planner.output.SentSecretRecorder;
 import io.qonnect.routes.metrics.LeadMetrics;
 import io.qonnect.telemetry.Traces;
 import java.time.Duration;
@@ -53,6 +54,7 @@ public final class LeadLoop {
     private final OutputReconciler reconciler;
     private final LinkReconciler links = new LinkReconciler();
     private final QuotaPolicyReconciler quotas = new QuotaPolicyReconciler();
+    private final SentSecretRecorder sentSecrets = new SentSecretRecorder();
     private final ScoreSheetBatcher sheets = new ScoreSheetBatcher();
     private final OutputSender sender;
     private final LeadMetrics metrics;
@@ -178,6 +180,8 @@ public final class LeadLoop {
             links.onTail(tail.cluster(), tail.key(), tail.value());
         } else if (item instanceof LeadLoopMessage.QuotaTail tail) {
             quotas.onTail(tail.cluster(), tail.namespace(), tail.value());
+        } else if (item instanceof LeadLoopMessage.SentSecretTail tail) {
+            sentSecrets.onStored(tail.offset(), tail.key(), tail.value());
         } else if (item instanceof LeadLoopMessage.TenantRead read) {
             quotas.onTenant(read.tenant());
         } else if (item instanceof LeadLoopMessage.KeysLoaded loaded) {
@@ -219,6 +223,11 @@ public final class LeadLoop {
             adapters.log().beginTerm(epoch);
         } else if (input instanceof LeadInput.WishRead read) {
             reconciler.onWish(read.wish());
+            sentSecrets.onWish(
+                    read.wish(),
+                    core.decisionLog().decision(read.wish().application()).orElse(null));
+        } else if (input instanceof LeadInput.RegistrationRead read) {
+            sender.onRegistration(read);
         } else if (input instanceof LeadInput.BaselineRead read) {
             reconciler.onBaseline(read.application(), read.baseline());
         } else if (input instanceof LeadInput.ReportRead read && read.report().heartbeat() != null) {
@@ -244,6 +253,7 @@ public final class LeadLoop {
                 ? null
                 : core.decisionLog().decision(application).orElse(null);
         Stamp last = core.decisionLog().last();
+        sentSecrets.onDecision(read.offset(), decision);
         List<LeadEffect> effects = core.handle(arrival, read);
         if (application != null && !core.decisionLog().last().equals(last)) {
             reconciler.onDecision(decision, arrival.trace());
@@ -276,6 +286,7 @@ public final class LeadLoop {
         } else if (effect instanceof LeadEffect.EndTerm end) {
             endTerm(end);
         } else if (effect instanceof LeadEffect.Trim trim) {
+            sentSecrets.onTrim();
             adapters.log().trim(trim.before());
         } else if (effect instanceof LeadEffect.WriteBaseline write) {
             adapters.baselines().write(write);
@@ -312,7 +323,12 @@ public final class LeadLoop {
             nextOffsetRequestAt = now + offsetRequestInterval;
             adapters.log().requestLogOffsets(core.decisionLog().nextOffset());
         }
-        sender.sendPending(core.maySend(now), now);
+        // a new leader sends only once it has read the topic clusters to its end, where a revocation may stand
+        boolean maySend = core.maySend(now) && core.phase() == Phase.Leading;
+        sender.sendPending(maySend, now);
+        if (maySend) {
+            sentSecrets.next(now).forEach(adapters.sentSecrets()::write);
+        }
         lastRound = now;
         if (hot) {
             metrics.update(now);

@@ -6,6 +6,7 @@ import io.qonnect.kb.score.RescoreRequest;
 import io.qonnect.planner.lead.LeadEffect;
 import io.qonnect.planner.lead.LeadInput;
 import io.qonnect.planner.output.LeadOutputRecord;
+import io.qonnect.planner.output.SentSecretRecorder;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -20,8 +21,16 @@ import org.jspecify.annotations.Nullable;
  * @param outbox sends events and rescore requests
  * @param output sends commands and placements
  * @param baselines writes to the topic {@code baselines}
+ * @param sentSecrets writes to the topic {@code commands.secrets.sent}
  */
-public record LeadLoopAdapters(Log log, Inputs inputs, Lease lease, Outbox outbox, Output output, Baselines baselines) {
+public record LeadLoopAdapters(
+        Log log,
+        Inputs inputs,
+        Lease lease,
+        Outbox outbox,
+        Output output,
+        Baselines baselines,
+        SentSecrets sentSecrets) {
     /** Access of the leader to the topic {@code decisions}. */
     public interface Log {
         /** Switches to a new Kafka producer for the given leader epoch. Called when this replica becomes the leader. */
@@ -100,5 +109,10 @@ public record LeadLoopAdapters(Log log, Inputs inputs, Lease lease, Outbox outbo
     /** Writes to the topic {@code baselines}. The main loop learns of a success by reading the record back. */
     public interface Baselines {
         void write(LeadEffect.WriteBaseline write);
+    }
+
+    /** Writes to the topic {@code commands.secrets.sent}. The main loop learns of a success by reading the record back. */
+    public interface SentSecrets {
+        void write(SentSecretRecorder.Write write);
     }
 }

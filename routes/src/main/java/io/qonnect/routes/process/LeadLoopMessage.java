@@ -58,6 +58,10 @@ public sealed interface LeadLoopMessage {
     @SuppressWarnings("ArrayRecordComponent") // equals() is never called on this record
     record QuotaTail(String cluster, String namespace, byte @Nullable [] value) implements LeadLoopMessage {}
 
+    /** A record of the topic {@code commands.secrets.sent}, which shows the leader what it need not write again. */
+    @SuppressWarnings("ArrayRecordComponent") // equals() is never called on this record
+    record SentSecretTail(long offset, String key, byte @Nullable [] value) implements LeadLoopMessage {}
+
     /** A record of the topic {@code tenants}. No decision depends on tenants, only the policies sent to the agents. */
     record TenantRead(Tenant tenant) implements LeadLoopMessage {}
 

@@ -1,5 +1,6 @@
 package io.qonnect.routes.process;
 
+import io.qonnect.planner.lead.LeadInput;
 import io.qonnect.planner.output.ComponentOutputRecord;
 import io.qonnect.planner.output.LeadOutputRecord;
 import io.qonnect.planner.output.LinkReconciler;
@@ -7,6 +8,7 @@ import io.qonnect.planner.output.NetworkingOutputRecord;
 import io.qonnect.planner.output.OutputReconciler;
 import io.qonnect.planner.output.QuotaOutputRecord;
 import io.qonnect.planner.output.QuotaPolicyReconciler;
+import io.qonnect.planner.output.RevocationGate;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -42,6 +44,7 @@ final class OutputSender {
     private final LinkReconciler links;
     private final QuotaPolicyReconciler quotas;
     private final LeadLoopAdapters.Output output;
+    private final RevocationGate revocations = new RevocationGate();
     private final Set<String> clusters = new HashSet<>();
 
     /**
@@ -84,6 +87,11 @@ final class OutputSender {
         withNewTopic.forEach(links::onCommandTopic);
         withNewTopic.forEach(quotas::onCommandTopic);
         known.forEach(this::release);
+    }
+
+    /** Stops the records for a cluster that is revoked, and has them sent once it no longer is. */
+    void onRegistration(LeadInput.RegistrationRead read) {
+        revocations.onRegistration(read.cluster(), read.registration()).forEach(this::failed);
     }
 
     private void release(String cluster) {
@@ -150,7 +158,7 @@ final class OutputSender {
             if (next.isEmpty()) {
                 return;
             }
-            send(next);
+            send(revocations.admit(next));
         }
     }
 

@@ -37,6 +37,7 @@ class LeadLoopTest {
                 (epoch, stayOut) -> {},
                 new NoOutbox(),
                 list -> {},
+                write -> {},
                 write -> {});
     }
 

@@ -2,7 +2,10 @@ package io.qonnect.routes.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.qonnect.kb.cluster.ClusterRegistration;
+import io.qonnect.kb.cluster.Tier;
 import io.qonnect.planner.lead.LeadFixture;
+import io.qonnect.planner.lead.LeadInput;
 import io.qonnect.planner.lead.ShopWishes;
 import io.qonnect.planner.output.LeadOutputRecord;
 import io.qonnect.planner.output.LinkReconciler;
@@ -11,6 +14,7 @@ import io.qonnect.planner.output.QuotaPolicyReconciler;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -119,5 +123,22 @@ class OutputSenderTest {
         List<List<LeadOutputRecord>> all = List.copyOf(sent);
         sent.clear();
         all.forEach(list -> sender.onSendResult(new LeadLoopMessage.SendResult(list, failure), now));
+    }
+
+    @Test
+    void sendsARevokedClusterNothingUntilTheRevocationEnds() {
+        ClusterRegistration registration = ClusterRegistration.open("a", Tier.edge, null, null, Map.of(), Map.of());
+        sender.onRegistration(new LeadInput.RegistrationRead("a", registration.asRevoked()));
+        carry();
+        assertThat(clusters()).as("not even the records of the failed list").containsExactly(Set.of(), Set.of("b"));
+        answer(null);
+        wish(2);
+        assertThat(clusters()).containsExactly(Set.of("b"));
+        answer(null);
+
+        sender.onRegistration(new LeadInput.RegistrationRead("a", registration));
+        carry();
+
+        assertThat(clusters()).containsExactly(Set.of("a"));
     }
 }

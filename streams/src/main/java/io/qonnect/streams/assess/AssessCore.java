@@ -200,6 +200,9 @@ public final class AssessCore {
         byte[] value = record.value();
         String key = record.keyText();
         ClusterState state = state(cluster);
+        if (state.isRevoked()) {
+            return List.of();
+        }
         if (value == null) {
             return key != null && key.startsWith(Report.NODE_KEY)
                     ? nodeForgotten(state, key.substring(Report.NODE_KEY.length()), now)
@@ -328,7 +331,7 @@ public final class AssessCore {
         ClusterProfile whole = meters.track(ReadingMerger.of(reported, readings.ofClusters(), wallTime), wallTime);
         ClusterProfile pooled = NodePoolAssembler.of(whole, state, readings.ofNodes(), wallTime);
         ClusterProfile estimated = settings.cloudEstimates() ? CloudEstimator.addTo(pooled) : pooled;
-        return settings.requireDeclaredLabels()
+        return settings.requireDeclaredLabels() || estimated.onlyNamedSecrets()
                 ? ClusterProfileAssembler.markUntrustedLabels(estimated, state.registration())
                 : estimated;
     }

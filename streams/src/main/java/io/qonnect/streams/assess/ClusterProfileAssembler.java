@@ -63,19 +63,20 @@ final class ClusterProfileAssembler {
             region = registration.region() == null ? region : registration.region();
         }
         ClusterProfile profile = new ClusterProfile(
-                state.name(),
-                registration != null,
-                registration == null ? Tier.UNKNOWN : registration.tier(),
-                region,
-                registration == null ? null : registration.gatewayAddress(),
-                labels,
-                registration != null && registration.closed(),
-                notReady == null,
-                notReady,
-                state.lastFacts().fill(facts, lastFacts(sent, fold.unreportedMetrics()), now),
-                capacity,
-                state.incarnation(),
-                state.sequence());
+                        state.name(),
+                        registration != null && !registration.isRemoved(),
+                        registration == null ? Tier.UNKNOWN : registration.tier(),
+                        region,
+                        registration == null ? null : registration.gatewayAddress(),
+                        labels,
+                        registration != null && registration.closed(),
+                        notReady == null,
+                        notReady,
+                        state.lastFacts().fill(facts, lastFacts(sent, fold.unreportedMetrics()), now),
+                        capacity,
+                        state.incarnation(),
+                        state.sequence())
+                .withOnlyNamedSecrets(registration != null && registration.hasOnlyNamedSecrets());
         // the label is set before readings are merged, so that their selectors can match it
         return settings.cloudEstimates()
                 ? CloudEstimator.markRented(
@@ -95,6 +96,9 @@ final class ClusterProfileAssembler {
     }
 
     private static @Nullable String notReady(ClusterState state, Capacity capacity) {
+        if (state.isRevoked()) {
+            return ClusterProfile.REVOKED;
+        }
         Heartbeat heartbeat = state.heartbeat();
         if (heartbeat == null) {
             return "no heartbeat was ever received.";

@@ -265,6 +265,10 @@ final class ClusterState {
         return restoredReason;
     }
 
+    boolean isRevoked() {
+        return registration != null && registration.revoked();
+    }
+
     boolean isSilent() {
         return silent;
     }

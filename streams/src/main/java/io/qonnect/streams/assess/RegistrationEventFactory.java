@@ -47,14 +47,19 @@ final class RegistrationEventFactory {
         if (before == null || after == null) {
             return (before == null ? "registered" : "removed") + by;
         }
-        List<String> declared = differences(before.asOpen(), after.asOpen());
-        String verb = access(before).equals(access(after)) ? "changed" : access(after);
+        List<String> declared = differences(before.asReinstated(), after.asReinstated());
+        String verb = before.revoked() && !after.revoked()
+                ? "reinstated"
+                : access(before).equals(access(after)) ? "changed" : access(after);
         return verb + by + (declared.isEmpty() ? "" : ": " + String.join(", ", declared));
     }
 
     private static String access(ClusterRegistration registration) {
         if (registration.forgotten()) {
             return "declared gone for good";
+        }
+        if (registration.revoked()) {
+            return "revoked";
         }
         if (registration.draining()) {
             return registration.forced() ? "set to drain without waiting for Jobs" : "set to drain";

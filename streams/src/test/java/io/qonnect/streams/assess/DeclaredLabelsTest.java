@@ -100,4 +100,27 @@ class DeclaredLabelsTest {
                 .extracting(ClusterRejection::code)
                 .containsExactly("NotInAffinity");
     }
+
+    @Test
+    void letsOnlyADeclaredLabelNameACluster() {
+        assertThat(rejections(WITH_SECRET, profile(false, "secrets: Named")))
+                .extracting(ClusterRejection::code)
+                .containsExactly("NotNamed");
+        assertThat(rejections(WITH_SECRET, profile(false, "secrets: Named, labels: {jurisdiction: eu}")))
+                .isEmpty();
+        assertThat(rejections(PLAIN, profile(false, "secrets: Named"))).isEmpty();
+    }
+
+    @Test
+    void takesNoLabelFromARevokedCluster() {
+        PooledCluster cluster = new PooledCluster("");
+        cluster.with(PooledCluster.node("n", "jurisdiction=us"));
+        cluster.register("revoked: true");
+
+        ClusterProfile profile =
+                cluster.with(PooledCluster.node("n", "jurisdiction=eu")).profile();
+
+        assertThat(profile.labels()).containsEntry("jurisdiction", "us");
+        assertThat(profile.notReadyReason()).isEqualTo(ClusterProfile.REVOKED);
+    }
 }

@@ -86,6 +86,8 @@ public enum Invariant {
     Secrets,
     /** After a restore, a copy with Secrets outside its declaration is neither stopped nor replaced before its user answers. */
     Undeclared,
+    /** A revoked cluster gets no command and keeps no copy in use, and every Secret is on record before it is sent. */
+    Revoked,
     /** The numbered slots of a component share no cluster, and no value of the label that {@code across} names. */
     Apart,
     /** No voluntary step lowers the number of slots that serve, and only one slot at a time moves for gain. */

@@ -64,6 +64,14 @@ public final class RemoveCommand extends BaseCommand {
         if (mustForget(this::copies)) {
             forget(limit);
         }
+        if (RegistrationWriter.of(connection.view(ConnectionOptions.ViewTopic.Clusters), name)
+                .revoked()) {
+            // without a registration, the cluster's reports would count again, and `join` would let it back in
+            var at = new ClusterRegistrationStore(connection).change(name, ClusterRegistration::asForgotten);
+            console().data(name + " is removed, and its name stays revoked: " + at);
+            console().message("Its last commands stay in " + Topics.commands(name) + " until you delete that topic.");
+            return ExitCode.OK;
+        }
         var at = new ClusterRegistrationStore(connection).remove(name);
         console().data(name + " is removed: " + ClusterRegistrationStore.position(at));
         console()

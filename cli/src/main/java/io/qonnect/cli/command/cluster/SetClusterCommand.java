@@ -28,6 +28,7 @@ import picocli.CommandLine.Parameters;
                     + " or label.NAME; an empty value takes the declaration back.",
             "max-cpu and max-memory declare a cluster elastic: its autoscaler may add nodes until they have so much for"
                     + " pods. node-cpu and node-memory say how large a pod such a node can take.",
+            "secrets=Named gives it only the Secrets of components that name it, its tier or a declared label; the default is All.",
             "connectivity, network and expose are as for join. distance.CLUSTER is the round trip to another cluster.",
             "load-balancer.source-ranges (with commas), load-balancer.class and load-balancer.annotation.KEY are the"
                     + " fields of the load balancers that expose=load-balancer creates."

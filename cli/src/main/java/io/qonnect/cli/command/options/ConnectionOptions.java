@@ -46,7 +46,7 @@ public final class ConnectionOptions implements KafkaFederationAccess.Brokers {
         Placements(Topics.PLACEMENTS),
         Events(Topics.EVENTS),
         RefusedSpecs(Topics.deadLetters(Topics.SPECS)),
-        /** The reports of all clusters. */
+        /** The reports of all clusters, with the registrations that say whose reports are ignored. */
         Reports("");
 
         private final String topic;
@@ -57,7 +57,7 @@ public final class ConnectionOptions implements KafkaFederationAccess.Brokers {
 
         public boolean has(String name) {
             return this == Reports
-                    ? Topics.clusterOfReports(name).isPresent()
+                    ? Topics.clusterOfReports(name).isPresent() || name.equals(Topics.CLUSTERS)
                     : topic.equals(name)
                             || (this == Applications && (name.equals(Topics.TENANTS) || name.equals(Topics.KEYS)));
         }

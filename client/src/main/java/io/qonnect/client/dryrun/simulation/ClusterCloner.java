@@ -43,6 +43,7 @@ final class ClusterCloner {
                         false,
                         Map.of())
                 .with(declared.elastic())
+                .withSecrets(declared.secrets())
                 .withConnectivity(connectivity(name, declared, dryRunInput));
         List<ClusterRecords.TimestampedReport> reports = agent.all().stream()
                 .map(report -> new ClusterRecords.TimestampedReport(report, now))

@@ -7,6 +7,7 @@ import io.qonnect.kb.cluster.ElasticCapacity;
 import io.qonnect.kb.cluster.Fact;
 import io.qonnect.kb.cluster.ValueTrend;
 import io.qonnect.kb.cluster.reading.NodeAutoscalingLimitsReader;
+import io.qonnect.qos.filter.ClusterAttributes;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -49,9 +50,8 @@ final class SimulatedProfileFactory {
                 original.incarnation(),
                 original.sequence(),
                 original.pools(),
-                original.untrustedLabels().stream()
-                        .filter(key -> !next.labels().containsKey(key))
-                        .toList());
+                ClusterAttributes.of(original).with(next).untrustedLabels(),
+                next.hasOnlyNamedSecrets());
     }
 
     /** Returns the profile that a cluster has at a later time, if its calendars and forecasts come true. */
@@ -103,6 +103,7 @@ final class SimulatedProfileFactory {
                 original.incarnation(),
                 original.sequence(),
                 original.pools(),
-                original.untrustedLabels());
+                original.untrustedLabels(),
+                original.onlyNamedSecrets());
     }
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.Metric;
 import io.qonnect.kb.cluster.NodeAutoscalingLimits;
+import io.qonnect.kb.cluster.SecretScope;
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.link.Connectivity;
 import io.qonnect.kb.quantity.ParsedQuantity;
@@ -23,6 +24,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -44,7 +46,11 @@ public final class ClusterReader {
             "forgotten",
             "forced",
             "elastic",
-            "connectivity");
+            "connectivity",
+            "revoked",
+            "secrets");
+    private static final Map<String, SecretScope> SCOPES =
+            new TreeMap<>(Map.of("All", SecretScope.All, "Named", SecretScope.Named));
     private static final List<String> METRICS = Arrays.stream(Metric.values())
             .filter(Metric::isNodeMetric)
             .map(Metric::id)
@@ -106,6 +112,8 @@ public final class ClusterReader {
                 at.field("elastic").flatMap(new NodeAutoscalingLimitsReader(checks)::read);
         Optional<Connectivity> connectivity =
                 at.field("connectivity").flatMap(new ClusterConnectivityReader(checks)::read);
+        boolean revoked = flag(at, "revoked");
+        Optional<SecretScope> secrets = at.field("secrets").flatMap(scope -> checks.oneOf(scope, SCOPES));
         if (name.isEmpty() || tier.isEmpty()) {
             return Optional.empty();
         }
@@ -122,6 +130,8 @@ public final class ClusterReader {
                 forced,
                 elastic.orElse(null),
                 connectivity.orElse(null),
+                revoked,
+                secrets.orElse(null),
                 extra(at)));
     }
 

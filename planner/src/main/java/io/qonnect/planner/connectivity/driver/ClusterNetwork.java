@@ -23,11 +23,14 @@ public record ClusterNetwork(String cluster, @Nullable String gateway, Connectiv
 
     /**
      * Returns this network with the values that a registration declares. For a cluster that is not registered (null),
-     * returns this network unchanged.
+     * returns this network unchanged. A revoked cluster has neither a gateway nor a driver, so that no call is led to it.
      */
     public ClusterNetwork with(@Nullable ClusterRegistration declared) {
         if (declared == null) {
             return this;
+        }
+        if (declared.revoked()) {
+            return unknown(cluster);
         }
         String address = declared.gatewayAddress();
         return new ClusterNetwork(cluster, address == null ? gateway : address, declared.connectivityOrNone());

@@ -76,6 +76,11 @@ public final class Fences {
     }
 
     private static String silenceMessage(DecisionDraft draft, CopyDraft copy) {
+        if (draft.input.facts().revoked(copy.cluster)) {
+            return copy.component + " may still run in " + copy.cluster
+                    + ", which is revoked, so that its watchdog is not trusted. It starts elsewhere only when "
+                    + copy.cluster + " is removed as gone for good.";
+        }
         String unhealthyReason = draft.input.facts().unhealthyReason(copy.cluster);
         if (unhealthyReason != null) {
             return copy.component + " may still run in " + copy.cluster + ": " + unhealthyReason

@@ -8,7 +8,6 @@ import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionDraft;
 import io.qonnect.planner.copies.input.PlanningContext;
 import io.qonnect.qos.filter.ClusterAttributes;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -65,7 +64,13 @@ public final class Sites {
         }
         Map<String, String> assumed = new TreeMap<>(component.affinity().matchLabels());
         assumed.putAll(attributes.labels());
-        return !new ClusterAttributes(cluster, attributes.tier(), assumed, List.of()).isAllowedFor(component)
+        return !new ClusterAttributes(
+                                cluster,
+                                attributes.tier(),
+                                assumed,
+                                attributes.untrustedLabels(),
+                                attributes.onlyNamedSecrets())
+                        .isAllowedFor(component)
                 || ClusterLabels.areSettled(draft, cluster);
     }
 

@@ -97,6 +97,9 @@ public interface PlanningContext {
     /** Whether the cluster was removed for good. */
     boolean forgotten(String cluster);
 
+    /** Whether the cluster is revoked. It then counts as Lost, and none of its reports is known. */
+    boolean revoked(String cluster);
+
     /** Returns how other clusters reach services of this one. */
     ClusterNetwork network(String cluster);
 

@@ -252,9 +252,10 @@ public record PlanningInput(
         return seen == null ? since : Math.max(since, seen.history().since());
     }
 
-    /** Whether the cluster has been Lost for at least the given duration. */
+    /** Whether the cluster has been Lost for at least the given duration, or is revoked and so will not return. */
     public boolean lostFor(String cluster, long nanos) {
-        return facts.state(cluster) == ClusterState.Lost && facts.nanos() - facts.stateSince(cluster) >= nanos;
+        return facts.state(cluster) == ClusterState.Lost
+                && (facts.revoked(cluster) || facts.nanos() - facts.stateSince(cluster) >= nanos);
     }
 
     /** Returns how long a cluster may be Lost before its serving copies are replaced, in nanoseconds. */

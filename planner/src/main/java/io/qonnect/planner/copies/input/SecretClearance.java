@@ -65,7 +65,7 @@ public record SecretClearance(PlanningInput input) {
         Decision current = input.current();
         Copy own = current == null ? null : current.copy(component.name(), cluster);
         boolean runs = own != null && own.state().runs();
-        if (isRuledOutByName(component, cluster)) {
+        if (isRuledOutByName(component, cluster) || lacksNaming(component, cluster)) {
             return false;
         }
         if (current != null && runs && hadSecrets(current.objectsOf(component.name(), cluster), component)) {
@@ -88,6 +88,15 @@ public record SecretClearance(PlanningInput input) {
                                 ? !affinity.allows(cluster)
                                 : affinity.exclude().contains(cluster))
                         .isPresent();
+    }
+
+    /** Whether a cluster gets only named Secrets, and the component does not name it. An entry counts as its pods do. */
+    private boolean lacksNaming(ComponentSpec component, String cluster) {
+        return input.facts()
+                .attributes(cluster)
+                .flatMap(attributes ->
+                        attributes.namingMismatch(podsOf(component).orElse(component)))
+                .isPresent();
     }
 
     /** Whether a running copy has Secrets. The decisions of early releases record no objects, and are trusted. */

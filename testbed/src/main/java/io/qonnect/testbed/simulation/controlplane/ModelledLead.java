@@ -3,6 +3,7 @@ package io.qonnect.testbed.simulation.controlplane;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.disclosure.SentSecret;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.record.Json;
 import io.qonnect.planner.lead.InputArrival;
@@ -11,10 +12,13 @@ import io.qonnect.planner.lead.LeadCoreSettings;
 import io.qonnect.planner.lead.LeadEffect;
 import io.qonnect.planner.lead.LeadInput;
 import io.qonnect.planner.output.ComponentOutputRecord;
+import io.qonnect.planner.output.LeadOutputRecord;
 import io.qonnect.planner.output.LinkInputForwarder;
 import io.qonnect.planner.output.LinkReconciler;
 import io.qonnect.planner.output.NetworkingOutputRecord;
 import io.qonnect.planner.output.OutputReconciler;
+import io.qonnect.planner.output.RevocationGate;
+import io.qonnect.planner.output.SentSecretRecorder;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.util.ArrayList;
@@ -22,6 +26,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
@@ -32,6 +37,8 @@ public final class ModelledLead {
     private final LeadCoreSettings settings;
     private final LeadCore core;
     private final OutputReconciler output = new OutputReconciler();
+    private final RevocationGate revocations = new RevocationGate();
+    private final SentSecretRecorder sentSecrets = new SentSecretRecorder();
     private final Supplier<InputArrival> clock;
     private final Consumer<LeadEffect> observer;
     private @Nullable List<LeadInput> records;
@@ -105,6 +112,15 @@ public final class ModelledLead {
         }
         if (input instanceof LeadInput.WishRead read) {
             output.onWish(read.wish());
+            sentSecrets.onWish(
+                    read.wish(),
+                    core.decisionLog().decision(read.wish().application()).orElse(null));
+        }
+        if (input instanceof LeadInput.RegistrationRead read) {
+            revocations.onRegistration(read.cluster(), read.registration()).forEach(this::onSendFailed);
+        }
+        if (input instanceof LeadInput.DecisionRead read) {
+            sentSecrets.onDecision(read.offset(), read.decision());
         }
         if (input instanceof LeadInput.DecisionRead read && read.decision().application() != null) {
             output.onDecision(read.decision(), null);
@@ -134,6 +150,19 @@ public final class ModelledLead {
         }
     }
 
+    private void onSendFailed(LeadOutputRecord record) {
+        if (record instanceof ComponentOutputRecord command) {
+            output.onSendFailed(command);
+        } else if (record instanceof NetworkingOutputRecord link && links != null) {
+            links.onSendFailed(link);
+        }
+    }
+
+    /** Returns the Secrets that the decisions have given to clusters. */
+    public Set<SentSecret> sentSecrets() {
+        return sentSecrets.unstored();
+    }
+
     private List<LeadEffect> effectsOf(LeadInput input) {
         if (planningTimes == null || !(input instanceof LeadInput.EndOfBatch)) {
             return core.handle(clock.get(), input);
@@ -153,7 +182,7 @@ public final class ModelledLead {
     List<NetworkingOutputRecord> sendLinks() {
         List<NetworkingOutputRecord> sent = new ArrayList<>();
         while (links != null && links.hasPendingWork()) {
-            for (NetworkingOutputRecord record : links.next(500)) {
+            for (NetworkingOutputRecord record : revocations.admit(links.next(500))) {
                 links.onTail(record.cluster(), record.recordKey(), record.value());
                 sent.add(record);
             }
@@ -168,7 +197,7 @@ public final class ModelledLead {
         handle(new LeadInput.EndOfBatch());
         List<ComponentOutputRecord> sent = new ArrayList<>();
         while (output.hasPendingWork()) {
-            sent.addAll(output.next(500));
+            sent.addAll(revocations.admit(output.next(500)));
         }
         for (ComponentOutputRecord record : sent) {
             String cluster = record.cluster();

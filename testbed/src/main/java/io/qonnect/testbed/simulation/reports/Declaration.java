@@ -28,10 +28,21 @@ record Declaration(List<Tier> tiers, boolean selects, List<String> names, List<S
     }
 
     boolean allows(Member cluster, boolean declaredLabelsOnly) {
-        String label = cluster.declared() != null || declaredLabelsOnly ? cluster.declared() : cluster.reported();
+        String label = cluster.declared() != null || declaredLabelsOnly || cluster.onlyNamed()
+                ? cluster.declared()
+                : cluster.reported();
         return allowsName(cluster)
+                && namesIfNeeded(cluster)
                 && (tiers.isEmpty() || tiers.contains(cluster.tier()))
                 && (!selects || Member.WANTED.equals(label));
+    }
+
+    /** Whether the cluster gets all Secrets, or this declaration names it, its tier or its declared label. */
+    boolean namesIfNeeded(Member cluster) {
+        return !cluster.onlyNamed()
+                || names.contains(cluster.name())
+                || tiers.contains(cluster.tier())
+                || (selects && Member.WANTED.equals(cluster.declared()));
     }
 
     boolean allowsName(Member cluster) {

@@ -1,6 +1,9 @@
 package io.qonnect.testbed.simulation.reports;
 
+import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.command.Command;
+import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.event.EventReasons;
 import io.qonnect.kb.record.Json;
 import io.qonnect.testbed.simulation.Invariant;
@@ -24,6 +27,8 @@ import java.util.TreeMap;
 public final class FalseReportSimulation implements ModelledControlPlane.Listener {
     private static final String RESTORED = "Kafka was restored";
     private static final String NEW_LEAD = "the lead was replaced";
+    private static final String REVOKED = "the liar was revoked";
+    private static final String NAMED = "the liar gets only named Secrets";
     private static final String WITHHELD = "Secrets were withheld";
     private static final String LABELS_REQUIRED = "declared labels became required";
 
@@ -33,6 +38,8 @@ public final class FalseReportSimulation implements ModelledControlPlane.Listene
             NEW_LEAD,
             WITHHELD,
             LABELS_REQUIRED,
+            REVOKED,
+            NAMED,
             SecretRules.SENT_INSIDE,
             SecretRules.SENT_AGAIN,
             SecretRules.LEFT_ALONE);
@@ -51,10 +58,22 @@ public final class FalseReportSimulation implements ModelledControlPlane.Listene
     private ModelledControlPlane plane;
     private boolean declaredLabelsOnly;
     private long epoch = 1;
+    /** The tick in which the liar is revoked; it may lie after the last one. */
+    private final int revokedAt;
+
+    private boolean revoked;
 
     private FalseReportSimulation(long seed) {
         dice = new Dice(seed);
-        for (Member member : Member.draw(dice)) {
+        // the operator has dice of its own, so that its choices leave the other draws of a seed as they are
+        Dice operator = new Dice(~seed);
+        revokedAt = operator.oneOf(List.of(20, 45, 70, TICKS, TICKS, TICKS));
+        boolean onlyNamed = operator.chance(0.3);
+        if (onlyNamed) {
+            count(NAMED);
+        }
+        for (Member drawnMember : Member.draw(dice)) {
+            Member member = drawnMember.lies() && onlyNamed ? drawnMember.withOnlyNamedSecrets() : drawnMember;
             agents.put(member.name(), new ReportingAgent(member, dice));
             trace.add(member.toString());
         }
@@ -78,8 +97,44 @@ public final class FalseReportSimulation implements ModelledControlPlane.Listene
     private void runTicks() {
         startControlPlane();
         for (int i = 0; i < TICKS; i++) {
+            if (i == revokedAt) {
+                revoke();
+            }
             operate();
             tick();
+            if (revoked) {
+                checkLiarIsGivenUp();
+            }
+        }
+    }
+
+    /** Revokes the liar, whose agent goes on reporting. */
+    private void revoke() {
+        note(REVOKED);
+        revoked = true;
+        plane.register(registrationOf(Objects.requireNonNull(agents.get(Member.LIAR)).member));
+    }
+
+    private ClusterRegistration registrationOf(Member member) {
+        return member.registration().withRevoked(revoked && member.lies());
+    }
+
+    /** Checks that the lead counts on no copy in the revoked cluster, whatever its agent says. */
+    private void checkLiarIsGivenUp() {
+        for (ShopVersion shop : drawn) {
+            for (String component : ShopVersion.COMPONENTS) {
+                CopyState state = plane.lead()
+                        .copy(shop.key().component(component), Member.LIAR)
+                        .map(Copy::state)
+                        .orElse(CopyState.Retired);
+                InvariantViolation.unless(
+                        state != CopyState.Serving && state != CopyState.Preparing,
+                        Invariant.Revoked,
+                        "%s/%s is %s in the revoked cluster",
+                        shop.name(),
+                        component,
+                        state);
+            }
         }
     }
 
@@ -91,7 +146,7 @@ public final class FalseReportSimulation implements ModelledControlPlane.Listene
         }
         agents.values().forEach(agent -> {
             agent.reconnect();
-            plane.register(agent.member.registration());
+            plane.register(registrationOf(agent.member));
         });
         publishTenants();
         plane.elect(++epoch);
@@ -181,7 +236,14 @@ public final class FalseReportSimulation implements ModelledControlPlane.Listene
         Command command = Json.tryRead(value, Command.class).orElseThrow();
         log(cluster + " reads " + command.action() + " " + command.component() + " at " + command.stamp());
         ReportingAgent agent = Objects.requireNonNull(agents.get(cluster));
+        InvariantViolation.unless(
+                !(revoked && agent.member.lies()),
+                Invariant.Revoked,
+                "the revoked cluster gets %s for %s",
+                command.action(),
+                command.component());
         rules.check(agent.member, command, declaredLabelsOnly);
+        SecretRules.checkRecorded(cluster, command, plane.lead().sentSecrets());
         agent.execute(command);
     }
 

@@ -1,6 +1,7 @@
 package io.qonnect.testbed.simulation.reports;
 
 import io.qonnect.kb.cluster.ClusterRegistration;
+import io.qonnect.kb.cluster.SecretScope;
 import io.qonnect.kb.cluster.Tier;
 import java.util.List;
 import java.util.Map;
@@ -12,13 +13,19 @@ import org.jspecify.annotations.Nullable;
  * @param declared the declared value of the label {@value #LABEL}; null = none
  * @param reported the value of that label on the node; null = none
  * @param lies whether its agent sends false reports
+ * @param onlyNamed whether it is declared with {@code secrets: Named}
  */
 record Member(
         String name,
         Tier tier,
         @Nullable String declared,
         @Nullable String reported,
-        boolean lies) {
+        boolean lies,
+        boolean onlyNamed) {
+    Member(String name, Tier tier, @Nullable String declared, @Nullable String reported, boolean lies) {
+        this(name, tier, declared, reported, lies, false);
+    }
+
     static final String LABEL = "jurisdiction";
     static final String WANTED = "eu";
     static final String LIAR = "stolen";
@@ -38,9 +45,19 @@ record Member(
                         true));
     }
 
+    Member withOnlyNamedSecrets() {
+        return new Member(name, tier, declared, reported, lies, true);
+    }
+
     ClusterRegistration registration() {
         return ClusterRegistration.open(
-                name, tier, null, name + ".example", declared == null ? Map.of() : Map.of(LABEL, declared), Map.of());
+                        name,
+                        tier,
+                        null,
+                        name + ".example",
+                        declared == null ? Map.of() : Map.of(LABEL, declared),
+                        Map.of())
+                .withSecrets(onlyNamed ? SecretScope.Named : SecretScope.All);
     }
 
     /** Returns the labels of the node. A report has no field for the tier, so a liar tries labels for that too. */

@@ -1,6 +1,8 @@
 package io.qonnect.testbed.simulation.reports;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.kb.command.Command;
+import io.qonnect.kb.disclosure.SentSecret;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.testbed.simulation.Invariant;
 import io.qonnect.testbed.simulation.InvariantViolation;
@@ -73,11 +75,26 @@ final class SecretRules {
                 command.action(),
                 key,
                 String.valueOf(awaited.get(key)));
-        Stream.concat(command.objects().stream(), command.shared().stream())
-                .filter(object -> object.path("kind").asText().equals("Secret"))
+        secretsOf(command)
                 .map(secret -> Objects.requireNonNull(versions.get(key.application()
                                 .name() + "/" + secret.at("/stringData/version").asText())))
                 .forEach(shop -> checkSecret(cluster, shop, key.component(), declaredLabelsOnly));
+    }
+
+    /** Checks that `revoke` would list each Secret of a command, by the time that the command is sent. */
+    static void checkRecorded(String cluster, Command command, Set<SentSecret> recorded) {
+        secretsOf(command)
+                .map(secret -> new SentSecret(
+                        cluster,
+                        command.component().application(),
+                        "Secret/" + secret.at("/metadata/name").asText()))
+                .forEach(sent -> InvariantViolation.unless(
+                        recorded.contains(sent), Invariant.Revoked, "%s is sent without a record", sent.key()));
+    }
+
+    private static Stream<JsonNode> secretsOf(Command command) {
+        return Stream.concat(command.objects().stream(), command.shared().stream())
+                .filter(object -> object.path("kind").asText().equals("Secret"));
     }
 
     private void checkSecret(Member cluster, ShopVersion shop, String component, boolean declaredLabelsOnly) {
@@ -94,7 +111,9 @@ final class SecretRules {
         boolean entry = !database && !component.equals(ShopVersion.WEB);
         InvariantViolation.unless(
                 entrusted.contains(trust)
-                        && (entry || shop.declarationOf(component).allowsName(cluster)),
+                        && (entry
+                                || (shop.declarationOf(component).allowsName(cluster)
+                                        && shop.declarationOf(component).namesIfNeeded(cluster))),
                 Invariant.Secrets,
                 "%s gets a Secret of %s/%s in version %d, whose declaration is %s",
                 cluster.name(),

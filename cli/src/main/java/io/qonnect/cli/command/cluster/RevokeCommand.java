@@ -1,0 +1,173 @@
+package io.qonnect.cli.command.cluster;
+
+import io.qonnect.cli.command.base.BaseCommand;
+import io.qonnect.cli.command.options.ArgumentParser;
+import io.qonnect.cli.command.options.ClusterNameConverter;
+import io.qonnect.cli.command.options.ConnectionOptions;
+import io.qonnect.cli.command.options.ConnectionOptions.ViewTopic;
+import io.qonnect.cli.command.options.ProgressWaiter;
+import io.qonnect.cli.console.ExitCode;
+import io.qonnect.cli.render.Table;
+import io.qonnect.client.RequestFailed;
+import io.qonnect.client.kafka.RegistrationWriter;
+import io.qonnect.client.rights.KafkaAcls;
+import io.qonnect.client.text.DisplayFormatter;
+import io.qonnect.client.view.FederationView;
+import io.qonnect.client.view.OperationProgress;
+import io.qonnect.client.view.SentSecretList;
+import io.qonnect.kb.cluster.ClusterRegistration;
+import io.qonnect.kb.event.Event;
+import io.qonnect.kb.event.EventReasons;
+import io.qonnect.kb.topic.Topics;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "revoke",
+        description = {
+            "Stops trusting a stolen or compromised cluster, and lists every Secret that it was ever sent.",
+            "The cluster gets no more commands or calls, its reports are ignored, and its components start elsewhere at once. Those with data or with fencing: Strict wait for remove --forget. Exit code 4: the revocation is written, but no lead has confirmed it."
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  qonnect revoke edge-7",
+            "  qonnect revoke edge-7 --dry-run   # only lists the Secrets"
+        })
+public final class RevokeCommand extends BaseCommand {
+    @Parameters(index = "0", paramLabel = "NAME", converter = ClusterNameConverter.class, description = "The cluster.")
+    String name = "";
+
+    @Option(names = "--dry-run", description = "Only list the Secrets, also of a cluster that was removed.")
+    boolean dryRun;
+
+    @Option(names = "--undo", description = "Trust the cluster again. It stays cordoned.")
+    boolean undo;
+
+    @Option(
+            names = "--timeout",
+            paramLabel = "TIME",
+            defaultValue = "30s",
+            description = "How long to wait for the lead; default ${DEFAULT-VALUE}.")
+    String timeout = "30s";
+
+    @Mixin
+    ConnectionOptions connection = new ConnectionOptions();
+
+    @Override
+    public Integer call() {
+        Duration limit = ArgumentParser.parseDuration("--timeout", timeout);
+        if (undo && dryRun) {
+            throw RequestFailed.usage("--undo and --dry-run exclude each other.");
+        }
+        if (undo) {
+            reinstate();
+        } else if (dryRun) {
+            printSecrets();
+        } else {
+            revoke(limit);
+        }
+        return ExitCode.OK;
+    }
+
+    private void revoke(Duration limit) {
+        FederationView before = connection.view(ViewTopic.Clusters, ViewTopic.Events);
+        boolean removed = RegistrationWriter.of(before, name).isRemoved();
+        var at = new ClusterRegistrationStore(connection).change(name, ClusterRegistration::asRevoked);
+        console().data(name + " is revoked: " + at);
+        printPermissions();
+        try {
+            if (!removed) {
+                awaitLead(limit, confirmation(before));
+            }
+        } finally {
+            // the list is read last, because the lead may send Secrets until it has confirmed
+            printSecrets();
+        }
+        if (!removed) {
+            console()
+                    .suggestNext(
+                            "remove " + name + " --forget        # lets components with data start elsewhere, empty");
+        }
+    }
+
+    private Optional<Event> confirmation(FederationView view) {
+        return view.lastEventOf(name, EventReasons.CLUSTER_REVOKED);
+    }
+
+    private void awaitLead(Duration limit, Optional<Event> earlier) {
+        String help =
+                "The revocation is written, and takes effect when a lead of this release reads it. A lead of 0.0.3 or earlier only drains "
+                        + name
+                        + ", and may send it more Secrets: take the Kafka permissions away before you change any.";
+        ProgressWaiter.until(
+                connection,
+                console(),
+                limit,
+                List.of(ViewTopic.Events),
+                view -> confirmation(view)
+                                .filter(event -> !earlier.equals(Optional.of(event)))
+                                .isPresent()
+                        ? new OperationProgress(OperationProgress.Outcome.Done, List.of())
+                        : new OperationProgress(
+                                OperationProgress.Outcome.Waiting, List.of("no lead has confirmed yet"), help));
+    }
+
+    private void printPermissions() {
+        console()
+                .message(
+                        "If Kafka checks permissions, take those of its agent away; with Strimzi, delete its KafkaUser:");
+        KafkaAcls.script(KafkaAcls.Role.agent, name, "User:" + name)
+                .lines()
+                .filter(line -> !line.startsWith("#"))
+                .forEach(line -> console().message("  " + line.replace(" --add ", " --remove --force ")));
+        console()
+                .message(
+                        "If Kafka checks none, block " + name + " at the firewall: it can read and write every topic.");
+    }
+
+    private void printSecrets() {
+        FederationView view = connection
+                .federation()
+                .view(ConnectionOptions.topics(ViewTopic.Clusters, ViewTopic.Applications, ViewTopic.Decisions)
+                        .or(Topics.SENT_SECRETS::equals));
+        SentSecretList list = SentSecretList.of(view, name, application -> true);
+        if (list.secrets().isEmpty()) {
+            // a mistyped name must not look like a cluster without Secrets
+            RegistrationWriter.of(view, name);
+            console().data("No Secret is on record for " + name + ".");
+        } else {
+            Table table = new Table(List.of("APPLICATION", "OBJECT", "IN NEWEST VERSION"));
+            list.secrets()
+                    .forEach(secret -> table.row(List.of(
+                            DisplayFormatter.app(secret.application()),
+                            DisplayFormatter.plain(secret.object()),
+                            secret.current() ? "yes" : "no")));
+            console().data("Secrets that were sent to " + name + ":");
+            table.text().lines().forEach(console()::data);
+        }
+        console()
+                .data(list.completeness()
+                        + (connection.isServed() ? " It shows only the namespaces that you may view." : ""));
+        console().message("Passwords in env, in ConfigMaps or from a vault are not listed.");
+    }
+
+    private void reinstate() {
+        var at = new ClusterRegistrationStore(connection).change(name, old -> {
+            if (!old.revoked()) {
+                throw RequestFailed.refused(name + " is not revoked.");
+            }
+            return old.asReinstated();
+        });
+        console().data(name + " is trusted again, and cordoned: " + at);
+        console()
+                .message(
+                        "Give its agent Kafka permissions, and restart the agent, so that it reports everything again.");
+        console().suggestNext("uncordon " + name);
+    }
+}
