@@ -30,6 +30,7 @@ class PlantedBugsTest {
         "first-slot-replaces-all, Count",
         "slots-move-together, Count",
         "silent-site-stopped, Site",
+        "restore-forgets-addresses, Site",
         "waves-do-not-soak, Waves",
         "rollback-drops-claims, Waves",
         "nearest-though-empty, Switch",
