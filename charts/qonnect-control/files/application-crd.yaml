@@ -182,6 +182,9 @@ spec:
                   at:
                     type: string
                     format: date-time
+                  sealedHash:
+                    type: string
+                    description: Identifies the accepted version if it has sealed values. It is keyed, so it says nothing about them.
           spec:
             type: object
             x-kubernetes-preserve-unknown-fields: true

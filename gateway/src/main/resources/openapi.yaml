@@ -494,6 +494,18 @@ paths:
       responses:
         "202": {$ref: "#/components/responses/Accepted"}
         default: {$ref: "#/components/responses/Problem"}
+  /sealing:
+    get:
+      operationId: getSealing
+      tags: [federation]
+      description: "Returns the public key for which the values of Secrets are sealed. The answer is 404 if the federation has never sealed."
+      parameters:
+      - $ref: "#/components/parameters/namespace"
+      responses:
+        "200":
+          description: OK
+          content: {application/json: {schema: {$ref: "#/components/schemas/SealingStatus"}}}
+        default: {$ref: "#/components/responses/Problem"}
   /held-deletions:
     get:
       operationId: listHeldDeletions
@@ -2300,6 +2312,15 @@ components:
         periods: {type: array, items: {$ref: "#/components/schemas/Period"}}
         unknown: {type: object, additionalProperties: {type: array, items: {type: string}}, description: "for `money`, `energy`, `carbon` and `traffic`, the clusters that had no value at some time"}
         notes: {$ref: "#/components/schemas/UsageNotes"}
+    SealingStatus:
+      description: How the federation seals the values of Secrets.
+      type: object
+      required: [publicKey, keyIds]
+      properties:
+        publicKey: {type: string, description: "an X25519 key in base64url, for `qonnect seal --public-key`"}
+        keyIds: {type: array, items: {type: string}, description: "the ids of all keys whose values can be opened, oldest first"}
+        refusesClear: {type: boolean, description: whether values that are not sealed are refused in Kafka and in a hub; absent = false}
+        undone: {type: boolean, description: whether sealing was turned off again; absent = false}
     SearchHit:
       description: Something whose name contains the text of a search.
       type: object

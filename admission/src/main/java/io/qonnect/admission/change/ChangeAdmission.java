@@ -6,6 +6,7 @@ import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ApplicationSpecHasher;
 import io.qonnect.kb.application.ClusterAffinity;
 import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.SealedSpecComparison;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.reader.Problem;
@@ -176,7 +177,7 @@ public final class ChangeAdmission {
     private boolean mayHaveSameContent(CurrentVersion version) {
         return wish.wanted()
                 .flatMap(asked ->
-                        version.wish().get().wanted().filter(stored -> SealedVersionMatcher.mayBeEqual(stored, asked)))
+                        version.wish().get().wanted().filter(stored -> SealedSpecComparison.mayBeSame(stored, asked)))
                 .isPresent();
     }
 

@@ -20,6 +20,9 @@ public record SecretValue(String secret, String section, ObjectNode parent, Stri
     /** The text that a diff shows in place of the new value, if the value changes. */
     public static final String MASK_AFTER = MASK + " (after)";
 
+    /** The text that a diff shows in place of the new value, if only Intake can tell whether the value changes. */
+    public static final String MASK_SEALED_ANEW = MASK + " (sealed anew)";
+
     /** The annotation in which kubectl repeats the whole object. */
     private static final String LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration";
 
@@ -57,6 +60,10 @@ public record SecretValue(String secret, String section, ObjectNode parent, Stri
     }
 
     public boolean isMask() {
-        return List.of(MASK, MASK_BEFORE, MASK_AFTER).contains(content().asText());
+        return isMask(content());
+    }
+
+    public static boolean isMask(JsonNode content) {
+        return List.of(MASK, MASK_BEFORE, MASK_AFTER, MASK_SEALED_ANEW).contains(content.asText());
     }
 }

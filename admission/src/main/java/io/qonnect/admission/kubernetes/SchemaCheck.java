@@ -161,9 +161,14 @@ public final class SchemaCheck {
         }
     }
 
-    private void checkBase64(LocatedValue at, String text) {
+    /** Whether an API server takes a text as base64. */
+    public static boolean isBase64(String text) {
         String data = text.replace("\n", "").replace("\r", "");
-        if (data.length() % 4 == 0 && ENCODED.matcher(data).matches()) {
+        return data.length() % 4 == 0 && ENCODED.matcher(data).matches();
+    }
+
+    private void checkBase64(LocatedValue at, String text) {
+        if (isBase64(text)) {
             return;
         }
         if (at.isSecret() && text.startsWith(MASK)) {

@@ -15,6 +15,7 @@ import io.qonnect.cli.command.application.PauseCommand;
 import io.qonnect.cli.command.application.PublishCommand;
 import io.qonnect.cli.command.application.RollbackCommand;
 import io.qonnect.cli.command.application.RolloutCommand;
+import io.qonnect.cli.command.application.SealCommand;
 import io.qonnect.cli.command.application.UnpauseCommand;
 import io.qonnect.cli.command.base.BaseCommand;
 import io.qonnect.cli.command.cluster.CordonCommand;
@@ -71,6 +72,7 @@ public final class RootCommand extends BaseCommand implements Terminal.Owner, Ga
             TestbedCommand.Down.class,
             PublishCommand.class,
             PublishReadingCommand.class,
+            SealCommand.class,
             GetCommand.class,
             TopCommand.class,
             DescribeCommand.class,

@@ -21,9 +21,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param request what the change asks for
  * @param value the value of its record in {@code specs}; null = a tombstone
+ * @param hadClearValues whether this writer has sealed values of the document
  */
 @SuppressWarnings("ArrayRecordComponent") // the array holds bytes for Kafka and is never compared
-public record ApplicationChange(ChangeRequest request, byte @Nullable [] value) {
+public record ApplicationChange(ChangeRequest request, byte @Nullable [] value, boolean hadClearValues) {
+    public ApplicationChange(ChangeRequest request, byte @Nullable [] value) {
+        this(request, value, false);
+    }
+
     /** Returns the change that publishes a document, which has been read as {@code application}. */
     public static ApplicationChange publishing(Application application, byte[] document, ChangeHeaders headers) {
         return new ApplicationChange(ChangeRequest.publishing(application, headers), document);

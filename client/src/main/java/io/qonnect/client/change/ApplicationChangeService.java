@@ -1,24 +1,34 @@
 package io.qonnect.client.change;
 
+import io.qonnect.admission.application.ApplicationReader;
 import io.qonnect.admission.change.AdmissionResult;
 import io.qonnect.admission.change.ChangeAdmission;
 import io.qonnect.admission.change.ChangeRequest;
 import io.qonnect.admission.change.CurrentVersion;
 import io.qonnect.admission.change.NamespaceState;
+import io.qonnect.client.RequestFailed;
 import io.qonnect.client.dryrun.DryRunSnapshot;
 import io.qonnect.client.dryrun.ServerDryRun;
+import io.qonnect.client.seal.DocumentSealer;
+import io.qonnect.client.seal.SealedKeyCheck;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.TenantLimitPredictor;
 import io.qonnect.kb.application.Application;
+import io.qonnect.kb.application.SealedSpecs;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.reader.Problem;
+import io.qonnect.kb.reader.ReadResult;
 import io.qonnect.kb.record.ChangeHeaders;
 import io.qonnect.kb.record.ExpectedGeneration;
+import io.qonnect.kb.seal.SealingStatus;
 import io.qonnect.kb.tenant.Tenant;
 import io.qonnect.kb.tenant.TenantResolver;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,6 +58,11 @@ public final class ApplicationChangeService {
             return List.of();
         }
 
+        /** Returns how the federation seals Secrets; empty = it has never done so, or the caller may not know. */
+        default Optional<SealingStatus> sealing() {
+            return read(FederationView::sealing);
+        }
+
         /** Writes a record to {@code specs}, and returns its offset. */
         long send(AppKey application, byte @Nullable [] value, ChangeHeaders headers);
     }
@@ -73,6 +88,15 @@ public final class ApplicationChangeService {
 
     /** Predicts what Intake does with a change. */
     public AdmissionResult check(ChangeRequest request) {
+        AdmissionResult result = admit(request);
+        return Optional.ofNullable(request.spec())
+                .filter(SealedSpecs::hasSealedValues)
+                .flatMap(spec -> federation.sealing().flatMap(sealing -> SealedKeyCheck.problem(spec, sealing)))
+                .map(problem -> new AdmissionResult(result.wish(), List.of(), List.of(problem), null))
+                .orElse(result);
+    }
+
+    private AdmissionResult admit(ChangeRequest request) {
         AdmissionResult result = predict(request, Optional.empty());
         ExpectedGeneration expected = request.headers().expected();
         if (!result.isRefused() && expected == null) {
@@ -140,7 +164,13 @@ public final class ApplicationChangeService {
      * @param admitted the result of a check that has passed
      */
     public List<String> warnings(AdmissionResult admitted) {
-        return federation.read(view -> ChangeWarnings.of(admitted, view));
+        List<String> warnings = new ArrayList<>(federation.read(view -> ChangeWarnings.of(admitted, view)));
+        if (admitted.wish().wanted().filter(SealedSpecs::hasSealedValues).isPresent()
+                && federation.sealing().isEmpty()) {
+            warnings.add("Warning: the application has sealed values, and no public key of this federation can be read."
+                    + " If the federation does not seal, the application is refused.");
+        }
+        return warnings;
     }
 
     /**
@@ -153,12 +183,49 @@ public final class ApplicationChangeService {
         return new ServerDryRun(federation.read(DryRunSnapshot::of)).run(admitted.wish(), admitted.givers());
     }
 
-    /** Sends a change, whether or not it has been checked. */
+    /** Returns a change with sealed values if the federation seals, or the problem that sealing makes the change too large. */
+    public ReadResult<ApplicationChange> seal(ApplicationChange change) {
+        byte[] document = change.value();
+        if (change.hadClearValues()
+                || change.request().spec() == null
+                || document == null
+                || !mayHaveSecrets(document)) {
+            return ReadResult.ok(change);
+        }
+        Optional<SealingStatus> sealing = federation.sealing().filter(status -> !status.undone());
+        if (sealing.isEmpty()) {
+            return ReadResult.ok(change);
+        }
+        return DocumentSealer.seal(
+                        document, change.key().namespace(), sealing.get().publicKey())
+                .then(bytes -> Arrays.equals(bytes, document)
+                        ? ReadResult.ok(change)
+                        : ApplicationReader.read(bytes)
+                                .then(application -> ReadResult.ok(new ApplicationChange(
+                                        ChangeRequest.publishing(
+                                                application, change.request().headers()),
+                                        bytes,
+                                        true))));
+    }
+
+    /** Searches the text, which is quicker than parsing it. Only an escape or UTF-16 can hide the word. */
+    private static boolean mayHaveSecrets(byte[] document) {
+        String text = new String(document, StandardCharsets.ISO_8859_1);
+        return text.contains("Secret") || text.indexOf('\\') >= 0 || text.indexOf('\0') >= 0;
+    }
+
+    /**
+     * Seals and sends a change, whether or not it has been checked.
+     *
+     * @throws RequestFailed Refused if {@link #seal} finds a problem
+     */
     public SentChange send(ApplicationChange change) {
+        ReadResult<ApplicationChange> sealing = seal(change);
+        ApplicationChange sealed = sealing.value().orElseThrow(() -> RequestFailed.refused(sealing.sentences()));
         Instant at = clock.instant();
         return new SentChange(
-                change.request(),
-                federation.send(change.key(), change.value(), change.request().headers()),
+                sealed.request(),
+                federation.send(sealed.key(), sealed.value(), sealed.request().headers()),
                 at);
     }
 }

@@ -3,6 +3,7 @@ package io.qonnect.client.change;
 import io.qonnect.admission.change.AdmissionResult;
 import io.qonnect.admission.change.CurrentVersion;
 import io.qonnect.admission.change.ObjectDeletion;
+import io.qonnect.admission.change.SecretValue;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.IgnoredInput;
@@ -11,12 +12,14 @@ import io.qonnect.client.view.UnroutedCallDetector;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ClusterAffinity;
 import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.SealedSpecComparison;
 import io.qonnect.kb.application.SharedObjectFinder;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.cluster.Resources;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** Says what an admitted change deletes, disconnects and takes from other applications, and what has no effect. */
@@ -86,5 +89,27 @@ public final class ChangeWarnings {
                 .filter(left::contains)
                 .distinct()
                 .toList();
+    }
+
+    /** Returns the note for a diff or a dry run that cannot tell whether the values of Secrets change. */
+    public static Optional<String> ofSealedValues(AdmissionResult admitted, FederationView view) {
+        Wish wish = admitted.wish();
+        return wish.wanted()
+                .flatMap(next -> PublishWarnings.currentSpec(wish.application(), view.wishes())
+                        .filter(current -> hasValues(current)
+                                && hasValues(next)
+                                && !SealedSpecComparison.isDecidable(current, next))
+                        .map(current ->
+                                "Sealed values cannot be compared without the private key, so they count as changed here."
+                                        + (SealedSpecComparison.mayBeSame(current, next)
+                                                        && current.hasSameMetadata(next)
+                                                ? " Nothing else differs: if they are the same, publishing changes nothing."
+                                                : "")));
+    }
+
+    private static boolean hasValues(ApplicationSpec spec) {
+        return spec.components().stream()
+                .flatMap(component -> component.manifests().stream())
+                .anyMatch(manifest -> !SecretValue.allIn(manifest).isEmpty());
     }
 }

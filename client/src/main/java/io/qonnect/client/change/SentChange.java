@@ -1,5 +1,6 @@
 package io.qonnect.client.change;
 
+import io.qonnect.admission.change.AdmissionResult;
 import io.qonnect.admission.change.ChangeAdmission;
 import io.qonnect.admission.change.ChangeRequest;
 import io.qonnect.client.view.ChangeVerdict;
@@ -7,11 +8,14 @@ import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.TenantLimitPredictor;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.SealedSpecs;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.event.EventReasons;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A change that Kafka has stored.
@@ -28,6 +32,19 @@ public record SentChange(ChangeRequest request, long offset, Instant at) {
         return ChangeVerdict.of(view, request.key(), offset, wish -> isAskedFor(view, wish));
     }
 
+    /** Whether only an event may tell that the change is accepted, so that the view for {@link #verdict} needs that topic. */
+    public boolean needsEvents(FederationView before, AdmissionResult admitted) {
+        Optional<Wish> current = Optional.ofNullable(before.wishes().get(request.key()));
+        boolean sealed = Stream.concat(Stream.ofNullable(request.spec()), current.flatMap(Wish::wanted).stream())
+                .anyMatch(SealedSpecs::hasSealedValues);
+        // an earlier release of Streams calls every version with an equal hash unchanged
+        return sealed
+                || (admitted.noEffect() == null
+                        && current.filter(wish ->
+                                        wish.hash().equals(admitted.wish().hash()))
+                                .isPresent());
+    }
+
     private boolean isAskedFor(FederationView view, Wish stored) {
         ApplicationSpec spec = request.spec();
         if (spec == null) {
@@ -35,6 +52,10 @@ public record SentChange(ChangeRequest request, long offset, Instant at) {
                     ? stored.deleted()
                             || !Objects.equals(stored.owner(), request.headers().owner())
                     : stored.deleted();
+        }
+        if (SealedSpecs.hasSealedValues(spec)) {
+            // the digest of a value does not prove that its ciphertext opens
+            return false;
         }
         Wish asked = TenantLimitPredictor.accepted(view, new Application(request.key(), spec))
                 .wish(offset)

@@ -33,8 +33,13 @@ import org.jspecify.annotations.Nullable;
  * @param complete false = the decision log has records that only a newer version of QONNECT understands
  */
 public record DryRunSnapshot(DryRunInput situation, Map<String, Tenant> tenants, boolean complete) {
-    private static final Set<String> TOPICS =
-            Set.of(Topics.APPLICATIONS, Topics.CLUSTERS, Topics.CLUSTER_PROFILES, Topics.DECISIONS, Topics.TENANTS);
+    private static final Set<String> TOPICS = Set.of(
+            Topics.APPLICATIONS,
+            Topics.CLUSTERS,
+            Topics.CLUSTER_PROFILES,
+            Topics.DECISIONS,
+            Topics.TENANTS,
+            Topics.KEYS);
 
     public DryRunSnapshot {
         tenants = Map.copyOf(tenants);

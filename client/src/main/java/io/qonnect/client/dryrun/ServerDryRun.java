@@ -17,6 +17,7 @@ import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.seal.SecretSealer;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -137,8 +138,8 @@ public final class ServerDryRun {
                     .forEach(old -> component.manifests().stream()
                             .filter(object -> ObjectIds.of(old).equals(ObjectIds.of(object)))
                             .flatMap(object -> ObjectReplacement.of(
-                                    old,
-                                    object,
+                                    SecretSealer.withoutCiphertext(old),
+                                    SecretSealer.withoutCiphertext(object),
                                     ObjectReplacement.mustNotOverlap(
                                             object.path("kind").asText(), wanted.isExclusive(), claims))
                                     .stream())

@@ -66,6 +66,7 @@ public final class TopicFollower implements ViewFeed {
     private long maxBacklog = Long.MAX_VALUE;
     private boolean recordsLost;
     private boolean readingForbidden;
+    private boolean submitterAdmitted;
     private long searchedNanos;
 
     /**
@@ -133,6 +134,11 @@ public final class TopicFollower implements ViewFeed {
     public void skipBefore(String topic, Instant time, long maxRecords) {
         skipBefore(topic, time);
         maxBacklog = maxRecords;
+    }
+
+    /** Lets a user who may not read the federation read those wanted topics that Kafka shows. Must be called before reading. */
+    void admitSubmitter() {
+        submitterAdmitted = true;
     }
 
     /** Returns whether the last read found any of the wanted topics. */
@@ -238,7 +244,7 @@ public final class TopicFollower implements ViewFeed {
     private void assign(Duration atMost) {
         Set<TopicPartition> all = new HashSet<>();
         Map<String, List<PartitionInfo>> topics = consumer.listTopics(atMost);
-        readingForbidden = ReadPermissionCheck.isReadForbidden(consumer, topics.keySet());
+        readingForbidden = !submitterAdmitted && ReadPermissionCheck.isReadForbidden(consumer, topics.keySet());
         if (readingForbidden) {
             throw ReadPermissionCheck.refusal();
         }

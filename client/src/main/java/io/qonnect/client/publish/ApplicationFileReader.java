@@ -98,7 +98,7 @@ public final class ApplicationFileReader {
     }
 
     /** Returns a problem that explains why a file cannot be read, and what to do. */
-    static Problem unreadable(Path file, IOException cause) {
+    public static Problem unreadable(Path file, IOException cause) {
         String name = file.toString();
         if (name.matches("(https?|oci):/.*")) {
             String address = name.replaceFirst(":/+", "://");

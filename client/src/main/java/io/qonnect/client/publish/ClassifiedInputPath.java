@@ -112,7 +112,7 @@ public record ClassifiedInputPath(InputType form, Path path) {
     }
 
     /** Returns the YAML and JSON files in a folder, sorted by name. Hidden files are left out. */
-    static List<Path> files(Path folder) {
+    public static List<Path> files(Path folder) {
         try (Stream<Path> files = Files.list(folder)) {
             return files.filter(file -> file.getFileName().toString().matches("(?i)[^.].*\\.(ya?ml|json)"))
                     .filter(Files::isRegularFile)

@@ -10,6 +10,7 @@ import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.TenantLimitPredictor;
 import io.qonnect.client.view.TopicRecord;
 import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.SealedSpecComparison;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.DnsLabel;
@@ -106,7 +107,8 @@ public final class NewestSpecFinder {
                             ChangeAdmission.decide(request, namespace, tenant, kept, entry.offset(), null)
                                     .newVersions()
                                     .stream()
-                                    .filter(wish -> !changesOnlyMetadata(namespace, wish))
+                                    .filter(wish -> !changesOnlyMetadata(namespace, wish)
+                                            && !mayOnlyRepeatValues(namespace, wish))
                                     .forEach(wish -> namespace.put(CurrentVersion.of(wish))));
         }
         return new NewestSpec(
@@ -182,6 +184,21 @@ public final class NewestSpecFinder {
                         .filter(version -> version.hash().equals(next.hash()))
                         .flatMap(version -> version.wish().get().wanted())
                         .filter(before -> !before.hasSameMetadata(spec))
+                        .isPresent();
+    }
+
+    /**
+     * Whether a version differs from the one before only in values that Intake alone can compare. Intake creates no
+     * generation if they are equal. If they differ, Intake refuses the next change for its outdated generation, and nothing
+     * is undone.
+     */
+    private static boolean mayOnlyRepeatValues(NamespaceState namespace, Wish next) {
+        ApplicationSpec spec = next.spec();
+        return spec != null
+                && namespace
+                        .version(next.application().name())
+                        .flatMap(version -> version.wish().get().wanted())
+                        .filter(before -> SealedSpecComparison.mayBeSame(before, spec))
                         .isPresent();
     }
 }

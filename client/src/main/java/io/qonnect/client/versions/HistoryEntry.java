@@ -2,6 +2,7 @@ package io.qonnect.client.versions;
 
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.SealedSpecComparison;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -77,7 +78,7 @@ public record HistoryEntry(
                 "changed",
                 after.components().stream()
                         .filter(c -> before.component(c.name())
-                                .filter(old -> !old.withMovedTo(c.movedTo()).equals(c))
+                                .filter(old -> !isSame(old.withMovedTo(c.movedTo()), c))
                                 .isPresent()));
         addNames(
                 parts,
@@ -111,5 +112,9 @@ public record HistoryEntry(
         if (!names.isEmpty()) {
             parts.add(verb + " " + (names.size() > 3 ? names.size() + " components" : String.join(", ", names)));
         }
+    }
+
+    private static boolean isSame(ComponentSpec before, ComponentSpec after) {
+        return SealedSpecComparison.withoutCiphertext(before).equals(SealedSpecComparison.withoutCiphertext(after));
     }
 }

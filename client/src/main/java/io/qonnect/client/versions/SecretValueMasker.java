@@ -6,8 +6,11 @@ import io.qonnect.admission.change.SecretValue;
 import io.qonnect.client.publish.ApplicationExporter;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.seal.SealedValue;
+import io.qonnect.kb.seal.SecretSealer;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** Writes applications as documents in which each value of a Secret is replaced with {@value #HIDDEN}. */
@@ -28,18 +31,57 @@ public final class SecretValueMasker {
         return !values(unmasked(application, spec)).isEmpty();
     }
 
-    /** Masks two documents in place. Values that differ get different masks, as in {@code kubectl diff}. */
+    /**
+     * Masks two documents in place. Values that differ get different masks, as in {@code kubectl diff}, and so do values that
+     * only Intake can compare.
+     */
     static void hide(ObjectNode before, ObjectNode after) {
+        if (!SecretSealer.sealedValues(before).isEmpty()
+                || !SecretSealer.sealedValues(after).isEmpty()) {
+            mergeSections(before);
+            mergeSections(after);
+        }
         Map<String, SecretValue> earlier = values(before);
         values(after).forEach((place, value) -> {
             SecretValue old = earlier.remove(place);
-            boolean changed = old != null && !old.content().equals(value.content());
-            hide(value, changed ? SecretValue.MASK_AFTER : HIDDEN);
+            String mask = old == null ? HIDDEN : newMask(old.content(), value.content());
+            hide(value, mask);
             if (old != null) {
-                hide(old, changed ? SecretValue.MASK_BEFORE : HIDDEN);
+                hide(old, mask.equals(SecretValue.MASK_AFTER) ? SecretValue.MASK_BEFORE : HIDDEN);
             }
         });
         earlier.values().forEach(value -> hide(value, HIDDEN));
+    }
+
+    private static String newMask(JsonNode before, JsonNode after) {
+        Optional<SealedValue> old = SealedValue.of(before);
+        Optional<SealedValue> next = SealedValue.of(after);
+        if (old.isEmpty() && next.isEmpty()) {
+            return before.equals(after) ? HIDDEN : SecretValue.MASK_AFTER;
+        }
+        Optional<String> oldDigest = old.map(SealedValue::digest);
+        Optional<String> nextDigest = next.map(SealedValue::digest);
+        if (oldDigest.isPresent() && nextDigest.isPresent()) {
+            return oldDigest.equals(nextDigest) ? HIDDEN : SecretValue.MASK_AFTER;
+        }
+        return old.map(SealedValue::jwe).equals(next.map(SealedValue::jwe)) ? HIDDEN : SecretValue.MASK_SEALED_ANEW;
+    }
+
+    /** Moves the values under {@code stringData} to {@code data}, where sealing puts them. */
+    private static void mergeSections(ObjectNode document) {
+        for (ObjectNode secret : SecretSealer.secrets(document)) {
+            if (secret.path("stringData") instanceof ObjectNode texts) {
+                ObjectNode data =
+                        secret.path("data") instanceof ObjectNode existing ? existing : secret.putObject("data");
+                data.setAll(texts);
+                secret.remove("stringData");
+                sort(secret);
+            }
+        }
+    }
+
+    private static void hide(SecretValue value, String mask) {
+        value.parent().put(value.field(), mask);
     }
 
     /** Returns a document that shares no node with the spec. The fields of manifests are sorted, as kubectl's are. */
@@ -56,10 +98,6 @@ public final class SecretValueMasker {
             object.removeAll().setAll(sorted);
         }
         node.forEach(SecretValueMasker::sort);
-    }
-
-    private static void hide(SecretValue value, String mask) {
-        value.parent().put(value.field(), mask);
     }
 
     /** Returns every value of a Secret, keyed by a path that stays the same in the next version of the application. */
@@ -96,5 +134,10 @@ public final class SecretValueMasker {
         ObjectNode copy = document.deepCopy();
         values(copy).values().forEach(value -> hide(value, HIDDEN));
         return copy;
+    }
+
+    /** Whether a document, which need not be valid, has a mask as a value of a Secret. */
+    public static boolean hasMasks(JsonNode document) {
+        return SecretValue.allIn(document).stream().anyMatch(SecretValue::isMask);
     }
 }

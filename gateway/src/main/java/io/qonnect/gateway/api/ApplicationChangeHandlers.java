@@ -3,6 +3,7 @@ package io.qonnect.gateway.api;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.admission.application.ApplicationReader;
 import io.qonnect.admission.change.AdmissionResult;
+import io.qonnect.admission.kubernetes.ManifestValueConverter;
 import io.qonnect.client.change.ApplicationChange;
 import io.qonnect.client.change.ApplicationChangeService;
 import io.qonnect.client.change.SentChange;
@@ -20,6 +21,8 @@ import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.reader.DocumentParseResult;
+import io.qonnect.kb.reader.LocatedValue;
 import io.qonnect.kb.reader.ReadResult;
 import io.qonnect.kb.reader.SafeText;
 import io.qonnect.kb.reader.StrictDocumentParser;
@@ -27,6 +30,7 @@ import io.qonnect.kb.record.ChangeHeaders;
 import io.qonnect.kb.record.DeadLetter;
 import io.qonnect.kb.record.ExpectedGeneration;
 import io.qonnect.kb.record.Json;
+import io.qonnect.kb.seal.SealingStatus;
 import io.qonnect.kb.topic.Topics;
 import java.time.Clock;
 import java.time.Duration;
@@ -77,7 +81,8 @@ final class ApplicationChangeHandlers {
 
     ApiReply replace(ApiRequest request) {
         AppKey key = request.application();
-        byte[] bytes = request.body().bytes();
+        byte[] sent = request.body().bytes();
+        byte[] bytes = request.flag("keepSecrets") ? read(() -> ReadResult.ok(withStoredSecrets(request, sent))) : sent;
         Application application = read(bytes);
         if (!application.key().equals(key)) {
             throw ApiError.refused(
@@ -85,20 +90,27 @@ final class ApplicationChangeHandlers {
                     List.of("The document is that of " + application.key() + ", but the path names " + key
                             + ". Change one of them."));
         }
-
-        if (request.flag("keepSecrets") && SecretValueMasker.hidesAnything(key, application.spec())) {
-            requireChange(request.rights(), key);
-            byte[] unmasked = withStoredSecrets(key, bytes);
-            return publishDocument(request, request.rights(), read(unmasked), unmasked);
-        }
         return publishDocument(request, request.rights(), application, bytes);
     }
 
-    /** Returns an edited document with the values of the version in force in place of its masks. */
-    private byte[] withStoredSecrets(AppKey key, byte[] edited) {
+    /**
+     * Returns an edited document with the values of the version in force in place of its masks. The reader cannot come first,
+     * because a mask under {@code data} is not base64.
+     */
+    private byte[] withStoredSecrets(ApiRequest request, byte[] edited) {
+        AppKey key = request.application();
+        DocumentParseResult parsed = StrictDocumentParser.inspect(edited);
+        Optional<LocatedValue> masked =
+                parsed.document().filter(document -> SecretValueMasker.hasMasks(document.value()));
+        if (masked.isEmpty()
+                || !parsed.problems().isEmpty()
+                || !ApplicationReader.keyOf(parsed).equals(Optional.of(key))) {
+            return edited;
+        }
+        requireChange(request.rights(), key);
         Wish inForce = currentWish(key);
         ObjectNode document =
-                (ObjectNode) read(() -> StrictDocumentParser.read(edited)).value();
+                ManifestValueConverter.inApplication(masked.get()).value().deepCopy();
         SecretValueMasker.unmask(
                 document, key, model.read(state -> ApplicationExporter.written(state.view(), inForce)));
         return Json.bytes(document);
@@ -118,6 +130,17 @@ final class ApplicationChangeHandlers {
                 request,
                 rights,
                 ApplicationChange.publishing(application, bytes, headers(request, request.expected())));
+    }
+
+    /** Returns the public key and the settings of sealing. They belong to no namespace, and every user may know them. */
+    ApiReply sealing() {
+        return ApiReply.json(model.read(state -> state.view().sealing())
+                // a problem of Streams is for operators, who get it as a finding
+                .map(status ->
+                        new SealingStatus(status.publicKey(), status.keyIds(), status.refusesClear(), status.undone()))
+                .orElseThrow(() -> new ApiError(
+                        404,
+                        "This federation does not seal Secrets. An operator can turn sealing on: docs/sealing.md.")));
     }
 
     ApiReply setWeights(ApiRequest request) {
@@ -211,7 +234,7 @@ final class ApplicationChangeHandlers {
 
     private ApiReply write(ApplicationChange change) {
         require(changes.check(change.request()));
-        SentChange sent = changes.send(change);
+        SentChange sent = changes.send(read(() -> changes.seal(change)));
         Optional<Long> generation;
         try {
             generation = model.await(state -> generation(state, sent), VERDICT_TIMEOUT);

@@ -74,6 +74,8 @@ record ApplicationChangePreview(
         warnings.addAll(ChangeWarnings.ofHandovers(admitted));
         warnings.addAll(model.read(state -> PublishWarnings.ofExpiringClaims(key, wanted.spec(), state.view())));
         answer.uncheckedKinds().ifPresent(warnings::add);
+        model.read(state -> ChangeWarnings.ofSealedValues(admitted, state.view()))
+                .ifPresent(warnings::add);
         warnings.addAll(model.read(state -> IgnoredInput.ofApplication(wanted.spec(), state.view())));
         return new ApplicationChangePreview(
                 key,

@@ -55,6 +55,7 @@ public final class OperationDispatcher {
         byId.put("deleteApplication", applicationChanges::delete);
         byId.put("setWeights", applicationChanges::setWeights);
         byId.put("rollBack", applicationChanges::rollBack);
+        byId.put("getSealing", request -> applicationChanges.sealing());
         ApplicationOrderHandlers orders = new ApplicationOrderHandlers(models.present(), writer);
         byId.put("listNamespaces", applications::namespaces);
         byId.put("resumeApplication", orders::resume);

@@ -5,6 +5,7 @@ import io.qonnect.admission.change.ChangeRequest;
 import io.qonnect.admission.change.NamespaceState;
 import io.qonnect.admission.tenant.TenantDocumentCodec;
 import io.qonnect.admission.tenant.TenantOwnershipCheck;
+import io.qonnect.client.change.ApplicationChange;
 import io.qonnect.client.change.ApplicationChangeService;
 import io.qonnect.client.view.TenantLimitPredictor;
 import io.qonnect.gateway.hub.AdmissionReview.Verdict;
@@ -14,12 +15,14 @@ import io.qonnect.kb.reader.ErrorCodes;
 import io.qonnect.kb.reader.Problem;
 import io.qonnect.kb.reader.ReadResult;
 import io.qonnect.kb.record.ChangeHeaders;
+import io.qonnect.kb.seal.SealingStatus;
 import io.qonnect.kb.tenant.Tenant;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides for the API server whether an Application or Tenant resource may be stored, with Intake's checks on the
@@ -34,6 +37,18 @@ public final class AdmissionReviewHandler {
     private static final Set<String> APPLIERS = Set.of("kustomize-controller", "helm-controller", "argocd-controller");
 
     private static final String SEE_STATUS = "Once the resource is stored, its status says more";
+
+    private static final String CLEAR_WARNING =
+            "A Secret has clear values, which every reader of this resource sees. Seal them with `qonnect seal`.";
+
+    private static final Problem CLEAR_VALUES = new Problem(
+            ErrorCodes.CLEAR_SECRET,
+            "spec",
+            0,
+            0,
+            "has a Secret with clear values",
+            "this federation accepts only sealed ones",
+            "Seal the file with `qonnect seal`, and change the values if Git has them in clear");
 
     private final String owner;
     private final FederationModel model;
@@ -60,7 +75,7 @@ public final class AdmissionReviewHandler {
         }
         boolean isCheck = review.dryRun() && !APPLIERS.contains(review.fieldManager());
         return review.reply(review.changed()
-                .map(resource -> isTenant ? tenant(resource, isCheck) : application(resource, isCheck))
+                .map(resource -> isTenant ? tenant(resource, isCheck) : application(resource, old, isCheck))
                 .orElse(Verdict.ALLOWED));
     }
 
@@ -70,12 +85,35 @@ public final class AdmissionReviewHandler {
      *
      * @param isCheck whether the request only asks what would happen, as for a pull request. Such a refusal then fails it
      */
-    private Verdict application(HubResource resource, boolean isCheck) {
+    private Verdict application(HubResource resource, @Nullable HubResource old, boolean isCheck) {
         ReadResult<Application> read = resource.read();
-        if (!read.isOk()) {
-            return Verdict.of(false, read.problems());
+        ReadResult<ApplicationChange> change =
+                read.then(application -> resource.change(application, headers(resource), changes));
+        if (!change.isOk()) {
+            return Verdict.of(false, change.problems());
         }
-        ChangeRequest request = ChangeRequest.publishing(read.orElseThrow(), headers(resource));
+        Verdict verdict = inFederation(resource, read.orElseThrow(), isCheck);
+        if (!change.orElseThrow().hadClearValues()) {
+            return verdict;
+        }
+        // a move by hand of a resource that is stored already exposes nothing new
+        boolean refused = (old == null || !old.spec().equals(resource.spec()))
+                && model.read(state -> state.view().sealing())
+                        .filter(SealingStatus::refusesClear)
+                        .isPresent();
+        if (refused) {
+            return Verdict.of(false, List.of(CLEAR_VALUES));
+        }
+        return verdict.allowed()
+                ? new Verdict(
+                        true,
+                        Stream.concat(Stream.of(CLEAR_WARNING), verdict.lines().stream())
+                                .toList())
+                : verdict;
+    }
+
+    private Verdict inFederation(HubResource resource, Application application, boolean isCheck) {
+        ChangeRequest request = ChangeRequest.publishing(application, headers(resource));
         List<Problem> problems = changes.check(request).problems();
         if (problems.stream().anyMatch(problem -> problem.code().equals(ErrorCodes.OBJECT_OWNED))) {
             // the same commit may remove the resource that has the objects, which this request cannot show
@@ -105,7 +143,7 @@ public final class AdmissionReviewHandler {
     /** Rewords a problem so that it says only what follows from the request itself. */
     private Stream<Problem> withoutOthers(Problem problem, ChangeRequest request) {
         return switch (problem.code()) {
-            case ErrorCodes.MASKED_SECRET -> Stream.of(problem);
+            case ErrorCodes.MASKED_SECRET, ErrorCodes.SEALED_KEY -> Stream.of(problem);
             case ErrorCodes.TENANT_QUOTA -> quotaProblemsAlone(problem, request);
             case ErrorCodes.TENANT_OBJECT -> Stream.of(withoutLimits(problem).withFix(problem.fix()));
             case ErrorCodes.TENANT_CLUSTER, ErrorCodes.TENANT_HOST -> Stream.of(withoutLimits(problem));

@@ -4,11 +4,14 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.util.RawValue;
 import io.qonnect.admission.application.ApplicationReader;
 import io.qonnect.admission.application.MoveAnnotations;
+import io.qonnect.client.change.ApplicationChange;
+import io.qonnect.client.change.ApplicationChangeService;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.DnsLabel;
 import io.qonnect.kb.reader.Problem;
 import io.qonnect.kb.reader.ReadResult;
+import io.qonnect.kb.record.ChangeHeaders;
 import io.qonnect.kb.record.Json;
 import java.time.Instant;
 import java.util.List;
@@ -163,6 +166,14 @@ public record HubResource(
                     : ReadResult.refused(read.problems().stream()
                             .map(Problem::withoutPosition)
                             .toList());
+        }
+    }
+
+    /** Returns the change that publishes the resource, sealed if the federation seals. Sealing parses the document, as {@link #read} does. */
+    ReadResult<ApplicationChange> change(
+            Application application, ChangeHeaders headers, ApplicationChangeService changes) {
+        synchronized (HubResource.class) {
+            return changes.seal(ApplicationChange.publishing(application, document(), headers));
         }
     }
 }

@@ -148,7 +148,9 @@ record PublicationState(
     private static PublicationState replaced(
             Wish wish, ChangeAuthor author, String hash, ResourceStatus.Publication sent) {
         boolean byThisHub = author.wrote(wish);
-        if (byThisHub && OwnerRelease.isReleased(wish) && wish.hash().equals(hash)) {
+        if (byThisHub
+                && OwnerRelease.isReleased(wish)
+                && (wish.hash().equals(hash) || wish.hash().equals(sent.sealedHash()))) {
             return waiting(true); // the resource was missing for a while
         }
         String retryHint =

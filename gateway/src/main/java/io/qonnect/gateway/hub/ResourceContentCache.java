@@ -2,6 +2,7 @@ package io.qonnect.gateway.hub;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.admission.change.CurrentVersion;
+import io.qonnect.client.seal.SealedKeyCheck;
 import io.qonnect.client.view.TenantLimitPredictor;
 import io.qonnect.gateway.model.FederationModel;
 import io.qonnect.kb.application.Application;
@@ -27,11 +28,32 @@ final class ResourceContentCache {
      * The content of a resource.
      *
      * @param hash the hash that its application has once it is accepted; null = the resource is invalid
+     * @param keyIds the keys for which its values are sealed. If there are any, only Intake can compute the hash, and
+     *     {@code hash} is {@link #UNKNOWN}
      * @param objects the ids of the objects that it lists, as far as they can be told
      * @param clusters the cluster names of each component, within the limit of its tenant
      */
     record Content(
-            @Nullable String hash, List<Problem> problems, Set<String> objects, Map<String, List<String>> clusters) {}
+            @Nullable String hash,
+            Set<String> keyIds,
+            List<Problem> problems,
+            Set<String> objects,
+            Map<String, List<String>> clusters) {
+        /** A hash that no version has. */
+        static final String UNKNOWN = "";
+
+        /** Whether a stored version allows the clusters that the resource would get under the tenant of today. */
+        boolean hasSameClusters(ApplicationSpec stored) {
+            return stored.components().stream().allMatch(component -> {
+                List<String> names = component.affinity().clusterNames();
+                return clusters.getOrDefault(component.name(), names).equals(names);
+            });
+        }
+
+        boolean isSealed() {
+            return !keyIds.isEmpty();
+        }
+    }
 
     /** A cached content, with the spec and the tenant that it depends on. */
     private record Entry(List<?> version, Content content) {}
@@ -61,12 +83,14 @@ final class ResourceContentCache {
     private Content read(HubResource resource) {
         ReadResult<Application> read = resource.read();
         if (!read.isOk()) {
-            return new Content(null, read.problems(), objectsOfInvalid(resource), Map.of());
+            return new Content(null, Set.of(), read.problems(), objectsOfInvalid(resource), Map.of());
         }
         ApplicationSpec spec = model.read(state -> TenantLimitPredictor.accepted(state.view(), read.orElseThrow()))
                 .spec();
+        Set<String> keyIds = SealedKeyCheck.keyIds(spec);
         return new Content(
-                ApplicationSpecHasher.of(spec),
+                keyIds.isEmpty() ? ApplicationSpecHasher.of(spec) : Content.UNKNOWN,
+                keyIds,
                 List.of(),
                 CurrentVersion.objectsOf(spec),
                 spec.components().stream()

@@ -5,22 +5,22 @@ import io.qonnect.admission.change.OwnerRelease;
 import io.qonnect.client.change.ApplicationChange;
 import io.qonnect.gateway.hub.ResourceStatus.Publication;
 import io.qonnect.kb.application.Application;
-import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.reader.ErrorCodes;
+import io.qonnect.kb.reader.ReadResult;
 import io.qonnect.kb.record.ChangeHeaders;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Publishes a resource that is not being deleted, and reports the outcome in its status. Thread safe for different
@@ -31,6 +31,7 @@ final class ResourcePublisher {
     private final ResourceContentCache contents;
     private final HandoverMatcher handovers;
     private final TenantGate tenantGate;
+    private final SealedPublications sealed;
     private final StallDelay stalls = new StallDelay();
     private final MetadataTracker metadata = new MetadataTracker();
 
@@ -45,6 +46,7 @@ final class ResourcePublisher {
     ResourcePublisher(
             HubContext context, ResourceContentCache contents, HandoverMatcher handovers, TenantGate tenantGate) {
         this.tenantGate = tenantGate;
+        this.sealed = new SealedPublications(context);
         this.context = context;
         this.contents = contents;
         this.handovers = handovers;
@@ -54,18 +56,23 @@ final class ResourcePublisher {
     Optional<Duration> publish(HubResource found) throws IOException {
         HubResource resource = noteUsedTakeOver(found);
         ResourceContentCache.Content content = contents.of(resource);
+        Optional<Wish> sealedVersion = sealed.accepted(resource, content);
+        String ownHash = sealedVersion.map(Wish::hash).orElse(content.hash());
         String hash =
-                acceptedByEarlierRelease(resource, content).map(Wish::hash).orElse(content.hash());
+                acceptedByEarlierRelease(resource, content).map(Wish::hash).orElse(ownHash);
         Publication sent = resource.status().published();
         if (hash == null) {
             context.report(resource, PublicationState.invalid(content.problems()), sent);
             return Optional.empty();
         }
+        if (sent != null && sealedVersion.isPresent()) {
+            sent = sent.acceptedAs(sealedVersion.get());
+        }
         AppKey key = resource.key().orElseThrow();
         if (sent == null
                 || !sent.isOf(resource)
-                || hasNewMetadata(resource, content, sent)
-                || isWorthRepeating(resource, state(resource, hash, sent))) {
+                || hasNewMetadata(resource, ownHash, sent)
+                || isWorthRepeating(resource, state(resource, hash, sent), sent)) {
             Application application = resource.read().orElseThrow();
             Optional<Wish> current = context.current(key)
                     .filter(wish -> context.owner().equals(wish.owner())
@@ -84,7 +91,13 @@ final class ResourcePublisher {
                     context.report(resource, hold.health());
                     return hold.recheck();
                 }
-                sent = publication(resource, send(resource, application));
+                ReadResult<ApplicationChange> change =
+                        resource.change(application, headers(resource), context.changes());
+                if (!change.isOk()) {
+                    context.report(resource, PublicationState.invalid(change.problems()), sent);
+                    return Optional.empty();
+                }
+                sent = publication(resource, send(resource, change.orElseThrow()));
             }
         }
         context.report(
@@ -109,22 +122,15 @@ final class ResourcePublisher {
                 .filter(wish -> wish.generation() == sent.offset()
                         || Objects.equals(resource.status().generation(), wish.generation()))
                 .filter(wish -> wish.wanted()
-                        .filter(spec -> !spec.followsUse() && hasSameClusters(spec, content))
+                        .filter(spec -> !spec.followsUse() && content.hasSameClusters(spec))
                         .isPresent());
     }
 
-    private static boolean hasSameClusters(ApplicationSpec stored, ResourceContentCache.Content content) {
-        return stored.components().stream().allMatch(component -> {
-            List<String> names = component.affinity().clusterNames();
-            return content.clusters().getOrDefault(component.name(), names).equals(names);
-        });
-    }
-
     /** Whether the resource differs from its application only in labels or moves by hand that have not been sent. */
-    private boolean hasNewMetadata(HubResource resource, ResourceContentCache.Content content, Publication sent) {
+    private boolean hasNewMetadata(HubResource resource, @Nullable String hash, Publication sent) {
         return resource.key()
                 .flatMap(context::owned)
-                .filter(wish -> wish.hash().equals(content.hash()))
+                .filter(wish -> wish.hash().equals(hash))
                 .flatMap(Wish::wanted)
                 .filter(inForce -> metadata.hasChanged(resource, sent.offset(), inForce))
                 .isPresent();
@@ -141,8 +147,8 @@ final class ResourcePublisher {
                 : resource;
     }
 
-    private boolean isWorthRepeating(HubResource resource, PublicationState state) {
-        if (state.publishAgain()) {
+    private boolean isWorthRepeating(HubResource resource, PublicationState state, Publication sent) {
+        if (state.publishAgain() || sealed.mayHaveKeysNow(state.code(), contents.of(resource), sent)) {
             return true;
         }
         if (!ErrorCodes.OBJECT_OWNED.equals(state.code())) {
@@ -179,16 +185,17 @@ final class ResourcePublisher {
         return now.isBefore(first.at().plus(HandoverMatcher.GRACE));
     }
 
-    private long send(HubResource resource, Application application) {
-        ChangeHeaders.Offers offers = handovers.offersTo(resource);
-        ChangeHeaders headers = context.headers()
+    private ChangeHeaders headers(HubResource resource) {
+        return context.headers()
                 .withAuthor(author(resource))
                 .takingOver(resource.asksToTakeOver())
-                .withOffers(offers);
+                .withOffers(handovers.offersTo(resource));
+    }
+
+    private long send(HubResource resource, ApplicationChange change) {
+        ChangeHeaders.Offers offers = change.request().headers().offers();
         // Intake's own verdict goes into the status, so a prediction of it would add nothing
-        long offset = context.changes()
-                .send(ApplicationChange.publishing(application, resource.document(), headers))
-                .offset();
+        long offset = context.changes().send(change).offset();
         metadata.noteSent(resource, offset);
         offered.compute(resource.id(), (id, old) -> offers.givers().isEmpty() ? null : offers);
         return offset;

@@ -3,6 +3,8 @@ package io.qonnect.gateway.hub;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.client.health.Health;
+import io.qonnect.kb.application.SealedSpecs;
+import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.reader.SafeText;
 import io.qonnect.kb.record.Json;
 import java.time.Instant;
@@ -107,9 +109,30 @@ public record ResourceStatus(
      * @param generation the resource's generation that was sent
      * @param takeOver the value of the annotation {@link HubResource#TAKE_OVER} when the record was sent
      * @param offset {@link #WITHHELD} = nothing was sent, because the resource looks older than its application
+     * @param sealedHash the hash of the version that Intake made of the record, if that version has sealed values. Nobody else can
+     *     compute it, and it is of no help in guessing a value; null = not known, or the version has none
      */
-    public record Publication(long generation, @Nullable String takeOver, long offset, Instant at) {
+    public record Publication(
+            long generation,
+            @Nullable String takeOver,
+            long offset,
+            Instant at,
+            @Nullable String sealedHash) {
         static final long WITHHELD = -1;
+
+        public Publication(long generation, @Nullable String takeOver, long offset, Instant at) {
+            this(generation, takeOver, offset, at, null);
+        }
+
+        /** Returns this record with a note of the version that is in force for it. */
+        Publication acceptedAs(Wish wish) {
+            return new Publication(
+                    generation,
+                    takeOver,
+                    offset,
+                    at,
+                    wish.wanted().filter(SealedSpecs::hasSealedValues).isPresent() ? wish.hash() : null);
+        }
 
         boolean isOf(HubResource resource) {
             return generation == resource.generation() && Objects.equals(takeOver, resource.takeOver());

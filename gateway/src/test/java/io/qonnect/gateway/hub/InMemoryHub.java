@@ -8,13 +8,18 @@ import io.qonnect.admission.change.AdmissionResult;
 import io.qonnect.admission.change.ChangeAdmission;
 import io.qonnect.admission.change.ChangeRequest;
 import io.qonnect.admission.change.NamespaceState;
+import io.qonnect.admission.tenant.KeptVersions;
 import io.qonnect.client.change.HeldDeletions;
 import io.qonnect.client.view.TopicRecord;
 import io.qonnect.gateway.api.UserChangeWriter;
 import io.qonnect.gateway.model.FederationModel;
+import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.ApplicationSpecHasher;
+import io.qonnect.kb.application.SealedSpecs;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.event.Event;
+import io.qonnect.kb.event.EventReasons;
 import io.qonnect.kb.invite.InvitationRecord;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.order.OperatorOrder;
@@ -24,6 +29,10 @@ import io.qonnect.kb.reader.StrictDocumentParser;
 import io.qonnect.kb.record.ChangeHeaders;
 import io.qonnect.kb.record.DeadLetter;
 import io.qonnect.kb.record.Json;
+import io.qonnect.kb.seal.Keyring;
+import io.qonnect.kb.seal.SealException;
+import io.qonnect.kb.seal.SealingStatus;
+import io.qonnect.kb.seal.SecretSealer;
 import io.qonnect.kb.topic.Topics;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -52,6 +61,16 @@ final class InMemoryHub implements HubApi, UserChangeWriter {
     boolean streamsKnowsRelease = true;
     boolean namespaceIsRemoved;
     ApplicationResourceReconciler reconciler;
+
+    /** The values of all records of {@code specs}. */
+    final List<String> specs = new ArrayList<>();
+
+    /** The keys with which Intake opens values; null = it has none. */
+    @Nullable
+    Keyring keys;
+
+    /** Whether Intake stores values sealed. */
+    boolean seals;
 
     private final Map<String, ObjectNode> stored = new TreeMap<>();
     final FederationModel model = new FederationModel();
@@ -95,9 +114,46 @@ final class InMemoryHub implements HubApi, UserChangeWriter {
 
     private void admit(Waiting record) {
         NamespaceState namespace = model.read(state -> NamespaceState.of(state.view().wishes().values().stream()));
-        AdmissionResult result = ChangeAdmission.decide(
-                record.request(), namespace, tenants.limitsOf("shop"), record.offset(), record.at());
         String key = record.request().key().toString();
+        ChangeRequest request;
+        try {
+            request = asStored(record.request());
+        } catch (SealException refused) {
+            String code = keys == null
+                    ? ErrorCodes.SEALING_UNAVAILABLE
+                    : refused.reason() == SealException.Reason.UnknownKey
+                            ? ErrorCodes.SEALED_KEY
+                            : ErrorCodes.SEALED_VALUE;
+            put(
+                    Topics.deadLetters(Topics.SPECS),
+                    key,
+                    new DeadLetter(Topics.SPECS, 0, record.offset(), code, List.of(code), key, 0, "", ""));
+            return;
+        }
+        AdmissionResult result = ChangeAdmission.decideFinally(
+                request,
+                namespace,
+                name -> tenants.limitsOf("shop").filter(any -> name.equals("shop")),
+                KeptVersions.NONE,
+                record.offset(),
+                record.at());
+        if (keys != null && request.spec() != null && result.noEffect() != null && !result.isRefused()) {
+            put(
+                    Topics.EVENTS,
+                    key,
+                    new Event(
+                            now,
+                            Event.Severity.Normal,
+                            EventReasons.SPEC_UNCHANGED,
+                            "streams",
+                            key,
+                            null,
+                            null,
+                            "",
+                            null,
+                            new Event.Unchanged(
+                                    record.offset(), wish(request.key().name()).generation())));
+        }
         boolean unknown = !streamsKnowsRelease && record.request().kind() == ChangeRequest.Kind.Release;
         if (unknown || result.isRefused()) {
             String code =
@@ -109,6 +165,41 @@ final class InMemoryHub implements HubApi, UserChangeWriter {
         } else {
             result.newVersions()
                     .forEach(wish -> put(Topics.APPLICATIONS, wish.application().toString(), wish));
+        }
+    }
+
+    private ChangeRequest asStored(ChangeRequest request) throws SealException {
+        ApplicationSpec spec = request.spec();
+        return spec == null
+                ? request
+                : new ChangeRequest(request.kind(), request.key(), asStored(spec), request.headers());
+    }
+
+    private ApplicationSpec asStored(ApplicationSpec spec) throws SealException {
+        Keyring present = keys;
+        if (present == null) {
+            if (SealedSpecs.hasSealedValues(spec)) {
+                throw new SealException(SealException.Reason.UnknownKey, "cannot be opened");
+            }
+            return spec;
+        }
+        ApplicationSpec clear = SealedSpecs.open(spec, "shop", present);
+        return seals
+                ? SealedSpecs.edit(clear, manifest -> SecretSealer.seal(manifest, "shop", present, any -> List.of()))
+                : clear;
+    }
+
+    /** Gives Intake keys and a setting. Intake announces them, and stores its versions again under their generations. */
+    void setSealing(Keyring next, boolean on, boolean refusesClear) throws SealException {
+        keys = next;
+        seals = on;
+        put(Topics.KEYS, SealingStatus.KEY, new SealingStatus(next.newest(), next.keyIds(), refusesClear, !on));
+        for (Wish wish : model.read(state -> List.copyOf(state.view().wishes().values()))) {
+            ApplicationSpec spec = asStored(wish.wanted().orElseThrow());
+            put(
+                    Topics.APPLICATIONS,
+                    wish.application().toString(),
+                    wish.withSpec(spec).withHash(ApplicationSpecHasher.of(spec)));
         }
     }
 
@@ -219,6 +310,7 @@ final class InMemoryHub implements HubApi, UserChangeWriter {
 
     @Override
     public long spec(AppKey application, byte @Nullable [] value, ChangeHeaders headers) {
+        specs.add(value == null ? "" : new String(value, StandardCharsets.UTF_8));
         DocumentParseResult document = value == null ? null : StrictDocumentParser.inspect(value);
         inbox.add(new Waiting(
                 ChangeRequest.kindWithoutDocument(document)

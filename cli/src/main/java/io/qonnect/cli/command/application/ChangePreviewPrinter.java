@@ -42,6 +42,7 @@ final class ChangePreviewPrinter {
         PublishWarnings.ofExpiringClaims(change.key(), admitted.wish().wanted().orElseThrow(), view)
                 .forEach(console::message);
         IgnoredInput.ofApplication(admitted.wish().wanted().orElseThrow(), view).forEach(console::message);
+        ChangeWarnings.ofSealedValues(admitted, view).ifPresent(console::message);
         answer.replacements().forEach(console::message);
         List<String> unlinked = view.visibility().showsAll()
                 ? answer.unlinked()

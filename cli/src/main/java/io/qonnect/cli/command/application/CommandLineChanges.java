@@ -19,6 +19,7 @@ import io.qonnect.kb.reader.Problem;
 import io.qonnect.kb.reader.ReadResult;
 import io.qonnect.kb.record.ChangeHeaders;
 import io.qonnect.kb.record.ExpectedGeneration;
+import io.qonnect.kb.seal.SealingStatus;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
@@ -33,6 +34,11 @@ final class CommandLineChanges implements ApplicationChangeService.Federation {
     private final ConnectionOptions connection;
     private final Optional<FederationView> view;
     private final ApplicationChangeService service = new ApplicationChangeService(this, Clock.systemUTC());
+
+    /** The topic {@code keys} for a user without a view, which is read only for a document with Secrets. */
+    private Optional<SealingStatus> keys = Optional.empty();
+
+    private boolean hasReadKeys;
 
     /**
      * Creates the connection.
@@ -134,5 +140,17 @@ final class CommandLineChanges implements ApplicationChangeService.Federation {
     @Override
     public List<Wish> keptVersions(AppKey application) {
         return connection.keptVersions(application);
+    }
+
+    @Override
+    public Optional<SealingStatus> sealing() {
+        if (view.isPresent()) {
+            return view.get().sealing();
+        }
+        if (!hasReadKeys) {
+            keys = connection.sealing();
+            hasReadKeys = true;
+        }
+        return keys;
     }
 }

@@ -131,6 +131,7 @@ public final class DiffCommand extends BaseCommand {
         } else {
             ChangeWarnings.ofHandovers(result).forEach(console()::message);
         }
+        ChangeWarnings.ofSealedValues(result, view).ifPresent(console()::message);
         return ofFile(view, file);
     }
 

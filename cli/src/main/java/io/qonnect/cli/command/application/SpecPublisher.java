@@ -21,7 +21,6 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.BiFunction;
 
 /** Sends specs and deletes to the {@code specs} topic and optionally waits for their effect. */
@@ -76,18 +75,14 @@ final class SpecPublisher {
         Duration timeout = waiting.timeout();
         changes.service().warnings(admitted).forEach(console::message);
         refuseWaitingWithoutRights();
-        // the hash cannot show whether such a version is accepted, but an earlier release of Streams says so in an
-        // event
-        boolean needsEvents = admitted.noEffect() == null
-                && changes.read(view -> Optional.ofNullable(view.wishes().get(key))
-                        .filter(wish -> wish.hash().equals(admitted.wish().hash()))
-                        .isPresent());
-        SentChange sent = changes.send(change);
+        SentChange sent =
+                changes.send(CommandLineChanges.require(changes.service().seal(change)));
         reportSent(key, DisplayFormatter.app(key) + " published: " + position(sent) + " = generation " + sent.offset());
         if (!waiting.waits()) {
             console.suggestNext("get components " + DisplayFormatter.app(key) + " -w");
             return ExitCode.OK;
         }
+        boolean needsEvents = changes.read(view -> sent.needsEvents(view, admitted));
         OperationProgress end = ProgressWaiter.until(
                 connection,
                 console,

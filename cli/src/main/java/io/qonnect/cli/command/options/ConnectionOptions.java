@@ -9,6 +9,7 @@ import io.qonnect.client.RequestFailed;
 import io.qonnect.client.context.FederationContext;
 import io.qonnect.client.kafka.BootstrapServerProbe;
 import io.qonnect.client.kafka.RecordSender;
+import io.qonnect.client.kafka.SealingStatusReader;
 import io.qonnect.client.publish.NewestSpecFinder;
 import io.qonnect.client.source.LatestReadings;
 import io.qonnect.client.versions.ApplicationVersionCollector;
@@ -18,6 +19,7 @@ import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.record.ProductVersion;
+import io.qonnect.kb.seal.SealingStatus;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.telemetry.Traces;
 import java.time.Duration;
@@ -235,6 +237,11 @@ public final class ConnectionOptions implements KafkaFederationAccess.Brokers {
     /** Fails if the Kafka user may not read the state of the federation. */
     public void requireReadAccess() {
         view();
+    }
+
+    /** Returns how the federation seals Secrets, also to a user who may read nothing else; empty = it does not, or does not tell. */
+    public Optional<SealingStatus> sealing() {
+        return isServed() ? view(ViewTopic.Applications).sealing() : SealingStatusReader.read(kafka());
     }
 
     /** Whether a gateway runs the command. */
