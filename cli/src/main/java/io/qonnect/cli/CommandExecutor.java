@@ -12,6 +12,7 @@ import io.qonnect.cli.console.OutputClosedException;
 import io.qonnect.cli.console.TemplateOutput;
 import io.qonnect.cli.console.Terminal;
 import io.qonnect.cli.console.TypoSuggester;
+import io.qonnect.cli.jsonpath.TextLimit;
 import io.qonnect.cli.render.Colours;
 import io.qonnect.cli.served.CommandRequest;
 import io.qonnect.cli.served.ServedCommands;
@@ -36,6 +37,8 @@ import picocli.CommandLine.Model.CommandSpec;
 
 /** Parses and runs one command line, on the user's machine or in a gateway, and turns its failures into messages and exit codes. */
 public final class CommandExecutor {
+    private static final TextLimit TEMPLATES_IN_GATEWAY = new TextLimit(8 << 20);
+
     private final Terminal terminal;
     private final Optional<GatewayCall> gatewayCall;
 
@@ -169,7 +172,8 @@ public final class CommandExecutor {
             if (gatewayCall.isPresent()) {
                 commands.forEach(CommandExecutor::refuseLocalOptions);
             }
-            TemplateOutput.install(commands.get(commands.size() - 1));
+            TemplateOutput.install(
+                    commands.get(commands.size() - 1), gatewayCall.isPresent() ? TEMPLATES_IN_GATEWAY : TextLimit.NONE);
             return new CommandLine.RunLast().execute(parsed);
         } catch (OutputClosedException closed) {
             return ExitCode.UNREAD;

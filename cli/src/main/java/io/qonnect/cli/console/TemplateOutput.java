@@ -3,6 +3,7 @@ package io.qonnect.cli.console;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.cli.jsonpath.CustomColumns;
 import io.qonnect.cli.jsonpath.JsonPathTemplate;
+import io.qonnect.cli.jsonpath.TextLimit;
 import io.qonnect.kb.record.Json;
 import java.io.PrintWriter;
 import java.io.Writer;
@@ -30,9 +31,11 @@ public final class TemplateOutput extends Writer {
     private final PrintWriter out;
     private final PrintWriter err;
     private final Function<JsonNode, String> template;
+    private final TextLimit limit;
     private final StringBuilder pending = new StringBuilder();
 
-    private TemplateOutput(CommandLine command, Function<JsonNode, String> template) {
+    private TemplateOutput(CommandLine command, TextLimit limit, Function<JsonNode, String> template) {
+        this.limit = limit;
         this.out = command.getOut();
         this.err = command.getErr();
         this.template = template;
@@ -64,7 +67,7 @@ public final class TemplateOutput extends Writer {
     }
 
     /** Redirects the output of a parsed command through its template, if it was given one. */
-    public static void install(CommandLine command) {
+    public static void install(CommandLine command, TextLimit limit) {
         outputOption(command).stream()
                 .flatMap(option -> option.originalStringValues().stream())
                 .map(FORMAT::matcher)
@@ -74,24 +77,27 @@ public final class TemplateOutput extends Writer {
                     String text = Objects.requireNonNullElse(format.group(2), "");
                     command.setOut(new PrintWriter(new TemplateOutput(
                             command,
+                            limit,
                             format.group(1).equals("jsonpath")
-                                    ? new JsonPathTemplate(text)::render
+                                    ? new JsonPathTemplate(text, limit)::render
                                     : columns(
                                             new CustomColumns(text),
+                                            limit,
                                             !command.getParseResult().hasMatchedOption("--no-headers")))));
                 });
     }
 
     /** Returns a template that prints the titles once, also when a watch prints many documents. */
-    private static Function<JsonNode, String> columns(CustomColumns columns, boolean withTitles) {
+    private static Function<JsonNode, String> columns(CustomColumns columns, TextLimit limit, boolean withTitles) {
         AtomicBoolean titlesDue = new AtomicBoolean(withTitles);
         return document -> titlesDue.getAndSet(false)
-                ? columns.table(document).text()
-                : columns.table(document).rowsOnly();
+                ? columns.table(document, limit).text()
+                : columns.table(document, limit).rowsOnly();
     }
 
     @Override
     public void write(char[] text, int from, int length) {
+        limit.check((long) pending.length() + length);
         pending.append(text, from, length);
     }
 

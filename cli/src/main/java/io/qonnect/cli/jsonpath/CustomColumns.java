@@ -7,8 +7,6 @@ import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.kb.reader.SafeText;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** The table of {@code -o custom-columns=TITLE:PATH,...}, with a row for each item of a list. */
 public final class CustomColumns {
@@ -28,19 +26,31 @@ public final class CustomColumns {
         }
     }
 
-    /** Returns the table of a list, of an object with {@code items}, or of a single item. */
     public Table table(JsonNode document) {
-        JsonNode list = document.has("items") ? document.path("items") : document;
-        Table table = new Table(titles);
-        (list.isArray() ? list.valueStream() : Stream.of(document))
-                .forEach(item -> table.row(
-                        paths.stream().map(path -> cell(path.select(item))).toList()));
-        return table;
+        return table(document, TextLimit.NONE);
     }
 
-    private static String cell(List<JsonNode> values) {
-        return values.isEmpty()
-                ? "<none>"
-                : DisplayFormatter.plain(values.stream().map(JsonPath::text).collect(Collectors.joining(",")));
+    /** Returns the table of a list, of an object with {@code items}, or of a single item. */
+    public Table table(JsonNode document, TextLimit limit) {
+        JsonNode list = document.has("items") ? document.path("items") : document;
+        List<JsonNode> items = list.isArray() ? list.valueStream().toList() : List.of(document);
+        Table table = new Table(titles);
+        int[] widths = new int[titles.size()];
+        long width = 0;
+        for (JsonNode item : items) {
+            List<String> row = new ArrayList<>();
+            for (int i = 0; i < widths.length; i++) {
+                List<JsonNode> values = paths.get(i).select(item);
+                row.add(values.isEmpty() ? "<none>" : DisplayFormatter.plain(limit.join(values, ",")));
+                // each row is padded to the widest cells
+                int widest = Math.max(
+                        widths[i], Math.max(titles.get(i).length(), row.get(i).length()) + 1);
+                width += widest - widths[i];
+                widths[i] = widest;
+                limit.check(width * items.size());
+            }
+            table.row(row);
+        }
+        return table;
     }
 }

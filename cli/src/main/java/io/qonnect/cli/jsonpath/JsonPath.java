@@ -25,6 +25,10 @@ import org.jspecify.annotations.Nullable;
 /** One expression, such as {@code .items[?(@.tier=="fog")].cluster}. As in kubectl, a missing field selects nothing. */
 public final class JsonPath {
     private static final int MAX_STEPS = 64;
+
+    /** The most values that a step may select. Only a path that repeats values reaches so many. */
+    private static final int MAX_SELECTED = 4_000_000;
+
     private static final String QUOTED = "\"[^\"]*\"|'[^']*'";
     private static final Pattern STEP = Pattern.compile("(?<descent>\\.\\.)(?![.])"
             + "|\\.?\\[\\?\\((?<filter>(?:" + QUOTED + "|[^\"'()]++)*+)\\)]"
@@ -193,7 +197,12 @@ public final class JsonPath {
             found = found.stream()
                     .flatMap(step)
                     .filter(node -> node.isValueNode() || seen.add(node))
+                    .limit(MAX_SELECTED + 1)
                     .toList();
+            if (found.size() > MAX_SELECTED) {
+                throw RequestFailed.usage(
+                        "A step of the JSONPath selects more than " + MAX_SELECTED + " values. Write a narrower one.");
+            }
         }
         return found;
     }

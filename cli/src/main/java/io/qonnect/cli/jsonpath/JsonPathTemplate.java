@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /** A template of {@code -o jsonpath}: text with paths, quoted strings and {@code range} ... {@code end} in braces. */
 public final class JsonPathTemplate {
@@ -23,10 +22,16 @@ public final class JsonPathTemplate {
     private final String text;
     private final Matcher token;
     private final Part whole;
+    private final TextLimit limit;
     private int position;
 
-    /** Reads a template, and throws a {@link RequestFailed} of the kind Usage if the text is none. */
     public JsonPathTemplate(String text) {
+        this(text, TextLimit.NONE);
+    }
+
+    /** Reads a template, and throws a {@link RequestFailed} of the kind Usage if the text is none. */
+    public JsonPathTemplate(String text, TextLimit limit) {
+        this.limit = limit;
         if (text.isEmpty() || text.length() > MAX_LENGTH) {
             throw RequestFailed.usage("-o jsonpath needs a template of up to " + MAX_LENGTH
                     + " characters, such as -o jsonpath='{.items[*].metadata.name}'.");
@@ -55,7 +60,13 @@ public final class JsonPathTemplate {
                 throw JsonPath.invalid(text, "{end}");
             }
         }
-        return (document, current, out) -> parts.forEach(part -> part.write(document, current, out));
+        return (document, current, out) -> {
+            limit.check(out.length());
+            parts.forEach(part -> {
+                part.write(document, current, out);
+                limit.check(out.length());
+            });
+        };
     }
 
     private Part readAction(String action, int depth) {
@@ -73,8 +84,7 @@ public final class JsonPathTemplate {
                     items.select(document, current).forEach(item -> body.write(document, item, out));
         }
         JsonPath path = JsonPath.parse(action);
-        return (document, current, out) -> out.append(
-                path.select(document, current).stream().map(JsonPath::text).collect(Collectors.joining(" ")));
+        return (document, current, out) -> out.append(limit.join(path.select(document, current), " "));
     }
 
     private static Part constant(String value) {

@@ -29,9 +29,12 @@ final class CommandChangeWriter {
     private final FederationModel model;
     private final UserChangeWriter writer;
     private final CommandUser user;
+    private final WorkTurn turn;
     private final InstantSource clock;
 
-    CommandChangeWriter(FederationModel model, UserChangeWriter writer, CommandUser user, InstantSource clock) {
+    CommandChangeWriter(
+            FederationModel model, UserChangeWriter writer, CommandUser user, WorkTurn turn, InstantSource clock) {
+        this.turn = turn;
         this.model = model;
         this.writer = writer;
         this.user = user;
@@ -93,6 +96,7 @@ final class CommandChangeWriter {
             throw RequestFailed.notAccepted(
                     "Kafka does not answer the gateway, so nothing was changed. Try again later.");
         }
+        turn.end();
         try {
             return new RecordPosition(topic, 0, send.getAsLong());
         } catch (ApiError failed) {

@@ -18,7 +18,6 @@ import java.time.InstantSource;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -33,7 +32,7 @@ public final class CommandRunner {
     private static final int MAX_LOOKUPS = 8;
 
     private final Backend backend;
-    private final Semaphore dryRuns = new Semaphore(1, true);
+    private final WorkTurn.Lanes lanes = new WorkTurn.Lanes();
 
     /** What the commands of all users share. */
     record Backend(
@@ -61,7 +60,7 @@ public final class CommandRunner {
      * @param rightsIn looks up the user's present rights, also in the given namespace; may block, and may throw {@link ApiError}
      */
     public int run(CommandRequest request, User user, Function<String, Rights> rightsIn, Writer out, Writer err) {
-        DryRunTurn turn = new DryRunTurn(dryRuns);
+        WorkTurn turn = new WorkTurn(lanes);
         PrintWriter messages = new PrintWriter(turn.endingBefore(err), true);
         try {
             if (backend.models().present().currentAt().isEmpty()) {
@@ -71,6 +70,8 @@ public final class CommandRunner {
             if (!user.rights().showsAll()) {
                 namedWithoutApplications(request.arguments()).forEach(caller::lookUp);
             }
+            // parsing a document takes many times its size
+            turn.beginRead();
             return CommandExecutor.serve(
                     request,
                     new ModelFederationAccess(backend, caller, turn, messages::println),

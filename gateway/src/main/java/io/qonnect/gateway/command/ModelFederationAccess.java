@@ -45,22 +45,25 @@ final class ModelFederationAccess implements FederationAccess {
     private final InstantSource clock;
     private final CommandUser user;
     private final CommandChangeWriter writer;
-    private final DryRunTurn turn;
+    private final WorkTurn turn;
     private final Consumer<String> warnings;
     private boolean warnedOfStaleness;
 
-    ModelFederationAccess(CommandRunner.Backend backend, CommandUser user, DryRunTurn turn, Consumer<String> warnings) {
+    ModelFederationAccess(CommandRunner.Backend backend, CommandUser user, WorkTurn turn, Consumer<String> warnings) {
         models = backend.models();
         brokers = backend.brokers();
         clock = backend.clock();
         this.user = user;
         this.turn = turn;
         this.warnings = warnings;
-        writer = new CommandChangeWriter(models.present(), backend.writer(), user, clock);
+        writer = new CommandChangeWriter(models.present(), backend.writer(), user, turn, clock);
     }
 
     /** Returns what the user may read now, and says once in each outage that the models are old. */
     private Visibility reader() {
+        if (Thread.currentThread().isInterrupted()) {
+            throw CommandRunner.cancelled();
+        }
         user.renewIfOld();
         user.requireAnyRight();
         Optional<Instant> unheard = unheardSince();
@@ -79,6 +82,7 @@ final class ModelFederationAccess implements FederationAccess {
     }
 
     private void copy(Consumer<CurrentFederationState> copier) {
+        turn.beginRead();
         var unused = models.present().read(state -> {
             copier.accept(state);
             return true;
@@ -111,7 +115,7 @@ final class ModelFederationAccess implements FederationAccess {
     public FederationView viewForDryRun() {
         // a refusal or a warning must come before the turn, which any output ends
         reader();
-        turn.begin();
+        turn.beginDryRun();
         return view(DryRunSnapshot::reads);
     }
 
@@ -172,6 +176,7 @@ final class ModelFederationAccess implements FederationAccess {
             return new Inspection(
                     new DiagnosisInput.Kafka(BROKERS, fault, false, 0, List.of(), -1, null, List.of()), cited);
         }
+        turn.end();
         DiagnosisInput.Kafka kafka = brokers.apply(view.clusters().keySet());
         copy(view, readings, topics);
         return new Inspection(kafka, cited);
@@ -205,7 +210,6 @@ final class ModelFederationAccess implements FederationAccess {
 
     @Override
     public RecordPosition sendSpec(AppKey application, byte @Nullable [] value, ChangeHeaders headers) {
-        turn.end();
         return writer.spec(application, value, headers);
     }
 

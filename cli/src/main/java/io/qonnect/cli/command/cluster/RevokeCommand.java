@@ -96,8 +96,9 @@ public final class RevokeCommand extends BaseCommand {
         }
     }
 
+    /** Returns the lead's confirmation. Its text is not printed, so an operator needs no right to view it. */
     private Optional<Event> confirmation(FederationView view) {
-        return view.lastEventOf(name, EventReasons.CLUSTER_REVOKED);
+        return view.withHiddenNamespaces().lastEventOf(name, EventReasons.CLUSTER_REVOKED);
     }
 
     private void awaitLead(Duration limit, Optional<Event> earlier) {
@@ -153,7 +154,7 @@ public final class RevokeCommand extends BaseCommand {
         }
         console()
                 .data(list.completeness()
-                        + (connection.isServed() ? " It shows only the namespaces that you may view." : ""));
+                        + (view.visibility().showsAll() ? "" : " It shows only the namespaces that you may view."));
         console().message("Passwords in env, in ConfigMaps or from a vault are not listed.");
     }
 

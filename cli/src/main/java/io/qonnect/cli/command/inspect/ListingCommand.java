@@ -32,6 +32,9 @@ import picocli.CommandLine.Option;
 abstract class ListingCommand extends BaseCommand {
     private static final Duration POLL_TIME = Duration.ofMillis(500);
 
+    private static final int MAX_LABEL_COLUMNS = 16;
+    private static final int MAX_LABEL_NAME = 63;
+
     enum Output {
         table,
         wide,
@@ -99,6 +102,13 @@ abstract class ListingCommand extends BaseCommand {
             throw RequestFailed.usage(
                     "A " + kind.noun()
                             + " has no labels. Clusters have, and so have applications with their components, pods and claims.");
+        }
+        if (connection.isServed()
+                && (labelColumns.size() > MAX_LABEL_COLUMNS
+                        || labelColumns.stream()
+                                .anyMatch(key -> key.replaceFirst(".*/", "").length() > MAX_LABEL_NAME))) {
+            throw RequestFailed.usage("In the gateway, -L takes up to " + MAX_LABEL_COLUMNS
+                    + " labels with names of up to " + MAX_LABEL_NAME + " characters. --show-labels shows all.");
         }
         try (ViewFeed follower = follow()) {
             return show(kind, names, () -> follower.pollMore(POLL_TIME));

@@ -43,11 +43,31 @@ final class ListingPrinter<T> {
         console.raw(console.colours().states(table(items).text(width, keys)));
     }
 
-    /** Prints one JSON or YAML document. As in kubectl, it is a list unless a single item was asked for by name. */
+    /**
+     * Prints one JSON or YAML document. As in kubectl, it is a list unless a single item was asked for by name. A list is printed
+     * item by item, because the documents of thousands of applications do not fit a gateway's memory at once.
+     */
     void printDocument(List<T> items, boolean single) {
-        List<Object> all = items.stream().map(document).toList();
-        Object value = single && all.size() == 1 ? all.get(0) : Map.of("items", all);
-        console.raw(output == ListingCommand.Output.json ? DisplayFormatter.json(value) : DisplayFormatter.yaml(value));
+        boolean json = output == ListingCommand.Output.json;
+        if (items.isEmpty() || (single && items.size() == 1)) {
+            Object value = items.isEmpty() ? Map.of("items", items) : document.apply(items.get(0));
+            console.raw(json ? DisplayFormatter.json(value) : DisplayFormatter.yaml(value));
+            return;
+        }
+        String separator = json ? "{\n  \"items\" : [ " : "items:\n";
+        for (T item : items) {
+            // as part of a list, the item gets its indentation and line breaks
+            Map<String, List<Object>> list = Map.of("items", List.of(document.apply(item)));
+            String text = json ? DisplayFormatter.json(list) : DisplayFormatter.yaml(list);
+            console.out()
+                    .print(separator
+                            + (json
+                                    ? text.substring(text.indexOf('[') + 1, text.lastIndexOf(']'))
+                                            .strip()
+                                    : text.substring(text.indexOf('\n') + 1)));
+            separator = json ? ", " : "";
+        }
+        console.raw(json ? " ]\n}\n" : "");
     }
 
     /** Prints a row, a name or a document for each item. */
