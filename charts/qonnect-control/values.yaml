@@ -94,6 +94,8 @@ gateway:
     secret: ""
     # Whether the client has no secret.
     publicClient: false
+    # A public client for `qonnect login --device-code`, if the provider does not allow clientId that grant.
+    deviceClientId: ""
     # Required: who may do what, such as [{groups: [shop], change: [shop]}].
     grants: []
     # The scopes besides openid. Empty: profile and email.

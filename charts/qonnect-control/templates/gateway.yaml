@@ -71,6 +71,7 @@ spec:
                   "OIDC_CA" (ternary "" "/etc/qonnect/login/ca.crt" (empty .caSecret))
                   "OIDC_ISSUER" .issuer
                   "OIDC_CLIENT_ID" .clientId
+                  "OIDC_DEVICE_CLIENT_ID" .deviceClientId
                   "OIDC_AUDIENCE" .audience
                   "OIDC_EXTRA_AUDIENCES" (join " " .extraAudiences)
                   "OIDC_EXTRA_ISSUERS" (join " " .extraIssuers)

@@ -43,6 +43,33 @@ paths:
           description: OK
           content: {text/event-stream: {schema: {type: string}}}
         default: {$ref: "#/components/responses/Problem"}
+  /commands:
+    post:
+      operationId: runCommand
+      tags: [session]
+      description: "Runs a command of `qonnect` with your rights, and streams one CommandOutput per line. The command ends with the connection, and after an hour."
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: "#/components/schemas/CommandRequest"}}}
+      responses:
+        "200":
+          description: The command has begun. The last line has its exit code; without that line, the outcome is not known.
+          content: {application/x-ndjson: {schema: {$ref: "#/components/schemas/CommandOutput"}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /chart-target:
+    get:
+      operationId: getChartTarget
+      tags: [clusters]
+      description: "Returns the version and the kinds of Kubernetes for which `qonnect publish` renders a chart."
+      parameters:
+      - {name: namespace, in: query, description: "that of the application, in which the user's rights are looked up", schema: {type: string}}
+      - {name: tiers, in: query, description: "only clusters of these tiers, separated by commas", schema: {type: string}}
+      - {name: clusters, in: query, description: "only these clusters, separated by commas", schema: {type: string}}
+      responses:
+        "200":
+          description: OK
+          content: {application/json: {schema: {$ref: "#/components/schemas/ChartTarget"}}}
+        default: {$ref: "#/components/responses/Problem"}
   /overview:
     get:
       operationId: getOverview
@@ -2336,6 +2363,45 @@ components:
         items: {type: array, items: {$ref: "#/components/schemas/SearchHit"}}
         total: {type: integer, description: the number of items on all pages}
         next: {type: string, description: "the value of `after` for the next page; absent on the last one"}
+    CommandRequest:
+      description: A command line. Unknown fields are ignored.
+      type: object
+      required: [arguments]
+      properties:
+        arguments: {type: array, maxItems: 1000, items: {type: string}, description: "without the program's name"}
+        terminal: {$ref: "#/components/schemas/CommandTerminal"}
+        document: {type: string, description: "the application that `-f -` stands for, with its manifests inlined"}
+    CommandTerminal:
+      description: Where the output of a command is shown.
+      type: object
+      properties:
+        program: {type: string, description: "the program's name in suggested commands; default qonnect"}
+        columns: {type: integer, description: "the width at which text is wrapped; default 0 = none"}
+        outColours: {type: boolean}
+        errColours: {type: boolean}
+        errInteractive: {type: boolean, description: whether a spinner may turn on standard error}
+    CommandOutput:
+      description: A piece of a command's output. An empty one comes every 5 s.
+      type: object
+      properties:
+        out: {type: string, description: text for standard output}
+        err: {type: string, description: text for standard error}
+        exit: {type: integer, description: the exit code}
+    ChartTarget:
+      description: The cluster that a chart is rendered for.
+      type: object
+      required: [common, widest, remarks]
+      properties:
+        common: {$ref: "#/components/schemas/ChartCapabilities", description: "the oldest version, and the kinds that all clusters serve"}
+        widest: {$ref: "#/components/schemas/ChartCapabilities", description: "the newest version, and the kinds that any cluster serves"}
+        remarks: {type: array, items: {type: string}}
+    ChartCapabilities:
+      description: What a chart reads as .Capabilities.
+      type: object
+      required: [apiVersions]
+      properties:
+        kubeVersion: {type: string, description: "absent = no cluster has reported one"}
+        apiVersions: {type: array, items: {type: string}}
     Session:
       description: Who the sender of a request is.
       type: object

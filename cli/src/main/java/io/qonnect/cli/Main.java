@@ -1,11 +1,17 @@
 package io.qonnect.cli;
 
+import io.qonnect.cli.console.ArgumentFiles;
 import io.qonnect.cli.console.KubectlArguments;
 import io.qonnect.cli.console.StandardOutput;
 import io.qonnect.cli.console.Terminal;
+import io.qonnect.cli.remote.CommandForwarder;
+import io.qonnect.cli.served.ServedCommands;
 import java.io.OutputStreamWriter;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.Set;
 import picocli.CommandLine;
 
 /** Entry of {@code qonnect}. */
@@ -26,7 +32,21 @@ public final class Main {
 
     /** Runs one command and returns its exit code. Tests call this with their own writers. */
     public static int run(PrintWriter out, PrintWriter err, String... typed) {
-        return CommandExecutor.run(Terminal.ofProcess(), out, err, KubectlArguments.normalize(typed));
+        Terminal terminal = Terminal.ofProcess();
+        String[] args = KubectlArguments.normalize(typed);
+        OptionalInt forwarded = ArgumentFiles.expand(args)
+                .map(KubectlArguments::normalize)
+                .filter(Main::runsWhollyInGateway)
+                .map(words -> CommandForwarder.forward(List.of(words), System.getenv(), terminal, out, err))
+                .orElse(OptionalInt.empty());
+        return forwarded.isPresent() ? forwarded.getAsInt() : CommandExecutor.run(terminal, out, err, args);
+    }
+
+    /** Whether a command needs nothing of the user's machine after a login. Those that read files send themselves to the gateway. */
+    private static boolean runsWhollyInGateway(String[] args) {
+        return args.length > 0
+                && ServedCommands.isServed(args[0])
+                && !Set.of("publish", "apply", "diff").contains(args[0]);
     }
 
     /**

@@ -1,9 +1,11 @@
 package io.qonnect.gateway;
 
 import io.qonnect.client.change.ApplicationChangeService;
+import io.qonnect.client.kafka.KafkaInspector;
 import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import io.qonnect.gateway.api.GatewayFederation;
 import io.qonnect.gateway.api.OperationDispatcher;
+import io.qonnect.gateway.command.CommandRunner;
 import io.qonnect.gateway.hub.AdmissionReviewHandler;
 import io.qonnect.gateway.hub.HubSettings;
 import io.qonnect.gateway.hub.kubernetes.HubController;
@@ -34,6 +36,7 @@ public final class Gateway implements AutoCloseable {
     private final GatewayServer server;
     private final ModelUpdaters feeds;
     private final KafkaUserChangeWriter writer;
+    private final CommandRunner commands;
     private @Nullable HubController hub;
     private @Nullable WebhookServer webhook;
     private int port;
@@ -57,6 +60,8 @@ public final class Gateway implements AutoCloseable {
         this.server = server;
         feeds = new ModelUpdaters(kafka, models);
         writer = new KafkaUserChangeWriter(kafka);
+        commands = new CommandRunner(
+                models, writer, clusters -> KafkaInspector.inspect(kafka, clusters), Clock.systemUTC());
     }
 
     /**
@@ -100,7 +105,7 @@ public final class Gateway implements AutoCloseable {
     }
 
     private void listen(@Nullable String example) throws IOException {
-        port = server.listen(models.present(), new OperationDispatcher(models, writer), example);
+        port = server.listen(models.present(), new OperationDispatcher(models, writer), commands::run, example);
         feeds.start();
         Optional.ofNullable(hub).ifPresent(HubController::start);
     }

@@ -29,6 +29,7 @@ record GatewaySettings(
     static final String REQUESTS_PER_SECOND = "QONNECT_GATEWAY_REQUESTS_PER_SECOND";
     static final String STREAMS = "QONNECT_GATEWAY_STREAMS";
     static final String STREAMS_PER_USER = "QONNECT_GATEWAY_STREAMS_PER_USER";
+    static final String COMMANDS = "QONNECT_GATEWAY_COMMANDS";
     static final String TRUSTED_PROXIES = "QONNECT_GATEWAY_TRUSTED_PROXIES";
 
     private static final int DEFAULT_PORT = 8480;
@@ -48,6 +49,7 @@ record GatewaySettings(
                         limit(reader, REQUESTS_PER_SECOND, 100),
                         limit(reader, STREAMS, 1_000),
                         limit(reader, STREAMS_PER_USER, 50),
+                        limit(reader, COMMANDS, GatewayLimits.DEFAULT_COMMANDS),
                         reader.parse(TRUSTED_PROXIES, TrustedProxies.FORM, TrustedProxies::parse)
                                 .orElse(TrustedProxies.NONE)),
                 "up".equals(environment.get(STARTED_BY)),

@@ -38,6 +38,8 @@ import io.qonnect.cli.command.inspect.SavingsReportCommand;
 import io.qonnect.cli.command.inspect.TopCommand;
 import io.qonnect.cli.command.inspect.WhatIfCommand;
 import io.qonnect.cli.command.keys.KeysCommand;
+import io.qonnect.cli.command.login.LoginCommand;
+import io.qonnect.cli.command.login.LogoutCommand;
 import io.qonnect.cli.console.ExitCode;
 import io.qonnect.cli.console.Terminal;
 import java.util.List;
@@ -105,6 +107,8 @@ public final class RootCommand extends BaseCommand implements Terminal.Owner, Ga
             BackupCommand.class,
             RestoreCommand.class,
             KeysCommand.class,
+            LoginCommand.class,
+            LogoutCommand.class,
             ContextCommand.class,
             LogsCommand.class,
             CompletionScriptCommand.class,

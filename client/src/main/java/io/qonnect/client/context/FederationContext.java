@@ -51,9 +51,31 @@ public record FederationContext(String name, Path file, JsonNode content) {
         return SuggestedCommandFormatter.PROGRAM + " up" + (name.equals(DEFAULT_NAME) ? "" : " --context " + name);
     }
 
+    /** Whether {@code qonnect up} has saved a context of this name. */
+    public static boolean exists(String name, Map<String, String> environment) {
+        return Files.exists(file(name, environment));
+    }
+
+    /** Returns the names of the contexts that {@code qonnect up} has saved. */
+    public static List<String> names(Map<String, String> environment) throws IOException {
+        if (!Files.isDirectory(stateDirectory(environment))) {
+            return List.of();
+        }
+        try (Stream<Path> folders = Files.list(stateDirectory(environment))) {
+            return folders.map(folder -> folder.getFileName().toString())
+                    .filter(name -> exists(name, environment))
+                    .sorted()
+                    .toList();
+        }
+    }
+
+    private static Path file(String name, Map<String, String> environment) {
+        return stateDirectory(environment).resolve(name).resolve("context.json");
+    }
+
     /** Reads a context. If it does not exist, the error says how to start one. */
     public static FederationContext read(String name, Map<String, String> environment) {
-        Path file = stateDirectory(environment).resolve(name).resolve("context.json");
+        Path file = file(name, environment);
         if (!Files.exists(file)) {
             throw RequestFailed.notAccepted("There is no context \"" + name + "\" (" + file + "). Start it with `"
                     + upCommand(name) + "`, or name your Kafka with --bootstrap-servers HOST:PORT.");

@@ -72,6 +72,7 @@ public final class OperationDispatcher {
         byId.put("getCurves", clusters::curves);
         byId.put("compareCurves", clusters::compare);
         byId.put("listClusterNames", clusters::names);
+        byId.put("getChartTarget", new ChartTargetHandler(model)::get);
         PathQueryHandlers paths = new PathQueryHandlers(models);
         byId.put("getPath", paths::path);
         byId.put("getFeaturedComponent", paths::featured);

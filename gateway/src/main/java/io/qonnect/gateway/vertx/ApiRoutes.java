@@ -45,6 +45,7 @@ final class ApiRoutes {
     private final InstantSource clock;
     private final ClientThrottle throttle;
     private final EventStreams streams;
+    private final CommandStreams commands;
     private final RequestQueue reads;
 
     /** The path of a component needs a dry run. On one thread, viewers of the same application share that dry run. */
@@ -83,6 +84,7 @@ final class ApiRoutes {
             Vertx vertx,
             FederationModel model,
             OperationDispatcher operations,
+            CommandHandler commandHandler,
             Login login,
             GatewayLimits limits,
             InstantSource clock,
@@ -95,6 +97,7 @@ final class ApiRoutes {
         this.login = login;
         throttle = new ClientThrottle(limits);
         streams = new EventStreams(vertx, model, limits, clock);
+        commands = new CommandStreams(vertx, commandHandler, limits, clock);
         reads = new RequestQueue(vertx, "reads", 2, 1_000);
         paths = new RequestQueue(vertx, "paths", 1, 32);
         previews = new RequestQueue(vertx, "previews", 1, 8);
@@ -138,6 +141,7 @@ final class ApiRoutes {
                     case "getOpenApi" -> reply(context, ApiReply.text("application/yaml", description.text()));
                     case "getSession" -> reply(context, ApiReply.json(session(context, found)));
                     case "stream" -> stream(context, requireUser(context, found), namespaces);
+                    case "runCommand" -> runCommand(context, requireUser(context, found));
                     default ->
                         run(operation, context, requireUser(context, found), parameters)
                                 .compose(reply -> reply(context, reply));
@@ -205,6 +209,12 @@ final class ApiRoutes {
         context.request().resume();
         streams.open(context.response(), user, throttle.key(context, user.name()), namespaces);
         return Future.succeededFuture();
+    }
+
+    private Future<Void> runCommand(RoutingContext context, User user) {
+        Context loop = vertx.getOrCreateContext();
+        return commands.run(
+                context, user, throttle.key(context, user.name()), namespace -> rightsIn(namespace, context, loop));
     }
 
     private Future<ApiReply> run(

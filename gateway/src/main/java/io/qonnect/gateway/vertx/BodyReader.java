@@ -19,9 +19,13 @@ final class BodyReader {
 
     /** Reads a request that was paused when it arrived. */
     static Future<byte[]> read(Vertx vertx, HttpServerRequest request) {
+        return read(vertx, request, GatewayLimits.BODY_BYTES);
+    }
+
+    static Future<byte[]> read(Vertx vertx, HttpServerRequest request, int maxBytes) {
         String length = Objects.requireNonNullElse(request.getHeader(HttpHeaders.CONTENT_LENGTH), "0");
-        if (!length.matches("[0-9]{1,9}") || Integer.parseInt(length) > GatewayLimits.BODY_BYTES) {
-            return Future.failedFuture(tooLarge());
+        if (!length.matches("[0-9]{1,9}") || Integer.parseInt(length) > maxBytes) {
+            return Future.failedFuture(tooLarge(maxBytes));
         }
         if (request.isEnded()) {
             return Future.succeededFuture(new byte[0]);
@@ -33,8 +37,8 @@ final class BodyReader {
                 id -> read.tryFail(new ApiError(
                         408, "The body did not arrive within " + GatewayLimits.BODY_TIMEOUT.toSeconds() + " s.")));
         request.handler(chunk -> {
-                    if (body.length() + chunk.length() > GatewayLimits.BODY_BYTES) {
-                        read.tryFail(tooLarge());
+                    if (body.length() + chunk.length() > maxBytes) {
+                        read.tryFail(tooLarge(maxBytes));
                     } else if (!read.future().isComplete()) {
                         body.appendBuffer(chunk);
                     }
@@ -48,9 +52,7 @@ final class BodyReader {
         return read.future().andThen(done -> vertx.cancelTimer(timer));
     }
 
-    private static ApiError tooLarge() {
-        return new ApiError(
-                413,
-                "The body has more than " + GatewayLimits.BODY_BYTES + " bytes. Split the application into several.");
+    private static ApiError tooLarge(int maxBytes) {
+        return new ApiError(413, "The body has more than " + maxBytes + " bytes. Split the application into several.");
     }
 }

@@ -8,7 +8,6 @@ import io.qonnect.gateway.model.FederationModelChanges;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.record.Json;
 import io.vertx.core.Vertx;
-import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerResponse;
 import java.time.Duration;
 import java.time.Instant;
@@ -85,13 +84,8 @@ final class EventStreams {
                 Optional.ofNullable(user.expires()).filter(latest::isAfter).orElse(latest);
         Subscriber subscriber = new Subscriber(response, client, user.rights(), namespaces, ends);
         subscribers.add(subscriber);
-        response.setChunked(true)
-                .putHeader(HttpHeaders.CONTENT_TYPE, "text/event-stream")
-                // these three headers keep this server and proxies from holding events back to compress or buffer them
-                .putHeader(HttpHeaders.CONTENT_ENCODING, HttpHeaders.IDENTITY)
-                .putHeader(HttpHeaders.CACHE_CONTROL, "no-store, no-transform")
-                .putHeader("X-Accel-Buffering", "no")
-                .closeHandler(closed -> subscribers.remove(subscriber));
+        ReplySender.beginStream(response, "text/event-stream");
+        response.closeHandler(closed -> subscribers.remove(subscriber));
         send(subscriber, "retry: 1000\n" + heartbeatEvent());
     }
 

@@ -9,9 +9,14 @@ import java.time.Duration;
  * @param requestsPerSecond the rate allowed for one user at one address; a burst may be twice as large
  * @param streams the maximum number of open event streams; one user at one address may have {@code streamsPerUser} of
  *     them
+ * @param commands the maximum number of commands that run at once
  * @param proxies the proxies that may say from which address a request came
  */
-public record GatewayLimits(int requestsPerSecond, int streams, int streamsPerUser, TrustedProxies proxies) {
+public record GatewayLimits(
+        int requestsPerSecond, int streams, int streamsPerUser, int commands, TrustedProxies proxies) {
+    /** The default of {@code commands}. Each has a thread and a copy of what its user may see. */
+    public static final int DEFAULT_COMMANDS = 64;
+
     /** The maximum size of a request body, which equals the size limit of an application. */
     static final int BODY_BYTES = StrictDocumentParser.LIMIT;
 
@@ -29,11 +34,16 @@ public record GatewayLimits(int requestsPerSecond, int streams, int streamsPerUs
 
     /** Creates limits that trust no proxy. */
     public GatewayLimits(int requestsPerSecond, int streams, int streamsPerUser) {
-        this(requestsPerSecond, streams, streamsPerUser, TrustedProxies.NONE);
+        this(requestsPerSecond, streams, streamsPerUser, DEFAULT_COMMANDS, TrustedProxies.NONE);
+    }
+
+    /** Returns how many commands one user at one address may run at once. */
+    int commandsPerUser() {
+        return Math.max(1, commands / 4);
     }
 
     /** Returns the maximum number of open connections, which leaves room for requests beside the streams. */
     int connections() {
-        return streams + 1_000;
+        return streams + commands + 1_000;
     }
 }

@@ -44,8 +44,9 @@ public final class GatewayServer implements AutoCloseable {
     }
 
     /** Opens the port, and returns its number. */
-    public int listen(FederationModel model, OperationDispatcher operations) throws IOException {
-        return listen(model, operations, null);
+    public int listen(FederationModel model, OperationDispatcher operations, CommandHandler commands)
+            throws IOException {
+        return listen(model, operations, commands, null);
     }
 
     /**
@@ -53,13 +54,14 @@ public final class GatewayServer implements AutoCloseable {
      *
      * @param example the sentence by which sessions say that the federation is made up; null = it is not
      */
-    public int listen(FederationModel model, OperationDispatcher operations, @Nullable String example)
+    public int listen(
+            FederationModel model, OperationDispatcher operations, CommandHandler commands, @Nullable String example)
             throws IOException {
         CompletableFuture<Integer> port = new CompletableFuture<>();
         vertx.runOnContext(started -> Future.succeededFuture()
                 .compose(none -> vertx.createHttpServer(options())
                         .connectionHandler(this::limitConnections)
-                        .requestHandler(router(model, operations, example))
+                        .requestHandler(router(model, operations, commands, example))
                         .listen(address.getPort(), address.getAddress().getHostAddress()))
                 .onComplete(server -> port.complete(server.actualPort()), port::completeExceptionally));
         try {
@@ -79,9 +81,10 @@ public final class GatewayServer implements AutoCloseable {
                 .setIdleTimeout((int) GatewayLimits.IDLE_TIMEOUT.toSeconds());
     }
 
-    private Router router(FederationModel model, OperationDispatcher operations, @Nullable String example) {
+    private Router router(
+            FederationModel model, OperationDispatcher operations, CommandHandler commands, @Nullable String example) {
         Router router = Router.router(vertx);
-        new ApiRoutes(vertx, model, operations, login, limits, clock, example).mount(router);
+        new ApiRoutes(vertx, model, operations, commands, login, limits, clock, example).mount(router);
         ConsoleFileRoutes.mount(router);
         router.route().failureHandler(ReplySender::fail);
         List.of(400, 404)

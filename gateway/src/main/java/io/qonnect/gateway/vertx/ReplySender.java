@@ -32,6 +32,15 @@ final class ReplySender {
         dropUnreadBody(context);
     }
 
+    /** Sets the headers of a reply that is sent in pieces, which neither this server nor a proxy may hold back to compress or buffer them. */
+    static void beginStream(HttpServerResponse response, String mediaType) {
+        response.setChunked(true)
+                .putHeader(HttpHeaders.CONTENT_TYPE, mediaType)
+                .putHeader(HttpHeaders.CONTENT_ENCODING, HttpHeaders.IDENTITY)
+                .putHeader(HttpHeaders.CACHE_CONTROL, "no-store, no-transform")
+                .putHeader("X-Accel-Buffering", "no");
+    }
+
     /** Discards the rest of a refused request body, so that the client can finish sending and then read the error. */
     private static void dropUnreadBody(RoutingContext context) {
         HttpServerRequest request = context.request();

@@ -8,6 +8,7 @@ import io.qonnect.testbed.process.Folders;
 import io.qonnect.testbed.process.HttpProbe;
 import io.qonnect.testbed.process.PortAllocator;
 import io.qonnect.testbed.process.ReadinessWaiter;
+import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -76,6 +77,23 @@ final class Keycloak implements AutoCloseable {
                 .headers()
                 .firstValue("Location")
                 .orElseThrow();
+    }
+
+    /** Logs the user developer in at the address of a device code, and consents. */
+    void confirmDeviceCode(String address) {
+        GatewayUser browser = new GatewayUser();
+        String consent = browser.get(logIn(
+                        browser,
+                        browser.get(address).headers().firstValue("Location").orElseThrow()))
+                .body();
+        Matcher form = Pattern.compile("(?s)action=\"([^\"]+).*name=\"code\" value=\"([^\"]+)")
+                .matcher(consent);
+        assertThat(form.find()).as(consent).isTrue();
+        browser.send(
+                "POST",
+                URI.create(issuer).resolve(form.group(1).replace("&amp;", "&")).toString(),
+                FORM,
+                "accept=Yes&code=" + form.group(2));
     }
 
     /** Returns the access token of a client's own account. */

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.gateway.Gateway;
+import io.qonnect.gateway.fixture.UserMachine;
 import io.qonnect.gateway.vertx.login.LoginFactory;
 import io.qonnect.it.chart.Chart;
 import io.qonnect.it.testbed.NeedsTools;
@@ -141,9 +142,53 @@ class LoginIT {
                         "bank");
                 assertThat(GatewayUser.withToken(keycloak.tokenOf("another")).status(gateway, "GET", "/applications"))
                         .isEqualTo(401);
+                UserMachine desk = new UserMachine(Folders.create(folder.resolve("desk")));
+                desk.run(
+                                line -> {
+                                    if (line.contains("/auth/cli/login")) {
+                                        GatewayUser own = new GatewayUser();
+                                        own.get(location(
+                                                own.get(keycloak.logIn(own, location(own.get(line.strip()))))));
+                                    }
+                                },
+                                "login",
+                                "http://" + address)
+                        .is(0);
+                UserMachine server = new UserMachine(Folders.create(folder.resolve("server")));
+                server.run(
+                                line -> {
+                                    if (line.startsWith("Open ")) {
+                                        keycloak.confirmDeviceCode(line.split(" ", 3)[1]);
+                                    }
+                                },
+                                "login",
+                                "http://" + address,
+                                "--device-code")
+                        .is(0);
                 assertOutlastsTokensUntilLogout(gateway, browser, GatewayUser.withToken(keycloak.tokenOf("pipeline")));
+                // their first tokens have expired meanwhile
+                assertCommandsLimited(desk, "developer@example.org", "shop", "bank");
+                assertThat(server.forward("get", "apps").is(0).out()).contains("shop");
+                server.run("logout").is(0);
+                server.forward("get", "apps").is(3);
             }
         }
+    }
+
+    /** Checks the same as {@link #assertLimited} for the command line of a user who has logged in. */
+    private static void assertCommandsLimited(UserMachine machine, String name, String own, String other) {
+        assertThat(machine.forward("get", "apps").is(0).out()).contains(own).doesNotContain(other);
+        machine.run("publish", "-f", "../examples/hello.yaml", "-n", own, "--adopt")
+                .is(0);
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(machine.forward("history", own + "/hello")
+                                .is(0)
+                                .out()
+                                .lines())
+                        .filteredOn(line -> line.contains(name))
+                        .hasSize(2));
+        machine.run("publish", "-f", "../examples/hello.yaml", "-n", other).is(3);
+        machine.forward("uncordon", SecuredFederation.CLUSTER).is(3);
     }
 
     private static void assertOutlastsTokensUntilLogout(Gateway gateway, GatewayUser browser, GatewayUser bearer) {
@@ -234,6 +279,14 @@ class LoginIT {
                 assertThat(GatewayUser.withToken("wrong").status(gateway, "GET", "/applications"))
                         .isEqualTo(401);
 
+                UserMachine pipeline = new UserMachine(Folders.create(folder.resolve("pipeline")));
+                pipeline.run(
+                                "login",
+                                GatewayUser.url(gateway, ""),
+                                "--token-file",
+                                file("pipeline-token", token(api, "billing", "pipeline")))
+                        .is(0);
+                assertCommandsLimited(pipeline, "system:serviceaccount:billing:pipeline", "billing", "payroll");
                 api.delete(bindings, "billing", "editors");
                 await().atMost(PATIENCE)
                         .pollInterval(Duration.ofSeconds(1))

@@ -1,6 +1,8 @@
 package io.qonnect.cli.command.application;
 
 import io.qonnect.cli.command.options.ConnectionOptions;
+import io.qonnect.cli.remote.GatewayClient;
+import io.qonnect.cli.remote.GatewayQueries;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.SuggestedCommandFormatter;
 import io.qonnect.client.publish.helm.HelmTargetCluster;
@@ -10,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -95,7 +98,8 @@ final class ChartOptions {
      *
      * @param connection null = Kafka must not be used
      */
-    HelmTargetCluster target(@Nullable ConnectionOptions connection, List<String> tiers, List<String> clusters) {
+    HelmTargetCluster target(
+            @Nullable ConnectionOptions connection, String namespace, List<String> tiers, List<String> clusters) {
         if (kubeVersion != null && !HelmTargetCluster.isVersion(kubeVersion)) {
             throw RequestFailed.usage("--kube-version is " + SafeText.quoted(kubeVersion)
                     + "; it must be a version such as 1.33 or v1.33.4.");
@@ -107,13 +111,17 @@ final class ChartOptions {
                     throw RequestFailed.usage("--api-versions has " + SafeText.quoted(entry)
                             + "; write such as monitoring.coreos.com/v1 or monitoring.coreos.com/v1/ServiceMonitor.");
                 });
-        return reported(connection, tiers, clusters).overriddenBy(kubeVersion, apiVersions);
+        return reported(connection, namespace, tiers, clusters).overriddenBy(kubeVersion, apiVersions);
     }
 
     private HelmTargetCluster reported(
-            @Nullable ConnectionOptions connection, List<String> tiers, List<String> clusters) {
+            @Nullable ConnectionOptions connection, String namespace, List<String> tiers, List<String> clusters) {
         if (connection == null || (kubeVersion != null && !apiVersions.isEmpty())) {
             return HelmTargetCluster.withoutMembers(List.of());
+        }
+        Optional<GatewayClient> gateway = connection.gateway();
+        if (gateway.isPresent()) {
+            return GatewayQueries.chartTarget(gateway.get(), namespace, tiers, clusters);
         }
         return connection
                 .viewIfAllowed(ConnectionOptions.ViewTopic.Clusters, ConnectionOptions.ViewTopic.Reports)

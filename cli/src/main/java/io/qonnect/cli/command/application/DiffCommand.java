@@ -6,6 +6,7 @@ import io.qonnect.cli.command.base.BaseCommand;
 import io.qonnect.cli.command.options.ApplicationName;
 import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.console.ExitCode;
+import io.qonnect.cli.remote.GatewayClient;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.change.ChangeWarnings;
 import io.qonnect.client.versions.SpecDiffGenerator;
@@ -85,6 +86,14 @@ public final class DiffCommand extends BaseCommand {
     public Integer call() throws IOException {
         String diff;
         try {
+            if (input.files.isEmpty() && name != null && (input.hasOptions() || input.adopt)) {
+                throw RequestFailed.usage("The options for manifests and charts go with -f.");
+            }
+            Optional<GatewayClient> gateway = connection.gateway();
+            if (gateway.isPresent()) {
+                return new DocumentForwarder(gateway.get(), spec)
+                        .run(input, input.files.isEmpty() ? null : input.read(console(), connection));
+            }
             diff = input.files.isEmpty() ? ofVersions() : ofFile();
         } catch (RequestFailed failed) {
             // exit code 1 of diff means that the versions differ, so invalid input must get another exit code
@@ -98,9 +107,7 @@ public final class DiffCommand extends BaseCommand {
         if (name == null) {
             throw RequestFailed.usage("Name an application, or a file with -f.");
         }
-        if (input.hasOptions() || input.adopt) {
-            throw RequestFailed.usage("The options for manifests and charts go with -f.");
-        }
+
         NamedVersions named = NamedVersions.read(connection, input.namespace.parse(name), ApplicationName::toRead);
         AppKey key = named.key();
         VersionHistory versions = named.history();

@@ -5,6 +5,7 @@ import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.command.options.WaitOptions;
 import io.qonnect.cli.console.ExitCode;
 import io.qonnect.cli.page.PlacementExplanationFormatter;
+import io.qonnect.cli.remote.GatewayClient;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.change.ApplicationChange;
 import io.qonnect.client.change.ApplicationChangeService;
@@ -97,6 +98,14 @@ public final class PublishCommand extends BaseCommand {
         ExpectedGeneration expected = generation.expected();
         PreparedApplication published = input.read(console(), dryRun == DryRun.client ? null : connection);
         published.remarks().forEach(console()::message);
+        Optional<GatewayClient> gateway = dryRun == DryRun.client ? Optional.empty() : connection.gateway();
+        if (gateway.isPresent()) {
+            int exitCode = new DocumentForwarder(gateway.get(), spec).run(input, published);
+            if (exitCode == ExitCode.OK && dryRun == DryRun.server) {
+                suggestPublishing();
+            }
+            return exitCode;
+        }
         PublishWarnings.ofDocument(published.application().spec()).forEach(console()::message);
         FormatConversion converted = published.application().spec().converted();
         if (converted != null) {
@@ -143,6 +152,10 @@ public final class PublishCommand extends BaseCommand {
 
     private void sayNotPublished(String sentence) {
         console().message(sentence);
+        suggestPublishing();
+    }
+
+    private void suggestPublishing() {
         if (!input.isStandardInput()) {
             console().suggestNext("publish -f " + input.toArguments() + " --wait");
         }

@@ -36,6 +36,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
@@ -215,6 +216,12 @@ final class PublishInputOptions {
         return prepared;
     }
 
+    /** Whether an option has done its work once the document is made. The namespace also applies to other arguments. */
+    boolean shapesDocument(OptionSpec option) {
+        return mixin.findOption(option.longestName()) != null
+                && !option.longestName().equals("--namespace");
+    }
+
     boolean hasOptions() {
         return name != null
                 || hooks != null
@@ -264,7 +271,7 @@ final class PublishInputOptions {
                         .map(namespace::app)
                         .orElseThrow(() -> RequestFailed.usage(missingNameHint(sources, console)));
         Map<Objective, Double> weighed = weights.isEmpty() ? Map.of() : SetQosCommand.weights(weights);
-        HelmTargetCluster target = chart.target(hasChart ? connection : null, tiers, clusters);
+        HelmTargetCluster target = chart.target(hasChart ? connection : null, key.namespace(), tiers, clusters);
         for (ClassifiedInputPath source : sources) {
             if (source.path().equals(STANDARD_INPUT)) {
                 bundle.add(System.in, "standard input");

@@ -5,6 +5,9 @@ import io.qonnect.cli.access.GatewayCall;
 import io.qonnect.cli.access.KafkaFederationAccess;
 import io.qonnect.cli.console.Console;
 import io.qonnect.cli.console.Spinner;
+import io.qonnect.cli.remote.GatewayClient;
+import io.qonnect.cli.remote.GatewayQueries;
+import io.qonnect.cli.remote.GatewaySelector;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.context.FederationContext;
 import io.qonnect.client.kafka.BootstrapServerProbe;
@@ -68,7 +71,8 @@ public final class ConnectionOptions implements KafkaFederationAccess.Brokers {
     @Option(
             names = "--context",
             paramLabel = "NAME",
-            description = "The federation that `up` started (default: $QONNECT_CONTEXT, else \"default\").")
+            description =
+                    "A login, or a federation that `up` started (default: $QONNECT_CONTEXT, else the current one).")
     @Nullable
     String context;
 
@@ -101,6 +105,11 @@ public final class ConnectionOptions implements KafkaFederationAccess.Brokers {
      */
     public FederationContext context() {
         requireOwnMachine("the files of a federation that `up` started");
+        gateway().ifPresent(gateway -> {
+            throw RequestFailed.notAccepted(
+                    "This command needs Kafka, so it does not run through the gateway " + gateway.address()
+                            + ". Name Kafka with --bootstrap-servers, or a federation that `up` started with --context.");
+        });
         if (!isContext()) {
             throw RequestFailed.usage("Only Kafka is named, by "
                     + (bootstrapServers == null ? "$QONNECT_BOOTSTRAP_SERVERS" : "--bootstrap-servers")
@@ -241,7 +250,18 @@ public final class ConnectionOptions implements KafkaFederationAccess.Brokers {
 
     /** Returns how the federation seals Secrets, also to a user who may read nothing else; empty = it does not, or does not tell. */
     public Optional<SealingStatus> sealing() {
+        Optional<GatewayClient> gateway = gateway();
+        if (gateway.isPresent()) {
+            return GatewayQueries.sealing(gateway.get(), null);
+        }
         return isServed() ? view(ViewTopic.Applications).sealing() : SealingStatusReader.read(kafka());
+    }
+
+    /** Returns the gateway that a login or the environment selects; empty = the command uses Kafka, or runs in a gateway already. */
+    public Optional<GatewayClient> gateway() {
+        return isServed()
+                ? Optional.empty()
+                : new GatewaySelector(System.getenv()).select(context, bootstrapServers != null);
     }
 
     /** Whether a gateway runs the command. */

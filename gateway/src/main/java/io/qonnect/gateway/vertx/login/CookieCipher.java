@@ -1,6 +1,7 @@
 package io.qonnect.gateway.vertx.login;
 
 import java.security.Key;
+import java.util.HexFormat;
 import java.util.Optional;
 import org.jose4j.jwa.AlgorithmConstraints;
 import org.jose4j.jwa.AlgorithmConstraints.ConstraintType;
@@ -19,6 +20,11 @@ final class CookieCipher {
 
     CookieCipher(String secret) {
         key = new AesKey(Digests.bytes(secret));
+    }
+
+    /** Returns a cipher with another key, so that a text sealed for one purpose opens for no other. */
+    CookieCipher forPurpose(String purpose) {
+        return new CookieCipher(purpose + " " + HexFormat.of().formatHex(key.getEncoded()));
     }
 
     String seal(String text) {

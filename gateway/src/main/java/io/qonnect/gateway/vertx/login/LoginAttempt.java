@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
  * @param next the path in the console to which the browser returns
  */
 record LoginAttempt(String verifier, String next) {
-    private static final Duration LIFETIME = Duration.ofMinutes(10);
+    static final Duration LIFETIME = Duration.ofMinutes(10);
     private static final SecureRandom RANDOM = new SecureRandom();
     private static final int STATE_LENGTH = 22;
     private static final Pattern STATE = Pattern.compile("[\\w-]{" + STATE_LENGTH + "}");
@@ -33,11 +33,15 @@ record LoginAttempt(String verifier, String next) {
         next = OWN_PATH.matcher(next).matches() ? next : "/";
     }
 
-    static LoginAttempt begin(RoutingContext request, boolean https) {
+    static String newVerifier() {
         byte[] random = new byte[32];
         RANDOM.nextBytes(random);
+        return HexFormat.of().formatHex(random);
+    }
+
+    static LoginAttempt begin(RoutingContext request, boolean https) {
         LoginAttempt attempt = new LoginAttempt(
-                HexFormat.of().formatHex(random),
+                newVerifier(),
                 request.queryParams().contains("next") ? request.queryParams().get("next") : "/");
         cookie(attempt.state(), https)
                 .write(request, attempt.verifier() + "." + URLEncoder.encode(attempt.next(), StandardCharsets.UTF_8));

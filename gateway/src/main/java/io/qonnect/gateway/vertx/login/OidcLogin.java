@@ -51,12 +51,14 @@ final class OidcLogin implements Login {
             Caffeine.newBuilder().maximumSize(20_000).build();
 
     private final LoginLog log = new LoginLog();
+    private final CommandLineSessions commandLines;
 
     OidcLogin(Vertx vertx, OidcSettings settings, InstantSource clock) {
         this.vertx = vertx;
         this.settings = settings;
         this.clock = clock;
         cookie = BrowserCookie.session(settings.https());
+        commandLines = new CommandLineSessions(settings, clock);
         ProviderHttpClient http = new ProviderHttpClient(vertx.createHttpClient(settings.client()));
         provider = new CachedResponse<>(
                 vertx,
@@ -85,9 +87,13 @@ final class OidcLogin implements Login {
         BrowserRoutes.mount(router, cookie, this::logOut);
         router.get("/auth/login")
                 .handler(request -> provider()
-                        .map(known -> known.loginPage(LoginAttempt.begin(request, settings.https())))
+                        .map(known -> {
+                            LoginAttempt attempt = LoginAttempt.begin(request, settings.https());
+                            return known.loginPage(attempt, attempt.state());
+                        })
                         .onSuccess(page -> redirect(request, page))
                         .onFailure(failed -> failLogin(request, failed)));
+        new CommandLineLoginRoutes(settings, this::provider, commandLines, clock).mount(router);
         router.get(CALLBACK).handler(this::finishLogin);
         // Discover the provider now, so that a wrong issuer is logged at startup and not at the first login.
         provider().onSuccess(known -> LOG.info("Users log in at {}", settings));
@@ -126,11 +132,11 @@ final class OidcLogin implements Login {
                 .onFailure(failed -> failLogin(request, failed));
     }
 
-    private static void redirect(RoutingContext request, String url) {
+    static void redirect(RoutingContext request, String url) {
         request.response().setStatusCode(303).putHeader("Location", url).end();
     }
 
-    private static void failLogin(RoutingContext request, Throwable failed) {
+    static void failLogin(RoutingContext request, Throwable failed) {
         LOG.warn("A login failed cause={}", SafeText.plain(String.valueOf(failed), 600));
         if (failed instanceof LoginRefused) {
             request.fail(new HttpException(403, "The login failed. " + failed.getMessage()));
@@ -187,6 +193,9 @@ final class OidcLogin implements Login {
     }
 
     private Future<User> bearerUser(String token) {
+        if (CommandLineSessions.isToken(token)) {
+            return Future.succeededFuture(token).map(commandLines::user);
+        }
         return provider()
                 .compose(known -> known.bearer(token))
                 .map(session -> session.user(settings, session.expires()))

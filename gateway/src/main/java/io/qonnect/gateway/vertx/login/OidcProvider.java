@@ -14,6 +14,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jose4j.jwk.JsonWebKeySet;
 import org.jose4j.lang.JoseException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An OpenID provider whose endpoints are known. The futures fail with {@link LoginRefused} if the provider rejects a
@@ -45,6 +46,9 @@ final class OidcProvider {
     private final LoginLog log;
     private final InstantSource clock;
 
+    /** This provider as the client for device codes sees it; null = that is the gateway's own client. */
+    private final @Nullable OidcProvider ofDeviceClient;
+
     OidcProvider(
             Vertx vertx,
             OidcSettings settings,
@@ -58,6 +62,9 @@ final class OidcProvider {
         this.log = log;
         this.clock = clock;
         endpoint = new TokenEndpoint(http, metadata, settings, log);
+        ofDeviceClient = settings.ofDeviceClient()
+                .map(own -> new OidcProvider(vertx, own, http, metadata, log, clock))
+                .orElse(null);
         verifier = new JwtVerifier(
                 Stream.concat(Stream.of(metadata.issuer()), settings.extraIssuers().stream())
                         .toList(),
@@ -80,7 +87,7 @@ final class OidcProvider {
     }
 
     /** Returns the address of the provider's login page. */
-    String loginPage(LoginAttempt attempt) {
+    String loginPage(LoginAttempt attempt, String state) {
         Map<String, String> query = new TreeMap<>(settings.parameters());
         query.putAll(Map.of(
                 "response_type",
@@ -92,7 +99,7 @@ final class OidcProvider {
                 "scope",
                 String.join(" ", settings.scopes()),
                 "state",
-                attempt.state(),
+                state,
                 "nonce",
                 attempt.nonce(),
                 "code_challenge",
@@ -111,14 +118,33 @@ final class OidcProvider {
                     if (!attempt.nonce().equals(claims.path("nonce").asText())) {
                         throw new LoginRefused("The ID token belongs to another login.", null);
                     }
-                    String refreshToken = tokens.path("refresh_token").textValue();
-                    if (refreshToken == null) {
-                        warnOfMissingRefreshToken();
-                    }
-                    return completedSession(claims, tokens, false)
-                            .map(session -> session.withRefreshToken(refreshToken)
-                                    .withLogin(new OidcSession.Origin(attempt.state(), clock.instant())));
+                    return firstSession(claims, tokens, attempt);
                 }));
+    }
+
+    /** Returns this provider for the client that logs users in by device code, and renews their sessions. */
+    OidcProvider forDevices() {
+        return ofDeviceClient == null ? this : ofDeviceClient;
+    }
+
+    Future<JsonNode> beginDeviceLogin(LoginAttempt attempt) {
+        return endpoint.beginDeviceLogin(attempt.verifier());
+    }
+
+    /** Exchanges a device code for a session. Fails with {@link LoginPending} until the user has logged in. */
+    Future<OidcSession> redeemDeviceCode(String deviceCode, LoginAttempt attempt) {
+        return endpoint.redeemDeviceCode(deviceCode, attempt.verifier())
+                .compose(tokens -> idClaims(tokens).compose(claims -> firstSession(claims, tokens, attempt)));
+    }
+
+    private Future<OidcSession> firstSession(JsonNode claims, JsonNode tokens, LoginAttempt attempt) {
+        String refreshToken = tokens.path("refresh_token").textValue();
+        if (refreshToken == null) {
+            warnOfMissingRefreshToken();
+        }
+        return completedSession(claims, tokens, false)
+                .map(session -> session.withRefreshToken(refreshToken)
+                        .withLogin(new OidcSession.Origin(attempt.state(), clock.instant())));
     }
 
     private void warnOfMissingRefreshToken() {

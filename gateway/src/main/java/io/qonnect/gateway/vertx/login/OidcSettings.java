@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param url the address at which browsers reach the gateway
  * @param clientSecret null = the gateway is a public client, protected only by PKCE
+ * @param deviceClientId the public client for logins by device code; null = the gateway's own client
  * @param audiences the values of which the bearer tokens of API clients must have one in {@code aud}
  * @param extraIssuers further names under which the provider signs tokens with its keys
  * @param parameters further parameters of the provider's login page
@@ -28,6 +29,7 @@ record OidcSettings(
         URI issuer,
         String clientId,
         @Nullable String clientSecret,
+        @Nullable String deviceClientId,
         List<String> audiences,
         List<String> extraIssuers,
         List<String> scopes,
@@ -40,6 +42,7 @@ record OidcSettings(
     static final String ISSUER = "QONNECT_GATEWAY_OIDC_ISSUER";
     static final String CLIENT_ID = "QONNECT_GATEWAY_OIDC_CLIENT_ID";
     static final String CLIENT_SECRET_FILE = "QONNECT_GATEWAY_OIDC_CLIENT_SECRET_FILE";
+    static final String DEVICE_CLIENT_ID = "QONNECT_GATEWAY_OIDC_DEVICE_CLIENT_ID";
     static final String AUDIENCE = "QONNECT_GATEWAY_OIDC_AUDIENCE";
     static final String SCOPES = "QONNECT_GATEWAY_OIDC_SCOPES";
     static final String USER_CLAIM = "QONNECT_GATEWAY_OIDC_USER_CLAIM";
@@ -87,6 +90,7 @@ record OidcSettings(
                 issuer.get(),
                 clientId.get(),
                 clientSecret.orElse(null),
+                settings.optional(DEVICE_CLIENT_ID).orElse(null),
                 Stream.concat(
                                 Stream.of(settings.optional(AUDIENCE).orElse(clientId.get())),
                                 words(settings.optional(EXTRA_AUDIENCES).orElse("")).stream())
@@ -148,6 +152,26 @@ record OidcSettings(
                 .forEach(letter ->
                         lower.append((char) (letter >= 'A' && letter <= 'Z' ? Character.toLowerCase(letter) : letter)));
         return lower.toString();
+    }
+
+    /** Returns the settings of the client for logins by device code; empty = that is the gateway's own client. */
+    Optional<OidcSettings> ofDeviceClient() {
+        return Optional.ofNullable(deviceClientId)
+                .map(id -> new OidcSettings(
+                        url,
+                        issuer,
+                        id,
+                        null,
+                        null,
+                        audiences,
+                        extraIssuers,
+                        scopes,
+                        parameters,
+                        claims,
+                        sessions,
+                        client,
+                        grants,
+                        seal));
     }
 
     boolean https() {

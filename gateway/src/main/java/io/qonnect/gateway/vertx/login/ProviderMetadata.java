@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param issuer the name in the provider's tokens, which may end with a slash
  * @param userInfo null = the provider has no such endpoint with TLS
  * @param revocation null = the provider has no such endpoint with TLS
+ * @param deviceAuthorization null = the provider has no such endpoint with TLS
  * @param takesSecretInForm whether the provider offers {@code client_secret_post}, but not {@code client_secret_basic}
  * @param knowsOfflineAccess whether the provider lists the scope {@code offline_access}, or lists no scopes
  */
@@ -26,6 +27,7 @@ record ProviderMetadata(
         String keys,
         @Nullable String userInfo,
         @Nullable String revocation,
+        @Nullable String deviceAuthorization,
         boolean takesSecretInForm,
         boolean knowsOfflineAccess) {
     private static final String PATH = "/.well-known/openid-configuration";
@@ -49,6 +51,7 @@ record ProviderMetadata(
                 requiredUrl(document, "jwks_uri"),
                 url(document, "userinfo_endpoint").orElse(null),
                 url(document, "revocation_endpoint").orElse(null),
+                url(document, "device_authorization_endpoint").orElse(null),
                 methods.contains("client_secret_post") && !methods.contains("client_secret_basic"),
                 scopes.isEmpty() || scopes.contains("offline_access"));
     }

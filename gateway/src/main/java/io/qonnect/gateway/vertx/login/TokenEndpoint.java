@@ -27,7 +27,7 @@ final class TokenEndpoint {
     private static final Set<String> PASSING_REFUSALS = Set.of("invalid_grant", "invalid_request", "invalid_client");
 
     /** The fields of a request that a provider's description of an error must not bring into the log. */
-    private static final List<String> SECRET_FIELDS = List.of("code", "code_verifier", "refresh_token");
+    private static final List<String> SECRET_FIELDS = List.of("code", "code_verifier", "device_code", "refresh_token");
 
     private final ProviderHttpClient http;
     private final ProviderMetadata metadata;
@@ -53,6 +53,48 @@ final class TokenEndpoint {
                 verifier));
     }
 
+    /**
+     * Begins a login by device code (RFC 8628). PKCE is no part of that standard, but Keycloak demands it here too if the client demands it for browsers.
+     */
+    Future<JsonNode> beginDeviceLogin(String verifier) {
+        String url = metadata.deviceAuthorization();
+        if (url == null) {
+            return Future.failedFuture(new LoginRefused("The OpenID provider offers no login by device code.", null));
+        }
+        Map<String, String> form = Map.of(
+                "client_id",
+                settings.clientId(),
+                "scope",
+                String.join(" ", settings.scopes()),
+                "code_challenge",
+                Digests.text(verifier),
+                "code_challenge_method",
+                "S256");
+        return post(url, form).map(reply -> {
+            if (reply.status() / 100 == 4 && reply.status() != 429) {
+                log.warn("The OpenID provider refuses a login by device code status=" + reply.status() + " description="
+                        + description(reply.body(), form));
+                throw new LoginRefused(
+                        "The OpenID provider does not allow the client " + settings.clientId()
+                                + " a login by device code. An operator must allow that grant, or name another client in "
+                                + OidcSettings.DEVICE_CLIENT_ID + ".",
+                        null);
+            }
+            return reply.expectJson();
+        });
+    }
+
+    /** Returns the tokens for a device code. Fails with {@link LoginPending} until the user has logged in. */
+    Future<JsonNode> redeemDeviceCode(String deviceCode, String verifier) {
+        return tokens(Map.of(
+                "grant_type",
+                "urn:ietf:params:oauth:grant-type:device_code",
+                "device_code",
+                deviceCode,
+                "code_verifier",
+                verifier));
+    }
+
     Future<JsonNode> refresh(String refreshToken) {
         return tokens(Map.of("grant_type", "refresh_token", "refresh_token", refreshToken));
     }
@@ -70,7 +112,7 @@ final class TokenEndpoint {
 
     private Future<JsonNode> tokens(Map<String, String> form) {
         return post(metadata.token(), form).map(reply -> read(reply, form)).onFailure(failed -> {
-            if (!(failed instanceof LoginRefused)) {
+            if (!(failed instanceof LoginRefused || failed instanceof LoginPending)) {
                 log.warn("The OpenID provider gives no tokens url=" + metadata.token() + " cause=" + failed);
             }
         });
@@ -82,6 +124,9 @@ final class TokenEndpoint {
      */
     private JsonNode read(ProviderHttpClient.Reply reply, Map<String, String> form) {
         String error = reply.body().path("error").asText("");
+        if (form.containsKey("device_code") && (error.equals("authorization_pending") || error.equals("slow_down"))) {
+            throw new LoginPending(error.equals("slow_down"));
+        }
         boolean hasCode = ERROR_CODE.matcher(error).matches();
         boolean refused = hasCode
                 ? !OUTAGES.contains(error) && reply.status() != 429 && reply.status() <= 500

@@ -15,9 +15,11 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -35,6 +37,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class FakeProvider {
     static final String CLIENT_SECRET = "a+b%c";
+    /** A public client, which may use only device codes. */
+    static final String DEVICE_CLIENT = "terminal";
+
     static final Duration LIFETIME = Duration.ofMinutes(4);
 
     final String issuer;
@@ -54,6 +59,9 @@ final class FakeProvider {
     volatile boolean takesSecretInForm;
     /** The parameters of the last login. */
     volatile Map<String, String> loginParameters = Map.of();
+
+    /** The errors with which the token endpoint answers the next requests for a device code, before it gives tokens. */
+    final Queue<String> deviceErrors = new ConcurrentLinkedQueue<>();
 
     private final LoginFixture fixture;
     private final Map<String, Map<String, String>> codes = new ConcurrentHashMap<>();
@@ -83,6 +91,8 @@ final class FakeProvider {
                     issuer + "/token",
                     "revocation_endpoint",
                     issuer + "/revoke",
+                    "device_authorization_endpoint",
+                    issuer + "/device",
                     "jwks_uri",
                     issuer + "/certs",
                     "grant_types_supported",
@@ -94,6 +104,7 @@ final class FakeProvider {
             keyRequests.incrementAndGet();
             request.json(new JsonObject(new JsonWebKeySet(key).toJson()));
         });
+        router.post("/realm/device").handler(this::deviceCode);
         router.post("/realm/token").handler(this::token);
         router.post("/realm/revoke").handler(request -> {
             refreshTokens.remove(request.request().getFormAttribute("token"));
@@ -134,6 +145,40 @@ final class FakeProvider {
                 + code;
     }
 
+    private void deviceCode(RoutingContext request) {
+        MultiMap form = request.request().formAttributes();
+        if (!DEVICE_CLIENT.equals(form.get("client_id"))) {
+            refuse(request, 400, "unauthorized_client", "The flow is disabled for the client.");
+            return;
+        }
+        String code = UUID.randomUUID().toString();
+        codes.put(code, Map.of("code_challenge", form.get("code_challenge")));
+        request.json(JsonObject.of(
+                "device_code",
+                code,
+                "user_code",
+                "WDJB-MJHT",
+                "verification_uri",
+                issuer + "/activate",
+                "expires_in",
+                600,
+                "interval",
+                1));
+    }
+
+    private void tokenOfDeviceClient(RoutingContext request, MultiMap form) {
+        String error = deviceErrors.poll();
+        boolean isValid = form.contains("refresh_token")
+                ? refreshTokens.remove(form.get("refresh_token"))
+                : Map.of("code_challenge", Digests.text(form.get("code_verifier")))
+                        .equals(codes.get(form.get("device_code")));
+        if (error != null || !isValid) {
+            refuse(request, 400, error == null ? "invalid_grant" : error, "");
+        } else {
+            issue(request, claims().put("aud", DEVICE_CLIENT).put("azp", DEVICE_CLIENT));
+        }
+    }
+
     private void userInfo(RoutingContext request) {
         JsonObject claims = userInfo;
         if (claims == null || !"Bearer opaque".equals(request.request().getHeader("Authorization"))) {
@@ -157,7 +202,9 @@ final class FakeProvider {
                         && "qonnect".equals(form.get("client_id"))
                         && CLIENT_SECRET.equals(form.get("client_secret"))
                 : ("Basic " + basic).equals(header) && !form.contains("client_secret");
-        if (!isClient) {
+        if (header == null && DEVICE_CLIENT.equals(form.get("client_id"))) {
+            tokenOfDeviceClient(request, form);
+        } else if (!isClient) {
             refuse(request, 401, "unauthorized_client", "Invalid client or Invalid client credentials");
         } else if (form.get("grant_type").equals("refresh_token")) {
             renewals.incrementAndGet();

@@ -150,7 +150,8 @@ class KubernetesLoginTest extends LoginFixture {
     void limitsEachClientOfATrustedProxyByItself() throws IOException {
         int port = gateway(
                 0,
-                new GatewayLimits(1, 1, 1, TrustedProxies.parse("127.0.0.0/8").orElseThrow()));
+                new GatewayLimits(
+                        1, 1, 1, 1, TrustedProxies.parse("127.0.0.0/8").orElseThrow()));
 
         sendWrongTokensUntilLimited(port, i -> "198.51.100." + i + ", 192.0.2.1");
 

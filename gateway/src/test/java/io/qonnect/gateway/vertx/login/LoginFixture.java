@@ -7,6 +7,7 @@ import io.qonnect.gateway.access.Rights;
 import io.qonnect.gateway.api.OperationDispatcher;
 import io.qonnect.gateway.api.UserChangeWriter;
 import io.qonnect.gateway.model.GatewayModels;
+import io.qonnect.gateway.vertx.CommandHandler;
 import io.qonnect.gateway.vertx.GatewayLimits;
 import io.qonnect.gateway.vertx.GatewayServer;
 import io.qonnect.gateway.vertx.Login;
@@ -17,6 +18,7 @@ import io.vertx.core.http.HttpServerOptions;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.handler.HttpException;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Proxy;
 import java.net.InetAddress;
@@ -44,6 +46,13 @@ abstract class LoginFixture {
     final Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(2));
     final Map<String, String> environment = new HashMap<>();
     final HttpClient client = vertx.createHttpClient();
+    /** Answers the commands that the gateways get. */
+    volatile CommandHandler commands = (request, user, rightsIn, out, err) -> {
+        PrintWriter printer = new PrintWriter(out);
+        printer.print(user.name() + ": " + text(user.rights()));
+        return 0;
+    };
+
     private final List<GatewayServer> gateways = new ArrayList<>();
     private final AtomicReference<Instant> now =
             new AtomicReference<>(Instant.now().truncatedTo(ChronoUnit.SECONDS));
@@ -123,7 +132,10 @@ abstract class LoginFixture {
                 getClass().getClassLoader(), new Class<?>[] {UserChangeWriter.class}, (proxy, method, arguments) -> {
                     throw new AssertionError("A login must not write: " + method);
                 });
-        return server.listen(models.present(), new OperationDispatcher(models, noWriter));
+        return server.listen(
+                models.present(),
+                new OperationDispatcher(models, noWriter),
+                (request, user, rightsIn, out, err) -> commands.run(request, user, rightsIn, out, err));
     }
 
     private static String text(Rights rights) {

@@ -9,6 +9,7 @@ import io.qonnect.cli.console.ExampleApplication;
 import io.qonnect.cli.console.ExitCode;
 import io.qonnect.cli.console.LocalErrorHints;
 import io.qonnect.cli.console.Spinner;
+import io.qonnect.cli.remote.LoginStore;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.SuggestedCommandFormatter;
 import io.qonnect.client.context.FederationContext;
@@ -140,6 +141,7 @@ public final class UpCommand extends TestbedCommand.Up {
                 new RunningFederationOptions(earlier)
                         .rejectConflicts(spec.commandLine().getParseResult());
                 console.message("The federation \"" + name + "\" runs already.");
+                makeCurrent(name, console);
                 printConsoleLink(earlier, console);
                 console.suggestNext("get clusters");
                 return ExitCode.OK;
@@ -176,6 +178,7 @@ public final class UpCommand extends TestbedCommand.Up {
                 + "): " + options.members() + " clusters, " + DisplayFormatter.count(options.leads(), "lead")
                 + ". Context: "
                 + file);
+        makeCurrent(name, console);
         printConsoleLink(running, console);
         if (options.clusterKind() == ClusterKind.real) {
             console.message(PodAccessHint.hint(running.text("network")));
@@ -204,6 +207,18 @@ public final class UpCommand extends TestbedCommand.Up {
                 TimeUnit.MILLISECONDS.sleep(100);
             }
             return false;
+        }
+    }
+
+    /** Leaves the context of a login. Otherwise the commands that are meant for this federation would change that one. */
+    private static void makeCurrent(String name, Console console) {
+        LoginStore logins = new LoginStore(System.getenv());
+        if (name.equals(FederationContext.DEFAULT_NAME)) {
+            logins.current().ifPresent(login -> {
+                logins.use(name);
+                console.message("Commands go to this federation now. To return to your login: "
+                        + console.terminal().program() + " context --use " + login);
+            });
         }
     }
 
