@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.admission.application.ApplicationReader;
 import io.qonnect.admission.tenant.TenantDocumentCodec;
 import io.qonnect.client.RequestFailed;
+import io.qonnect.client.keys.KeyUsage;
 import io.qonnect.client.publish.ApplicationExporter;
 import io.qonnect.client.publish.StoredDocumentUpgrader;
 import io.qonnect.client.text.DisplayFormatter;
@@ -35,6 +36,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -90,8 +92,10 @@ public record Backup(
             @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, List<String>> confinedTo,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) List<BackupTenants.Entry> extendedTenants,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, List<String>> needConsent,
-            @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, UnfinishedRollout> rollouts) {
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, UnfinishedRollout> rollouts,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> keys) {
         Header {
+            keys = keys == null ? List.of() : keys;
             rollouts = rollouts == null ? Map.of() : rollouts;
             needConsent = needConsent == null ? Map.of() : needConsent;
             extendedTenants = extendedTenants == null ? List.of() : extendedTenants;
@@ -165,7 +169,8 @@ public record Backup(
                 byName(confinedTo),
                 BackupTenants.extended(tenants),
                 byName(needConsent),
-                byName(rollouts));
+                byName(rollouts),
+                List.copyOf(keyIds()));
         return Stream.of(List.of(header), clusters, applications.values())
                 .flatMap(Collection::stream)
                 .map(document -> new String(Json.bytes(document), StandardCharsets.UTF_8) + "\n")
@@ -278,5 +283,21 @@ public record Backup(
     private static RequestFailed damaged(int line, List<String> problems) {
         return RequestFailed.refused(
                 "Line " + line + " of the backup cannot be restored. " + String.join(" ", problems));
+    }
+
+    /** Returns the ids of the keys without which the backup's Secrets do not open. The header repeats them for people. */
+    public Set<String> keyIds() {
+        return applications.keySet().stream()
+                .flatMap(key -> keyIds(key).stream())
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** Returns the ids of the keys that an application and its baseline need. */
+    Set<String> keyIds(AppKey application) {
+        return Stream.concat(
+                        Stream.ofNullable(applications.get(application)),
+                        Stream.ofNullable(rollouts.get(application)).map(UnfinishedRollout::baseline))
+                .flatMap(document -> KeyUsage.of(document).stream())
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 }

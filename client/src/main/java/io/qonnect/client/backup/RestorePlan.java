@@ -6,6 +6,7 @@ import io.qonnect.admission.change.ChangeAdmission;
 import io.qonnect.admission.change.ChangeRequest;
 import io.qonnect.admission.change.NamespaceState;
 import io.qonnect.client.RequestFailed;
+import io.qonnect.client.seal.DocumentSealer;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.kb.application.Application;
@@ -15,6 +16,8 @@ import io.qonnect.kb.reader.Problem;
 import io.qonnect.kb.reader.ReadResult;
 import io.qonnect.kb.record.ChangeHeaders;
 import io.qonnect.kb.record.Json;
+import io.qonnect.kb.seal.SealingStatus;
+import io.qonnect.kb.seal.SecretSealer;
 import io.qonnect.kb.tenant.Tenant;
 import io.qonnect.kb.tenant.TenantResolver;
 import java.util.ArrayList;
@@ -173,5 +176,42 @@ public record RestorePlan(
 
     private static String names(Collection<AppKey> keys, String separator) {
         return keys.stream().map(DisplayFormatter::app).collect(Collectors.joining(separator));
+    }
+
+    /** Returns the plan without some of its applications, which are refused for the given reasons. */
+    public RestorePlan refusing(Map<AppKey, List<String>> reasons) {
+        Map<AppKey, JsonNode> still = new TreeMap<>(published);
+        still.keySet().removeAll(reasons.keySet());
+        Map<AppKey, List<String>> allRefused = new TreeMap<>(reasons);
+        allRefused.putAll(refused);
+        return new RestorePlan(still, existing, deleted, allRefused, rebuilds, warnings);
+    }
+
+    /**
+     * Returns the plan in which clear values are sealed if the federation seals, so that they do not lie in {@code specs} in
+     * clear. A baseline stays as the backup has it, because only Intake can add what the planner needs to know of a sealed value.
+     */
+    public RestorePlan sealedFor(FederationView view, Backup backup) {
+        SealingStatus status = view.sealing().filter(known -> !known.undone()).orElse(null);
+        if (status == null) {
+            return this;
+        }
+        Map<AppKey, JsonNode> sealed = new TreeMap<>(published);
+        Map<AppKey, List<String>> tooLarge = new TreeMap<>();
+        List<String> allWarnings = new ArrayList<>(warnings);
+        published.forEach((key, document) -> {
+            ReadResult<byte[]> result = DocumentSealer.seal(Json.bytes(document), key.namespace(), status.publicKey());
+            if (!result.isOk()) {
+                tooLarge.put(key, result.sentences());
+                return;
+            }
+            sealed.put(key, Json.tryRead(result.orElseThrow(), JsonNode.class).orElseThrow());
+            UnfinishedRollout rollout = backup.rollouts().get(key);
+            if (rollout != null && SecretSealer.hasClearValues(rollout.baseline())) {
+                allWarnings.add(DisplayFormatter.app(key)
+                        + ": the Secrets of its last good version stay in clear until its roll-out has ended.");
+            }
+        });
+        return new RestorePlan(sealed, existing, deleted, refused, rebuilds, allWarnings).refusing(tooLarge);
     }
 }

@@ -1,6 +1,7 @@
 package io.qonnect.client.keys;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.seal.Envelope;
@@ -13,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** Finds the keys for which values are sealed. The header of a sealed value names its key, so no key is needed. */
 public final class KeyUsage {
@@ -45,5 +47,11 @@ public final class KeyUsage {
                             users.computeIfAbsent(id, first -> new TreeSet<>()).add(wish.application()));
         }
         return users;
+    }
+
+    /** Returns keys as a part of a sentence, such as {@code the key 0123456789abcdef}. */
+    public static String names(Collection<String> ids) {
+        return (ids.size() == 1 ? "the key " : "the keys ")
+                + ids.stream().map(DisplayFormatter::plain).collect(Collectors.joining(", "));
     }
 }

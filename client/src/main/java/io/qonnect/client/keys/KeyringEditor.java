@@ -22,14 +22,14 @@ public record KeyringEditor(KeyringStore store) {
     public record Result(Keyring keys, List<String> added) {}
 
     /**
-     * Makes the first key, unless the store has keys.
+     * Makes the first key, unless the store has keys. A federation that seals gets no new key until sealing is undone.
      *
      * @param announced reads what the federation announces; it is called only if the store has no keys
      */
     public Result create(Supplier<Optional<SealingStatus>> announced) {
         return edit(present -> present.orElseGet(() -> {
-            announced.get().ifPresent(status -> {
-                throw RequestFailed.refused("The federation has sealed for the key "
+            announced.get().filter(status -> !status.undone()).ifPresent(status -> {
+                throw RequestFailed.refused("The federation seals for the key "
                         + status.publicKey().id() + ", and " + store.name()
                         + " does not exist. A new key would open none of its values, so none was made. Bring the keys back with `"
                         + SuggestedCommandFormatter.PROGRAM + " keys import`; if they are lost, see docs/sealing.md.");

@@ -6,6 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The only container of a pod, converted so that it can run as a plain process with directories as volumes.
@@ -32,6 +34,18 @@ public record PodSpec(JsonNode spec) {
                     given ? here(variable.path("value").asText(), volumes) : podName);
         }
         return environment;
+    }
+
+    /** Returns the arguments of the program, with the paths in options translated to a directory per volume. */
+    List<String> arguments(Path volumes) {
+        return container()
+                .path("command")
+                .valueStream()
+                .skip(1)
+                .map(word -> Stream.of(word.asText().split("=", 2))
+                        .map(part -> here(part, volumes))
+                        .collect(Collectors.joining("=")))
+                .toList();
     }
 
     /** Returns the command of the readiness probe. */

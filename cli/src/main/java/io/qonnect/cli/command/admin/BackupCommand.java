@@ -8,18 +8,21 @@ import io.qonnect.client.backup.Backup;
 import io.qonnect.client.backup.UnfinishedRollout;
 import io.qonnect.client.backup.UnfinishedRolloutCollector;
 import io.qonnect.client.kafka.TopicFollower;
+import io.qonnect.client.keys.KeyUsage;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.topic.Topics;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 @Command(
         name = "backup",
-        description = "Prints all clusters and applications, for `restore`. The output has the applications' Secrets.",
+        description =
+                "Prints all clusters and applications, for `restore`. The output has the applications' Secrets, sealed if the federation seals.",
         footer = {"", "Example:", "  qonnect backup > federation.jsonl"})
 public final class BackupCommand extends BaseCommand {
     @Mixin
@@ -45,6 +48,12 @@ public final class BackupCommand extends BaseCommand {
                 .message("The backup has "
                         + DisplayFormatter.count(backup.clusters().size(), "cluster") + " and "
                         + DisplayFormatter.count(backup.applications().size(), "application") + ".");
+        Set<String> keys = backup.keyIds();
+        if (!keys.isEmpty()) {
+            console()
+                    .message("Its Secrets open only with " + KeyUsage.names(keys)
+                            + ". The backup has no key: save the keys with `keys export`, and keep them apart.");
+        }
         return ExitCode.OK;
     }
 

@@ -10,6 +10,7 @@ import io.qonnect.cli.console.ExitCode;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.SuggestedCommandFormatter;
 import io.qonnect.client.backup.Backup;
+import io.qonnect.client.backup.RestoreKeyCheck;
 import io.qonnect.client.backup.RestorePlan;
 import io.qonnect.client.backup.RestorePreconditions;
 import io.qonnect.client.kafka.RecordSender;
@@ -43,7 +44,8 @@ import picocli.CommandLine.Option;
         name = "restore",
         description = {
             "Restores a backup into a new Kafka: registers the clusters, waits until their agents have reported what runs, then publishes the applications, which stay where they are.",
-            "Clusters and applications that Kafka knows already are left alone. Deleted applications stay deleted, unless --app names them."
+            "Clusters and applications that Kafka knows already are left alone. Deleted applications stay deleted, unless --app names them.",
+            "A backup with sealed Secrets is restored only if the federation has their keys."
         },
         footer = {
             "",
@@ -80,6 +82,12 @@ public final class RestoreCommand extends BaseCommand {
             description = "Wait at most this long for the agents; default ${DEFAULT-VALUE}.")
     String timeout = "";
 
+    @Option(
+            names = "--skip-missing-keys",
+            description =
+                    "Leave out the applications whose Secrets need a key that the federation lacks, and restore the others.")
+    boolean skipMissingKeys;
+
     @Mixin
     ConnectionOptions connection = new ConnectionOptions();
 
@@ -92,15 +100,20 @@ public final class RestoreCommand extends BaseCommand {
         FederationView known =
                 connection.view(ConnectionOptions.ViewTopic.Clusters, ConnectionOptions.ViewTopic.Applications);
         RestorePlan plan = RestorePlan.of(backup, known.wishes(), known.tenants(), named);
+        RestoreKeyCheck requiredKeys = new RestoreKeyCheck(
+                backup, skipMissingKeys ? List.of() : plan.published().keySet());
+        requiredKeys.requireIfKnown(known);
         try (RecordSender sender = connection.sender()) {
             FederationView latest = known;
             if (plan.rebuilds()) {
                 register(backup, known, sender);
                 if (!plan.published().isEmpty()) {
-                    latest = await(awaited, waitTimeout);
+                    latest = await(awaited, requiredKeys, waitTimeout);
                     plan = plan.withReports(latest, named);
                 }
             }
+            plan = plan.refusing(new RestoreKeyCheck(backup, plan.published().keySet()).refusals(latest))
+                    .sealedFor(latest, backup);
             storeBaselines(backup, plan, latest, sender);
             plan.warnings().forEach(console()::message);
             boolean rebuilds = plan.rebuilds();
@@ -163,8 +176,7 @@ public final class RestoreCommand extends BaseCommand {
     }
 
     /**
-     * Returns the clusters to wait for. Clusters removed with {@code --forget} are left out, because they never report
-     * again.
+     * Returns the clusters to wait for. Clusters that were revoked or removed with {@code --forget} are left out, because no report of theirs counts.
      */
     private List<String> awaited(Backup backup) {
         List<String> names =
@@ -174,7 +186,7 @@ public final class RestoreCommand extends BaseCommand {
                     "--without is \"" + name + "\"; the backup has " + String.join(", ", names) + ".");
         });
         return backup.clusters().stream()
-                .filter(cluster -> !cluster.forgotten() && !without.contains(cluster.name()))
+                .filter(cluster -> !cluster.forgotten() && !cluster.revoked() && !without.contains(cluster.name()))
                 .map(ClusterRegistration::name)
                 .toList();
     }
@@ -198,8 +210,8 @@ public final class RestoreCommand extends BaseCommand {
         }
     }
 
-    /** Waits for the agents, and returns a view with their reports. */
-    private FederationView await(List<String> clusters, Duration waitTimeout) {
+    /** Waits for the agents and the keys, and returns a view with their reports. */
+    private FederationView await(List<String> clusters, RestoreKeyCheck keys, Duration waitTimeout) {
         AtomicReference<FederationView> last = new AtomicReference<>();
         ProgressWaiter.until(
                 connection,
@@ -208,7 +220,8 @@ public final class RestoreCommand extends BaseCommand {
                 "No application was published. Restart leads, Streams and agents on this Kafka and run the same again; name clusters that are gone with --without.",
                 view -> {
                     last.set(view);
-                    List<String> open = RestorePreconditions.unmet(view, clusters);
+                    List<String> open = new ArrayList<>(RestorePreconditions.unmet(view, clusters));
+                    keys.awaited(view).ifPresentOrElse(open::add, () -> keys.require(view));
                     return new OperationProgress(
                             open.isEmpty() ? OperationProgress.Outcome.Done : OperationProgress.Outcome.Waiting, open);
                 });

@@ -4,7 +4,9 @@ import io.qonnect.cli.command.base.BaseCommand;
 import io.qonnect.cli.command.options.ArgumentParser;
 import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.console.ExitCode;
+import io.qonnect.client.RequestFailed;
 import io.qonnect.client.keys.KeyringEditor;
+import io.qonnect.kb.seal.SealingStatus;
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +18,7 @@ import picocli.CommandLine.Option;
         name = "create",
         description = {
             "Makes the first key of a federation. Keys that exist are left as they are.",
-            "If you name Kafka or a context, no key is made for a federation that has had one."
+            "If you name Kafka or a context, no key is made for a federation that seals already."
         },
         footer = {
             "",
@@ -25,6 +27,8 @@ import picocli.CommandLine.Option;
             "  qonnect keys create --secret qonnect-keys -n qonnect"
         })
 final class CreateKeysCommand extends BaseCommand {
+    private static final Duration PAUSE = Duration.ofSeconds(2);
+
     @Mixin
     KeyringStoreOptions place = new KeyringStoreOptions();
 
@@ -46,8 +50,7 @@ final class CreateKeysCommand extends BaseCommand {
         boolean named =
                 !connection.isContext() || spec.commandLine().getParseResult().hasMatchedOption("--context");
         KeyringEditor editor = place.editor();
-        KeyringEditor.Result result = editor.create(
-                () -> named ? AnnouncedKeyReader.await(connection, patience, console()) : Optional.empty());
+        KeyringEditor.Result result = editor.create(() -> named ? announced(patience) : Optional.empty());
         String key = result.keys().newest().id();
         if (result.added().isEmpty()) {
             console().data("The key " + key + " is in " + editor.store().name() + " already. Nothing was changed.");
@@ -57,5 +60,27 @@ final class CreateKeysCommand extends BaseCommand {
             console().printNext(place.exportCommand());
         }
         return ExitCode.OK;
+    }
+
+    /** Returns what Intake announces, and tries again while Kafka, its host name or its user may still be starting. */
+    private Optional<SealingStatus> announced(Duration patience) {
+        long start = System.nanoTime();
+        while (true) {
+            try {
+                return connection.sealing();
+            } catch (RequestFailed failed) {
+                if (failed.kind() == RequestFailed.Kind.Refused
+                        || Duration.ofNanos(System.nanoTime() - start).compareTo(patience) >= 0) {
+                    throw failed;
+                }
+                console().message(failed.getMessage() + " Trying again.");
+            }
+            try {
+                Thread.sleep(PAUSE.toMillis());
+            } catch (InterruptedException interrupted) {
+                Thread.currentThread().interrupt();
+                throw RequestFailed.notAccepted("Stopped while waiting for Kafka.");
+            }
+        }
     }
 }

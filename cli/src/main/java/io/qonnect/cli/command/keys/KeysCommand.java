@@ -2,6 +2,7 @@ package io.qonnect.cli.command.keys;
 
 import io.qonnect.cli.command.base.BaseCommand;
 import io.qonnect.cli.console.ExitCode;
+import io.qonnect.client.RequestFailed;
 import picocli.CommandLine.Command;
 
 @Command(
@@ -21,5 +22,10 @@ public final class KeysCommand extends BaseCommand {
     public Integer call() {
         spec.commandLine().usage(console().err());
         return ExitCode.USAGE;
+    }
+
+    static RequestFailed notSealing() {
+        return RequestFailed.notAccepted(
+                "The federation has announced no key: sealing is off, or Streams has not read its keys yet. See docs/sealing.md.");
     }
 }

@@ -42,7 +42,7 @@ final class ListKeysCommand extends BaseCommand {
             console().raw(table.text());
         } else {
             FederationView view = connection.view(ConnectionOptions.ViewTopic.Applications);
-            SealingStatus status = view.sealing().orElseThrow(AnnouncedKeyReader::notSealing);
+            SealingStatus status = view.sealing().orElseThrow(KeysCommand::notSealing);
             console().raw(table(status, KeyUsage.byKey(view.wishes().values())).text());
             if (status.undone()) {
                 console().message("Sealing is undone: values are stored in clear.");

@@ -24,8 +24,9 @@ final class PublicKeyCommand extends BaseCommand {
     public Integer call() {
         PublicSealingKey key = place.store()
                 .map(store -> new KeyringEditor(store).keys().newest())
-                .orElseGet(() -> AnnouncedKeyReader.read(connection)
-                        .orElseThrow(AnnouncedKeyReader::notSealing)
+                .orElseGet(() -> connection
+                        .sealing()
+                        .orElseThrow(KeysCommand::notSealing)
                         .publicKey());
         console().data(key.text());
         return ExitCode.OK;
