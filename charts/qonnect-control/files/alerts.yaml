@@ -106,6 +106,24 @@ groups:
         annotations:
           summary: "The API server fails the requests of {{ $labels.instance }}."
           description: Read the log of that agent, and check the API server of its cluster.
+  # Without sealing these metrics do not exist, and no alert fires.
+  - name: qonnect-sealing
+    rules:
+      - alert: QonnectKeyFileUnusable
+        expr: max by (instance) (qonnect_sealing_key_file_usable) == 0
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "The key file of {{ $labels.instance }} is missing or damaged."
+          description: Without the keys, components with Secrets do not fail over. Restart no lead or Streams. See docs/runbook.md#keymissing.
+      - alert: QonnectKeysDiffer
+        # the kubelets bring a rotation to the pods at different times
+        expr: max by (instance) (qonnect_sealing_keys and qonnect_sealing_key_file_usable == 1) < scalar(max(qonnect_sealing_keys))
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has fewer keys than other leads or instances of Streams."
+          description: A rotation has not reached its key file. See docs/runbook.md#keymissing.
   # Without a hub these metrics do not exist, and no alert fires.
   - name: qonnect-hub
     rules:

@@ -62,4 +62,14 @@ public final class KeyringFile {
             return Optional.of(String.valueOf(malformed.getMessage()));
         }
     }
+
+    /** Reads the file, and returns the number of keys that the process has. */
+    public int keyCount() {
+        return read().keys().map(held -> held.keyIds().size()).orElse(0);
+    }
+
+    /** Reads the file, and returns whether a process that started now would find keys in it. */
+    public boolean isUsable() {
+        return read().problem().isEmpty();
+    }
 }

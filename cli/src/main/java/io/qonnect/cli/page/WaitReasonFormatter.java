@@ -169,6 +169,7 @@ final class WaitReasonFormatter {
         if (pending.stream()
                 .anyMatch(p -> PlacementBlockers.awaitsFence(p)
                         || PlacementBlockers.isPinnedByData(p)
+                        || PlacementBlockers.lacksKey(p)
                         || PlacementBlockers.withholdsSecrets(p))) {
             return List.of();
         }

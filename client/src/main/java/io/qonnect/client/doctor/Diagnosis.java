@@ -92,6 +92,7 @@ public record Diagnosis(List<Finding> findings) {
             findings.addAll(KeptLinkChecks.ofKeptVersions(snapshot.view(), kept));
             findings.addAll(QuotaEnforcementChecks.of(snapshot.view()));
             findings.addAll(TenantChecks.of(snapshot, kept));
+            findings.addAll(SealingChecks.of(snapshot));
             findings.addAll(VersionChecks.of(snapshot));
         }
         return findings;

@@ -40,6 +40,13 @@ final class PendingChecks {
 
     private Finding check(Optional<String> servesIn) {
         Remedy edit = new Remedy(Remedy.Kind.edit, Subject.of(application));
+        if (PlacementBlockers.lacksKey(pending)) {
+            return finding(
+                            "cannot start or change, because the lead lacks the key that opens its Secrets",
+                            SealingChecks.IMPORT_KEYS,
+                            RunbookEntry.KEY_MISSING)
+                    .withLevel(Finding.Level.problem);
+        }
         if (PlacementBlockers.withholdsSecrets(pending)) {
             return finding(
                             "runs in a cluster that must not get its Secrets",
@@ -72,6 +79,12 @@ final class PendingChecks {
                                     + snapshot.commands().of("resume " + app) + "`.",
                             RunbookEntry.REPEATEDLY_FAILED)
                     .withRemedies(edit, new Remedy(Remedy.Kind.retry, Subject.of(application)));
+        }
+        if (pending.has(PendingComponent.NO_AGENT_KEY)) {
+            return finding(
+                    "waits for an agent that can open its sealed Secrets",
+                    SealingChecks.UPGRADE_AGENTS,
+                    RunbookEntry.NO_AGENT_KEY);
         }
         return fitsNowhere(
                 servesIn.map(cluster -> "serves in " + cluster + " and can go nowhere else")

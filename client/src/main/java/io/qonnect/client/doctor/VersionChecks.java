@@ -10,12 +10,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds the processes whose version is below the newest one in the federation, and what prevents going back. */
 final class VersionChecks {
-    private static final int MAX_NAMED = 10;
 
     private VersionChecks() {}
 
@@ -52,12 +50,7 @@ final class VersionChecks {
                 "Leads of 0.0.3 and earlier cannot lead "
                         + (names.isEmpty()
                                 ? "until the lead has deleted the old decisions about spread."
-                                : "while these applications are spread: " + listed(names) + ".")));
-    }
-
-    private static String listed(List<String> names) {
-        String more = names.size() > MAX_NAMED ? " and " + (names.size() - MAX_NAMED) + " more" : "";
-        return names.stream().limit(MAX_NAMED).collect(Collectors.joining(", ")) + more;
+                                : "while these applications are spread: " + NameList.of(names) + ".")));
     }
 
     /**
@@ -84,7 +77,7 @@ final class VersionChecks {
 
         return List.of(Finding.warning(
                 Finding.Area.versions,
-                "Behind version " + newest.get() + ": " + listed(behind) + ".",
+                "Behind version " + newest.get() + ": " + NameList.of(behind) + ".",
                 "Finish the upgrade. Until then, these processes lack the newer features.",
                 RunbookEntry.VERSIONS_DIFFER));
     }

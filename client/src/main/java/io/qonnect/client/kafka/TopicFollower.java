@@ -7,6 +7,7 @@ import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import io.qonnect.connections.kafka.topics.PartitionRewinder;
 import io.qonnect.connections.kafka.topics.SizeLimitedConsumer;
 import io.qonnect.kb.record.RecordHeaders;
+import io.qonnect.kb.topic.Topics;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -297,7 +298,8 @@ public final class TopicFollower implements ViewFeed {
                     r.timestamp(),
                     key,
                     r.value(),
-                    RecordHeaders.version(r.headers()).orElse(null)));
+                    RecordHeaders.version(r.headers()).orElse(null),
+                    r.topic().equals(Topics.DECISIONS) && RecordHeaders.isOfEarlierRelease(r.headers())));
         }
         entries.forEach(sink);
         return !entries.isEmpty();

@@ -35,4 +35,9 @@ final class ControlPlaneVersions {
     void copyFrom(ControlPlaneVersions source) {
         MapCopier.replace(newest, source.newest);
     }
+
+    boolean isLedByEarlierRelease() {
+        TopicRecord decision = newest.get(WRITERS.get(Topics.DECISIONS));
+        return decision != null && decision.ofEarlierRelease();
+    }
 }

@@ -431,6 +431,11 @@ public final class FederationView {
         return Collections.unmodifiableMap(tenants);
     }
 
+    /** Whether the newest decision is of a lead from before 0.1.0. */
+    public boolean isLedByEarlierRelease() {
+        return writers.isLedByEarlierRelease();
+    }
+
     /** Returns how the federation seals Secrets; empty = it has never done so. */
     public Optional<SealingStatus> sealing() {
         return Optional.ofNullable(sealing);

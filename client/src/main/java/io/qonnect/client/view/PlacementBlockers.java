@@ -52,6 +52,11 @@ public final class PlacementBlockers {
         return pending.has(PendingComponent.SECRETS_WITHHELD);
     }
 
+    /** Whether a component waits because the lead cannot open its Secrets. No change of the application or of a cluster helps then. */
+    public static boolean lacksKey(PendingComponent pending) {
+        return pending.has(PendingComponent.KEY_MISSING);
+    }
+
     /** Whether an undeclared copy is the one that its component's Pending reason names. */
     static boolean isAwaited(Decision decision, UndeclaredCopy copy) {
         return decision.copiesOf(copy.component()).stream()

@@ -106,6 +106,11 @@ final class Fixture {
         put(Topics.DECISIONS, "", Decision.barrier(new Stamp(epoch, 0), "t" + epoch, systemId, AT, "lead-1"));
     }
 
+    void barrierOfEarlierRelease(long epoch) {
+        byte[] barrier = Json.bytes(Decision.barrier(new Stamp(epoch, 0), "t" + epoch, "s", AT, "lead-2"));
+        view.accept(new TopicRecord(Topics.DECISIONS, 0, offset++, AT.toEpochMilli(), "", barrier, null, true));
+    }
+
     void decide(List<Copy> copies, List<PendingComponent> pending) {
         put(
                 Topics.DECISIONS,

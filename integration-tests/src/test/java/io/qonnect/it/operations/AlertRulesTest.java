@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class AlertRulesTest {
     @ParameterizedTest
-    @ValueSource(strings = {"hub-alerts.yaml", "spread-alerts.yaml"})
+    @ValueSource(strings = {"hub-alerts.yaml", "sealing-alerts.yaml", "spread-alerts.yaml"})
     void passTheirUnitTests(String file) throws IOException, InterruptedException {
         assumeTrue(Prometheus.isInstalled() || System.getenv("CI") != null, "prometheus is not installed");
         Process promtool = new ProcessBuilder("promtool", "test", "rules", "src/test/prometheus/" + file)

@@ -1,6 +1,7 @@
 package io.qonnect.routes.process;
 
 import io.qonnect.connections.KeyringFile;
+import io.qonnect.telemetry.KeyFileGauges;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -35,6 +36,7 @@ public final class KeyringWatcher implements AutoCloseable {
         mailbox.post(new LeadLoopMessage.KeysLoaded(null));
         if (file != null) {
             KeyringFile watched = file;
+            KeyFileGauges.register(watched::keyCount, watched::isUsable);
             read(watched);
             var unused = thread.scheduleWithFixedDelay(
                     () -> read(watched), INTERVAL_SECONDS, INTERVAL_SECONDS, TimeUnit.SECONDS);

@@ -1,5 +1,6 @@
 package io.qonnect.streams.process.kafka;
 
+import io.qonnect.connections.KeyringFile;
 import io.qonnect.connections.kafka.AuthFailureExplainer;
 import io.qonnect.connections.kafka.topics.TopicAdmin;
 import io.qonnect.kb.name.DnsLabel;
@@ -23,6 +24,7 @@ import io.qonnect.streams.kafka.StreamsProperties;
 import io.qonnect.streams.kafka.StreamsSettings;
 import io.qonnect.streams.kafka.TopicEndQuery;
 import io.qonnect.streams.score.kafka.ScoreTopology;
+import io.qonnect.telemetry.KeyFileGauges;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -83,6 +85,10 @@ public final class StreamsProcess implements AutoCloseable {
         PollTimeoutPolicy pollTimeoutPolicy = new PollTimeoutPolicy(settings.scoreTick(), System::nanoTime);
         Topology score = new Topology();
         VersionsTopicReader versions = new VersionsTopicReader(settings.kafka(), settings.name());
+        KeyringFile keys = settings.keysFile();
+        if (keys != null) {
+            KeyFileGauges.register(keys::keyCount, keys::isUsable);
+        }
         SealingSetup sealing =
                 new SealingSetup(settings.sealing(), new KeysTopicReader(settings.kafka(), settings.name()), versions);
         IntakeTopology.addTo(
