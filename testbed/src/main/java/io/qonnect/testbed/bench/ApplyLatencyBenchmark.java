@@ -1,9 +1,11 @@
 package io.qonnect.testbed.bench;
 
 import io.qonnect.testbed.bench.load.SmallAppWorkload;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /**
  * Measures the time from publishing an application until its Deployment exists in a member cluster's API server. The
@@ -13,6 +15,7 @@ import java.util.function.Consumer;
 public final class ApplyLatencyBenchmark {
     private final BenchmarkTarget target;
     private final Settings settings;
+    private final SmallAppWorkload apps;
     private final Consumer<String> progressLog;
 
     /**
@@ -24,7 +27,9 @@ public final class ApplyLatencyBenchmark {
      */
     public record Settings(double rate, int count, int warmup) {}
 
-    public ApplyLatencyBenchmark(BenchmarkTarget target, Settings settings, Consumer<String> progressLog) {
+    public ApplyLatencyBenchmark(
+            BenchmarkTarget target, Settings settings, SmallAppWorkload apps, Consumer<String> progressLog) {
+        this.apps = apps;
         this.target = target;
         this.settings = settings;
         this.progressLog = progressLog;
@@ -33,8 +38,7 @@ public final class ApplyLatencyBenchmark {
     /** Runs the measurement, removes all applications, and returns the report. */
     public Map<String, Object> run() throws InterruptedException {
         try (MeasurementConditions conditions = MeasurementConditions.of(target, progressLog);
-                ApplicationLoadGenerator load =
-                        new ApplicationLoadGenerator(target, SmallAppWorkload.fresh(1), progressLog);
+                ApplicationLoadGenerator load = new ApplicationLoadGenerator(target, apps, progressLog);
                 StageTimestampRecorder tail =
                         new StageTimestampRecorder(target.bootstrapServers(), load.times(), new WallClockConverter())) {
             tail.start();
@@ -63,7 +67,22 @@ public final class ApplyLatencyBenchmark {
         report.put("failedSends", load.failedSends());
         report.putAll(all.summary());
         report.put("hops", load.times().hops(keys));
+        if (apps.configured()) {
+            report.put("withSecret", summary(load, warmUpPlan.published(), true));
+            report.put("withConfigMap", summary(load, warmUpPlan.published(), false));
+        }
         conditions.addTo(report);
         return report;
+    }
+
+    private Map<String, Object> summary(ApplicationLoadGenerator load, int first, boolean withSecret) {
+        List<String> keys = IntStream.range(first, first + settings.count())
+                .filter(i -> apps.hasSecret(i) == withSecret)
+                .mapToObj(i -> apps.key(i).toString())
+                .toList();
+        Map<String, Object> summary = new LinkedHashMap<>(
+                new Percentiles(load.times().between(keys, PipelineStage.intended, PipelineStage.created)).summary());
+        summary.put("hops", load.times().hops(keys));
+        return summary;
     }
 }

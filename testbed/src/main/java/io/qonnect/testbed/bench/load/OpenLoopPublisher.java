@@ -16,11 +16,13 @@ public final class OpenLoopPublisher implements AutoCloseable {
     }
 
     private final SpecSender specs;
+    private final SpecSealer sealer;
     private final Workload workload;
     private final DueTimeListener due;
     private final AtomicInteger failures = new AtomicInteger();
 
     public OpenLoopPublisher(String bootstrap, Workload workload, DueTimeListener due) {
+        this.sealer = new SpecSealer(bootstrap);
         this.specs = new SpecSender(bootstrap);
         this.workload = workload;
         this.due = due;
@@ -52,7 +54,8 @@ public final class OpenLoopPublisher implements AutoCloseable {
                 }
             }
             due.due(i, at);
-            send(i, value);
+            // sealing is part of publishing, so it comes after the due time
+            send(i, sealer.seal(workload.key(i), value));
         }
         specs.flush();
         return i;

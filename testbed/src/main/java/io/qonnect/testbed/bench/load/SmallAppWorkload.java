@@ -1,5 +1,6 @@
 package io.qonnect.testbed.bench.load;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.kb.application.ClusterAffinity;
 import io.qonnect.kb.application.Objective;
@@ -18,10 +19,16 @@ import java.util.stream.IntStream;
  * @param prefix namespace of all applications
  * @param components number of components per application, at least 1
  * @param affinity clusters that are allowed; if it names clusters, components may be in any tier
+ * @param configured whether each application has two settings: in a Secret, or in a ConfigMap for comparison
  */
-public record SmallAppWorkload(String prefix, int components, ClusterAffinity affinity) implements Workload {
+public record SmallAppWorkload(String prefix, int components, ClusterAffinity affinity, boolean configured)
+        implements Workload {
     private static final List<Tier> TIERS = List.of(Tier.cloud, Tier.fog, Tier.edge);
     private static final List<Objective> WISHES = List.of(Objective.energy, Objective.cost, Objective.performance);
+
+    public SmallAppWorkload(String prefix, int components, ClusterAffinity affinity) {
+        this(prefix, components, affinity, false);
+    }
 
     /** Creates a workload with an unused namespace. */
     public static SmallAppWorkload fresh(int components) {
@@ -30,7 +37,17 @@ public record SmallAppWorkload(String prefix, int components, ClusterAffinity af
 
     /** Returns the same applications with another cluster affinity. */
     public SmallAppWorkload within(ClusterAffinity other) {
-        return new SmallAppWorkload(prefix, components, other);
+        return new SmallAppWorkload(prefix, components, other, configured);
+    }
+
+    /** Returns the same applications with their settings. */
+    public SmallAppWorkload withSettings() {
+        return new SmallAppWorkload(prefix, components, affinity, true);
+    }
+
+    /** Whether an application has its settings in a Secret. Every second one has, so both sorts meet the same load. */
+    public boolean hasSecret(int i) {
+        return configured && i % 2 == 0;
     }
 
     @Override
@@ -86,8 +103,19 @@ public record SmallAppWorkload(String prefix, int components, ClusterAffinity af
             affinity.clusterNames().forEach(where.withArray("clusterNames")::add);
             affinity.exclude().forEach(where.withArray("exclude")::add);
         }
-        component.putArray("manifests").add(manifest(deployment(i, c)));
+        ArrayNode manifests = component.putArray("manifests").add(manifest(deployment(i, c)));
+        if (configured) {
+            manifests.add(settings(deployment(i, c), hasSecret(i)));
+        }
         return component;
+    }
+
+    private static ObjectNode settings(String name, boolean secret) {
+        ObjectNode object =
+                Json.mapper().createObjectNode().put("apiVersion", "v1").put("kind", secret ? "Secret" : "ConfigMap");
+        object.putObject("metadata").put("name", name);
+        object.putObject(secret ? "stringData" : "data").put("user", name).put("password", "x".repeat(32));
+        return object;
     }
 
     private static ObjectNode manifest(String name) {

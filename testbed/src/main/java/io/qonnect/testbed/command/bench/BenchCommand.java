@@ -11,6 +11,7 @@ import io.qonnect.testbed.bench.faults.OutageBenchmark;
 import io.qonnect.testbed.bench.faults.RecoveryBenchmark;
 import io.qonnect.testbed.bench.faults.StreamsLossBenchmark;
 import io.qonnect.testbed.bench.load.BookinfoWorkload;
+import io.qonnect.testbed.bench.load.SmallAppWorkload;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -61,6 +62,11 @@ public final class BenchCommand extends TestbedCommand.Bench {
                             defaultValue = "3000",
                             description = MeasurementRunner.WARM_UP)
                     int warmup,
+            @Option(
+                            names = "--secrets",
+                            description =
+                                    "Give every second application a Secret with two values and the others a ConfigMap, and compare them. In a federation that seals, the difference is the cost of sealing.")
+                    boolean secrets,
             @Option(names = "--context", paramLabel = "NAME", description = "Use this running federation.") @Nullable
                     String context,
             @Mixin MeasurementRunner runner)
@@ -74,7 +80,12 @@ public final class BenchCommand extends TestbedCommand.Bench {
                 context,
                 "bench",
                 MeasurementRunner.ALL_TIERS,
-                target -> new ApplyLatencyBenchmark(target, settings, runner::printLine).run());
+                target -> new ApplyLatencyBenchmark(
+                                target,
+                                settings,
+                                secrets ? SmallAppWorkload.fresh(1).withSettings() : SmallAppWorkload.fresh(1),
+                                runner::printLine)
+                        .run());
     }
 
     @Command(
