@@ -12,18 +12,22 @@ import io.qonnect.kb.reader.ProblemCollector;
 import io.qonnect.kb.reader.ReadResult;
 import io.qonnect.kb.reader.StrictDocumentParser;
 import io.qonnect.kb.record.Json;
+import io.qonnect.kb.seal.Envelope;
 import io.qonnect.kb.seal.Keyring;
 import io.qonnect.kb.seal.SealException;
 import io.qonnect.kb.seal.SecretSealer;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** Reads a document as if its sealed values were written in clear, so that every check sees what a pod will get. */
 public final class DocumentOpener {
     private final ProblemCollector problems = new ProblemCollector();
     private final String namespace;
     private final Keyring keys;
+    private final Map<String, Envelope> opened = new HashMap<>();
 
-    private DocumentOpener(String namespace, Keyring keys) {
+    public DocumentOpener(String namespace, Keyring keys) {
         this.namespace = namespace;
         this.keys = keys;
     }
@@ -33,12 +37,11 @@ public final class DocumentOpener {
      *
      * @param document a document that {@link ApplicationReader} accepts, which bounds the number of its values
      */
-    public static ReadResult<Application> read(LocatedValue document, String namespace, Keyring keys) {
-        DocumentOpener opener = new DocumentOpener(namespace, keys);
+    public ReadResult<Application> read(LocatedValue document) {
         JsonNode clear = document.value().deepCopy();
-        opener.open(document, clear);
-        if (!opener.problems.isEmpty()) {
-            return ReadResult.refused(opener.problems.list());
+        open(document, clear);
+        if (!problems.isEmpty()) {
+            return ReadResult.refused(problems.list());
         }
         // anybody can seal anything, and the parser has seen only the ciphertext
         List<Problem> unfit = StrictDocumentParser.read(Json.bytes(SecretSealer.secrets(clear)))
@@ -56,11 +59,17 @@ public final class DocumentOpener {
         return ApplicationReader.read(new DocumentParseResult(document.withSameStructure(clear), List.of()));
     }
 
+    /** Seals the application that {@link #read} has returned, with the writer's own ciphertext where that holds exactly its values. */
+    public ReadResult<Application> sealAgain(Application clear) {
+        return VersionSealer.seal(clear, keys, opened);
+    }
+
     private void open(LocatedValue at, JsonNode copy) {
         if (SealedValueCheck.isSecret(at)) {
             for (String key : SecretSealer.sealedKeys(copy)) {
                 try {
-                    SecretSealer.open((ObjectNode) copy, key, namespace, keys);
+                    Map.Entry<String, Envelope> value = SecretSealer.open((ObjectNode) copy, key, namespace, keys);
+                    opened.put(value.getKey(), value.getValue());
                 } catch (SealException e) {
                     problems.add(SealedValueCheck.refusal(
                             at.field("data").flatMap(data -> data.field(key)).orElse(at), e));

@@ -8,10 +8,12 @@ import io.qonnect.kb.reader.ErrorCodes;
 import io.qonnect.kb.reader.Problem;
 import io.qonnect.kb.reader.ReadResult;
 import io.qonnect.kb.record.Json;
+import io.qonnect.kb.seal.Envelope;
 import io.qonnect.kb.seal.Keyring;
 import io.qonnect.kb.seal.SealException;
 import io.qonnect.kb.seal.SecretSealer;
 import java.util.List;
+import java.util.Map;
 
 /** Converts an accepted version between its clear form and the sealed form that Intake stores. */
 public final class VersionSealer {
@@ -19,13 +21,17 @@ public final class VersionSealer {
 
     /** Returns an application with sealed values, or why it would be too large with them. */
     public static ReadResult<Application> seal(Application application, Keyring keys) {
+        return seal(application, keys, Map.of());
+    }
+
+    static ReadResult<Application> seal(Application application, Keyring keys, Map<String, Envelope> opened) {
         ValueCount values = ValueCount.of(application.spec());
         if (values.all() > SealedValueCheck.MAX_VALUES) {
             return ReadResult.refused(List.of(SealedValueCheck.tooMany(values.all())));
         }
         String namespace = application.key().namespace();
         ReferenceFinder references = new ReferenceFinder(namespace, application.spec());
-        return edit(application, manifest -> SecretSealer.seal(manifest, namespace, keys, references))
+        return edit(application, manifest -> SecretSealer.seal(manifest, namespace, keys, references, opened))
                 .then(VersionSealer::checkSize);
     }
 

@@ -43,11 +43,29 @@ public final class SecretSealer {
     public static void seal(
             JsonNode tree, String namespace, Keyring keys, Function<ObjectNode, List<String>> references)
             throws SealException {
-        seal(
-                tree,
-                namespace,
-                (place, clear, content) -> new SealedValue(
-                        keys.newest().seal(place, content), keys.digest(place, content), references.apply(clear)));
+        seal(tree, namespace, keys, references, Map.of());
+    }
+
+    /**
+     * Seals the clear values as Intake stores them, and saves the work for those whose ciphertext it has just opened.
+     *
+     * @param opened JWEs by the digest of their content, as {@link #open(ObjectNode, String, String, Keyring)} returns them
+     */
+    public static void seal(
+            JsonNode tree,
+            String namespace,
+            Keyring keys,
+            Function<ObjectNode, List<String>> references,
+            Map<String, Envelope> opened)
+            throws SealException {
+        seal(tree, namespace, (place, clear, content) -> {
+            String digest = keys.digest(place, content);
+            Envelope known = opened.get(digest);
+            String jwe = known != null && known.keyId().equals(keys.newest().id())
+                    ? known.text()
+                    : keys.newest().seal(place, content);
+            return new SealedValue(jwe, digest, references.apply(clear));
+        });
     }
 
     private interface ValueSealer {
@@ -96,11 +114,17 @@ public final class SecretSealer {
         }
     }
 
-    /** Opens one of the {@link #sealedKeys} of a Secret, for a caller that reports each value that does not open. */
-    public static void open(ObjectNode secret, String key, String namespace, Keyring keys) throws SealException {
+    /** Opens one of the {@link #sealedKeys} of a Secret, for a caller that reports each value that does not open.
+     *
+     * @return the digest of what the value holds, whatever digest its writer has stated, with its JWE
+     */
+    public static Map.Entry<String, Envelope> open(ObjectNode secret, String key, String namespace, Keyring keys)
+            throws SealException {
         Envelope envelope = Envelope.parse(
                 SealedValue.of(secret.path(DATA).path(key)).orElseThrow().jwe());
-        JsonNode content = Json.tryRead(keys.open(place(namespace, secret, key), envelope), JsonNode.class)
+        String place = place(namespace, secret, key);
+        byte[] bytes = keys.open(place, envelope);
+        JsonNode content = Json.tryRead(bytes, JsonNode.class)
                 .filter(read -> read.hasNonNull(DATA) || read.hasNonNull(STRING_DATA))
                 // a value inside another would be stored without a check of its place
                 .filter(read -> !SealedValue.isSealed(read.path(DATA)))
@@ -116,6 +140,7 @@ public final class SecretSealer {
         } else {
             remove(secret, DATA, key);
         }
+        return Map.entry(keys.digest(place, bytes), envelope);
     }
 
     /** Returns the Secrets at any depth of a tree, since a custom resource may have a Secret as a template. */

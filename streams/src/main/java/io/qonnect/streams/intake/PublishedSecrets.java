@@ -35,8 +35,7 @@ final class PublishedSecrets {
     }
 
     /**
-     * Returns the application as it is to be stored. All values are sealed anew, so the digests and references that a writer
-     * sends count for nothing.
+     * Returns the application as it is to be stored. The digests and references that a writer sends count for nothing.
      *
      * @param written what the reader has made of the document without keys
      */
@@ -66,10 +65,11 @@ final class PublishedSecrets {
                             "this federation does not seal, and has no key for them",
                             "Publish the clear values, or have an operator turn sealing on");
         }
-        ReadResult<Application> clear = values.sealed() == 0
-                ? ReadResult.ok(written)
-                : DocumentOpener.read(document, written.key().namespace(), keys);
-        return sealing.seals() ? clear.then(application -> VersionSealer.seal(application, keys)) : clear;
+        if (values.sealed() == 0) {
+            return VersionSealer.seal(written, keys);
+        }
+        DocumentOpener opener = new DocumentOpener(written.key().namespace(), keys);
+        return sealing.seals() ? opener.read(document).then(opener::sealAgain) : opener.read(document);
     }
 
     /** Returns the warning that values lie in {@code specs} in clear, whatever becomes of the record. */

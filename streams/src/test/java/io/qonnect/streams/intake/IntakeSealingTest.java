@@ -26,6 +26,7 @@ import io.qonnect.kb.record.ChangeHeaders;
 import io.qonnect.kb.record.DeadLetter;
 import io.qonnect.kb.record.ExpectedGeneration;
 import io.qonnect.kb.record.Json;
+import io.qonnect.kb.seal.Envelope;
 import io.qonnect.kb.seal.Keyring;
 import io.qonnect.kb.seal.SealException;
 import io.qonnect.kb.seal.SealedValue;
@@ -353,6 +354,25 @@ class IntakeSealingTest {
                 .isEqualTo(EventReasons.SPEC_ACCEPTED);
         assertThat(intake.publish(intake.sealed(masked.replace("first", "'***'"))))
                 .isEqualTo(ErrorCodes.MASKED_SECRET);
+    }
+
+    @Test
+    void keepsAWritersCiphertextOnlyIfItHoldsExactlyTheValueForTheNewestKey() throws SealException {
+        String first = intake.sealed(withPassword("1"));
+        intake.publish(first);
+        assertThat(first).contains(storedValues("db").get(0).jwe());
+
+        String unpadded = intake.keys
+                .newest()
+                .seal(SealedValue.place("shop", "db", "a"), "{\"stringData\":\"x\"}".getBytes(UTF_8));
+        intake.publish(document("db", "data: {a: 'sealed:" + unpadded + "'}"));
+        assertThat(storedValues("db").get(0).jwe()).hasSizeGreaterThan(unpadded.length());
+
+        Keyring rotated = intake.keys.rotated();
+        intake.giveKeys(rotated);
+        intake.publish(first);
+        assertThat(Envelope.parse(storedValues("db").get(0).jwe()).keyId())
+                .isEqualTo(rotated.newest().id());
     }
 
     private AdmissionResult predict(String document, ChangeHeaders headers) {
