@@ -100,6 +100,14 @@ public final class JoinCommand extends BaseCommand {
     Map<String, String> labels = new LinkedHashMap<>();
 
     @Option(
+            names = "--secrets",
+            paramLabel = "WHICH",
+            description =
+                    "The Secrets that it may get: All (default), or Named, which are those of components that name it, its tier or a declared label.")
+    @Nullable
+    String secrets;
+
+    @Option(
             names = "--fact",
             paramLabel = "METRIC=VALUE",
             description = "A declared value with its unit, such as price=\"0.02 EUR/h\"; repeatable.")
@@ -152,12 +160,19 @@ public final class JoinCommand extends BaseCommand {
         byte[] bytes = RegistrationWriter.bytes(registration);
         ClusterRegistration present =
                 connection.view(ConnectionOptions.ViewTopic.Clusters).clusters().get(name);
+        // --if-absent changes nothing, and must not fail the upgrade of a chart
+        if (present != null && (invitation.renew || !ifAbsent)) {
+            ClusterRegistrationEditor.requireNotRevoked(present);
+        }
         if (present != null && invitation.renew) {
             renew(present);
             return ExitCode.OK;
         }
         if (present != null && ifAbsent) {
-            report(name + " is a member already, and keeps its registration");
+            report(name
+                    + (present.revoked()
+                            ? " is revoked, and stays so"
+                            : " is a member already, and keeps its registration"));
             return ExitCode.OK;
         }
         if (present != null && !present.equals(registration)) {
@@ -241,6 +256,7 @@ public final class JoinCommand extends BaseCommand {
     ClusterRegistration registration() {
         Map<String, String> changes = new LinkedHashMap<>();
         changes.put("tier", tier);
+        putIfSet(changes, List.of("secrets"), Arrays.asList(secrets));
         putIfSet(changes, ClusterRegistrationEditor.ELASTIC, Arrays.asList(maxCpu, maxMemory, nodeCpu, nodeMemory));
         putIfSet(changes, ClusterRegistrationEditor.CONNECTIVITY, Arrays.asList(connectivity, network, expose));
         putIfSet(
@@ -250,7 +266,8 @@ public final class JoinCommand extends BaseCommand {
         balancerAnnotations.forEach((key, value) -> changes.put(ClusterConnectivityEditor.ANNOTATION + key, value));
         labels.forEach((key, value) -> changes.put("label." + key, value));
         changes.putAll(facts);
-        List<String> reserved = new ArrayList<>(List.of("tier", "region", "gateway", "gatewayAddress", "cordoned"));
+        List<String> reserved =
+                new ArrayList<>(List.of("tier", "region", "gateway", "gatewayAddress", "cordoned", "secrets"));
         reserved.addAll(ClusterRegistrationEditor.ELASTIC);
         reserved.addAll(ClusterRegistrationEditor.CONNECTIVITY);
         reserved.retainAll(facts.keySet());

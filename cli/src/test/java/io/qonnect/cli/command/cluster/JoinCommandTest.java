@@ -43,4 +43,12 @@ class JoinCommandTest {
         assertThat(JoinCommand.malformed("edge-7", Map.of(Topics.commands("edge-7"), 1)))
                 .isEmpty();
     }
+
+    @Test
+    void declaresWhichSecretsAClusterGets() {
+        JoinCommand join = new JoinCommand();
+        new CommandLine(join).parseArgs("edge-7", "--tier", "edge", "--secrets", "Named");
+
+        assertThat(join.registration().hasOnlyNamedSecrets()).isTrue();
+    }
 }
