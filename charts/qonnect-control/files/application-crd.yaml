@@ -184,7 +184,8 @@ spec:
                     format: date-time
                   sealedHash:
                     type: string
-                    description: Identifies the accepted version if it has sealed values. It is keyed, so it says nothing about them.
+                    description: Identifies the accepted version if it has sealed values. It is keyed, so it says nothing
+                      about them.
           spec:
             type: object
             x-kubernetes-preserve-unknown-fields: true
