@@ -31,6 +31,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -72,28 +74,35 @@ class SealingUpgradeIT {
     private Federation federation;
     private Operator operator;
     private Path keys;
-    private List<String> pods;
+    private List<String> pods = List.of();
     private int deadline = 10;
     private int probes;
+
+    @BeforeEach
+    void start() {
+        FederationOptions options = Operator.simulated(folder, 2).withClusterKind(ClusterKind.kube);
+        federation = Federation.start(options, present, ProgressListener.SILENT);
+        operator = new Operator(federation.bootstrapServers());
+        keys = options.keysFile();
+    }
+
+    @AfterEach
+    void stop() {
+        federation.close();
+    }
 
     @Test
     void restartsNoPodAndGivesNoneCiphertext() throws Exception {
         Distribution old = new Release(Path.of("../cli/src/test/released/dc45c84b")).build();
-        FederationOptions options = Operator.simulated(folder, 2).withClusterKind(ClusterKind.kube);
-        try (Federation started = Federation.start(options, present, ProgressListener.SILENT)) {
-            federation = started;
-            operator = new Operator(federation.bootstrapServers());
-            keys = options.keysFile();
-            operator.awaitClusters(2);
-            publishNewVersion();
-            pods = Operator.pods(federation, NAMESPACE);
+        operator.awaitClusters(2);
+        publishNewVersion();
+        pods = Operator.pods(federation, NAMESPACE);
 
-            turnOn();
-            rotateAndReplaceLead();
-            loseKey();
-            runEarlierProcesses(old);
-            goBack(old);
-        }
+        turnOn();
+        rotateAndReplaceLead();
+        loseKey();
+        runEarlierProcesses(old);
+        goBack(old);
     }
 
     private void turnOn() throws IOException {
