@@ -117,9 +117,9 @@ class SealingUpgradeIT {
 
     private void rotateAndReplaceLead() throws IOException {
         long generation = generation();
-        operator.run("keys", "rotate", "--file", keys.toString());
-        String newest =
-                new KeyringEditor(new FileKeyringStore(keys)).keys().newest().text();
+        KeyringEditor editor = new KeyringEditor(new FileKeyringStore(keys));
+editor.rotate();
+String newest = editor.keys().newest().text();
         eventually(() -> assertThat(lastRecords()).anyMatch(value -> value.contains(newest)));
         operator.run("publish", "-f", file(), "--wait", "--timeout", "2m");
         assertThat(generation()).isEqualTo(generation);
