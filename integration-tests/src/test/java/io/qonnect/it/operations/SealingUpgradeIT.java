@@ -118,8 +118,8 @@ class SealingUpgradeIT {
     private void rotateAndReplaceLead() throws IOException {
         long generation = generation();
         KeyringEditor editor = new KeyringEditor(new FileKeyringStore(keys));
-editor.rotate();
-String newest = editor.keys().newest().text();
+        editor.rotate();
+        String newest = editor.keys().newest().text();
         eventually(() -> assertThat(lastRecords()).anyMatch(value -> value.contains(newest)));
         operator.run("publish", "-f", file(), "--wait", "--timeout", "2m");
         assertThat(generation()).isEqualTo(generation);
