@@ -28,7 +28,9 @@ public final class KubectlHints {
             new Suggestion(
                     "logs (.* )?(-c|--container|-p|--previous|--since|--all-containers|--timestamps)\\b.*", "logs APP"),
             new Suggestion("cluster-info\\b.*", "doctor"),
-            new Suggestion("config\\b.*", "context"),
+            new Suggestion("config get-contexts\\b.*", "context --list"),
+            new Suggestion("config use-context\\b.*", "context --use NAME"),
+            new Suggestion("(config|auth|whoami)\\b.*", "context"),
             new Suggestion("api-resources\\b.*", "help get"),
             new Suggestion(
                     "get (all|deploy|deployments?|sts|statefulsets?|ds|daemonsets?|jobs?|cronjobs?)\\b.*",

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Prints how long {@code get apps} takes through a gateway, through Kafka, and with the last release that has only Kafka. Figures of docs/performance.md. */
+/** Prints how long {@code get apps} takes through a gateway, beside the last release whose command line reads only topics. */
 @NeedsTools
 @Tag("slow")
 @Timeout(value = 40, unit = TimeUnit.MINUTES)
@@ -65,7 +65,6 @@ class CommandSpeedIT {
             Map<String, String> kafka = Map.of("QONNECT_BOOTSTRAP_SERVERS", federation.bootstrapServers());
             List<Way> ways = List.of(
                     new Way(RELEASED.toString(), released, kafka),
-                    new Way("Kafka", Distribution.find(), kafka),
                     new Way(
                             "gateway",
                             Distribution.find(),

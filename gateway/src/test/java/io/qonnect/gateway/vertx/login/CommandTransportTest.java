@@ -3,10 +3,17 @@ package io.qonnect.gateway.vertx.login;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.cli.served.CommandRequest;
+import io.qonnect.client.view.TopicRecord;
 import io.qonnect.gateway.fixture.UserMachine;
 import io.qonnect.gateway.vertx.GatewayLimits;
 import io.qonnect.gateway.vertx.TrustedProxies;
+import io.qonnect.kb.record.Json;
+import io.qonnect.kb.seal.Keyring;
+import io.qonnect.kb.seal.SealingStatus;
+import io.qonnect.kb.seal.SecretSealer;
+import io.qonnect.kb.topic.Topics;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.InetAddress;
@@ -213,5 +220,22 @@ class CommandTransportTest extends LoginFixture {
         assertThat(machine.run("remove", "edge-1").is(3).err()).contains("needs Kafka", "--bootstrap-servers");
         assertThat(machine.run("context", "--list").is(0).out())
                 .containsPattern("127.0.0.1-" + port + " +\\* +http://");
+    }
+
+    @Test
+    void sealsSecretsBeforeTheyLeaveTheMachine() throws Exception {
+        Keyring keys = Keyring.generate();
+        byte[] status = Json.bytes(new SealingStatus(keys.newest(), keys.keyIds(), false, false));
+        models.present()
+                .accept(List.of(
+                        new TopicRecord(Topics.KEYS, 0, 0, now().toEpochMilli(), SealingStatus.KEY, status, null)));
+        String secret = file(
+                "secret.yaml", "{apiVersion: v1, kind: Secret, metadata: {name: db}, stringData: {password: hunter2}}");
+        machine.run("publish", "-f", secret, "--name", "retail/shop").is(0);
+
+        assertThat(received).singleElement().asString().doesNotContain("hunter2");
+        JsonNode document = Json.mapper().readTree(received.get(0).document());
+        SecretSealer.open(document, "retail", keys);
+        assertThat(document.findValuesAsText("password")).containsExactly("hunter2");
     }
 }

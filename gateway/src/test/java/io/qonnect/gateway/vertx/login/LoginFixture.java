@@ -46,6 +46,8 @@ abstract class LoginFixture {
     final Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(2));
     final Map<String, String> environment = new HashMap<>();
     final HttpClient client = vertx.createHttpClient();
+    final GatewayModels models = GatewayModels.empty(false);
+
     /** Answers the commands that the gateways get. */
     volatile CommandHandler commands = (request, user, rightsIn, out, err) -> {
         PrintWriter printer = new PrintWriter(out);
@@ -126,7 +128,7 @@ abstract class LoginFixture {
                 this::now);
         gateways.add(server);
         assertThat(problems).isEmpty();
-        GatewayModels models = GatewayModels.empty(false);
+
         models.present().caughtUp(now());
         UserChangeWriter noWriter = (UserChangeWriter) Proxy.newProxyInstance(
                 getClass().getClassLoader(), new Class<?>[] {UserChangeWriter.class}, (proxy, method, arguments) -> {
