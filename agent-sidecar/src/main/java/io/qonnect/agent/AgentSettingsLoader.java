@@ -2,7 +2,9 @@ package io.qonnect.agent;
 
 import io.qonnect.agent.join.InvitationRedeemer;
 import io.qonnect.agent.join.JoinFailed;
+import io.qonnect.agent.kubernetes.KubeMemberClusterApi;
 import io.qonnect.agent.kubernetes.client.KubeClients;
+import io.qonnect.agent.kubernetes.client.KubeHttpClient;
 import io.qonnect.agent.kubernetes.stores.MembershipStore;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.connections.EnvironmentReader;
@@ -85,7 +87,8 @@ final class AgentSettingsLoader {
     }
 
     private static MembershipStore store(@Nullable Path kubeconfig) throws IOException {
-        return new MembershipStore(KubeClients.of(kubeconfig).calls());
+        KubeHttpClient http = KubeClients.of(kubeconfig).calls();
+        return new MembershipStore(http, new KubeMemberClusterApi(http));
     }
 
     private static AgentSettings.ParseResult ofMembership(Map<String, String> environment, Membership membership) {

@@ -1,11 +1,11 @@
 package io.qonnect.cli.remote;
 
 import io.qonnect.client.RequestFailed;
+import io.qonnect.kb.name.HostAndPort;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /**
  * The address of a gateway, to which a token may be sent: it has TLS, or is on this machine.
@@ -13,7 +13,6 @@ import java.util.regex.Pattern;
  * @param url scheme, host and port
  */
 public record GatewayAddress(URI url) {
-    private static final Pattern LOOPBACK = Pattern.compile("localhost|127(\\.\\d{1,3}){3}|\\[::1]");
     private static final int MAX_LENGTH = 2_000;
 
     /**
@@ -60,7 +59,7 @@ public record GatewayAddress(URI url) {
     }
 
     boolean isLoopback() {
-        return LOOPBACK.matcher(url.getHost()).matches();
+        return HostAndPort.isLoopback(url.getHost());
     }
 
     /** Returns the name of the context that a login gets unless the user names one. */

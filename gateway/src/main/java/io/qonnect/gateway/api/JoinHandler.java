@@ -69,7 +69,7 @@ public final class JoinHandler {
         try {
             Invitation invitation = state.invitations().admit(token, key, now);
             ClusterRegistration member = state.view().clusters().get(token.cluster());
-            if (member == null || member.forgotten()) {
+            if (member == null || member.forgotten() || member.revoked()) {
                 throw new InvitationRefused(InvitationRefused.Reason.NoMember);
             }
             return invitation;

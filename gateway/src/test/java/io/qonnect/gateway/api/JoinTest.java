@@ -6,6 +6,7 @@ import io.qonnect.client.kafka.RegistrationWriter;
 import io.qonnect.gateway.fixture.ApiClient;
 import io.qonnect.gateway.fixture.RecordedGateway;
 import io.qonnect.gateway.vertx.GatewayLimits;
+import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.invite.Invitation;
 import io.qonnect.kb.invite.InvitationRecord;
 import io.qonnect.kb.invite.InvitationSealer;
@@ -22,6 +23,8 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class JoinTest {
     private static final String CLUSTER = "fog-energy";
@@ -106,16 +109,14 @@ class JoinTest {
         assertThat(gateway.written()).isEmpty();
     }
 
-    @Test
-    void withholdsTheAnswerFromAClusterThatWasGivenUpMeanwhile() throws SealException {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void withholdsTheAnswerFromAClusterThatWasRevokedOrForgottenMeanwhile(boolean revoked) throws SealException {
         InvitationToken token = invite(CLUSTER);
         join(token).is(202);
         answer();
-        gateway.add(
-                Topics.CLUSTERS,
-                CLUSTER,
-                gateway.read(state -> RegistrationWriter.of(state.view(), CLUSTER))
-                        .asForgotten());
+        ClusterRegistration member = gateway.read(state -> RegistrationWriter.of(state.view(), CLUSTER));
+        gateway.add(Topics.CLUSTERS, CLUSTER, revoked ? member.asRevoked() : member.asForgotten());
         join(token).is(403);
     }
 

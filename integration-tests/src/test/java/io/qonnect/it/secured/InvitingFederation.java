@@ -44,7 +44,7 @@ import org.awaitility.Awaitility;
  * private authority. Every process has exactly the rights that {@code acls} prints.
  */
 public final class InvitingFederation implements AutoCloseable {
-    public static final Duration PATIENCE = Duration.ofMinutes(3);
+    public static final Duration PATIENCE = Duration.ofMinutes(2);
 
     /** The Kafka user of an agent that exists beforehand, as Strimzi would create it. */
     static final String READY_MADE = "fog-1";

@@ -1,6 +1,7 @@
 package io.qonnect.kb.invite;
 
 import io.qonnect.kb.name.DnsLabel;
+import io.qonnect.kb.name.HostAndPort;
 import io.qonnect.kb.record.Sha256;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -33,7 +34,6 @@ public final class InvitationToken {
     private static final Pattern FORM =
             Pattern.compile(PREFIX + "\\.(?<cluster>[a-z0-9-]{1,63})\\.(?<expires>[0-9]{1,11})"
                     + "\\.(?<gateway>[\\w-]++)\\.(?<authorities>[\\w-]*+)\\.(?<secret>[\\w-]{43})");
-    private static final Pattern LOOPBACK = Pattern.compile("(?i)localhost|127(\\.\\d{1,3}){3}|\\[::1]");
 
     private final String cluster;
     private final Instant expires;
@@ -89,8 +89,7 @@ public final class InvitationToken {
                     .filter(url -> url.getHost() != null && url.getPort() <= 65_535 && url.getUserInfo() == null)
                     .filter(url -> url.getPath().isEmpty() && url.getQuery() == null && url.getFragment() == null)
                     .filter(url -> "https".equals(url.getScheme())
-                            || ("http".equals(url.getScheme())
-                                    && LOOPBACK.matcher(url.getHost()).matches()));
+                            || ("http".equals(url.getScheme()) && HostAndPort.isLoopback(url.getHost())));
         } catch (URISyntaxException malformed) {
             return Optional.empty();
         }

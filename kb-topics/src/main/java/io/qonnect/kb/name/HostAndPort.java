@@ -10,12 +10,22 @@ public final class HostAndPort {
     private static final Pattern FORM =
             Pattern.compile("([a-z0-9](?:[-a-z0-9.]{0,251}[a-z0-9])?|\\[[0-9a-f:.]{2,45}]):([1-9][0-9]{0,4})");
 
+    private static final Pattern LOOPBACK = Pattern.compile("(?i)localhost|127(\\.\\d{1,3}){3}|\\[::1]");
     private static final int MAX_PORT = 65535;
 
     private HostAndPort() {}
 
     public static boolean is(String address) {
         return FORM.matcher(address).matches() && port(address) <= MAX_PORT;
+    }
+
+    /**
+     * Whether a host is this machine. No DNS lookup is made, because somebody else could control its answer.
+     *
+     * @param host as in a URL, with an IPv6 address in brackets
+     */
+    public static boolean isLoopback(String host) {
+        return LOOPBACK.matcher(host).matches();
     }
 
     public static String host(String address) {

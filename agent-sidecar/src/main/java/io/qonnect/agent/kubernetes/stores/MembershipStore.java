@@ -8,6 +8,7 @@ import io.qonnect.agent.join.MembershipStorage;
 import io.qonnect.agent.kubernetes.client.KubeHttpClient;
 import io.qonnect.agent.kubernetes.client.QueryParameter;
 import io.qonnect.agent.reconcile.api.ApiFailure;
+import io.qonnect.agent.reconcile.api.MemberClusterApi;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.kb.invite.Membership;
 import io.qonnect.kb.record.Json;
@@ -28,13 +29,18 @@ public final class MembershipStore implements MembershipStorage {
     private static final String PROFILE_FIELD = "profile";
 
     private final KubeHttpClient http;
+    private final MemberClusterApi api;
 
-    public MembershipStore(KubeHttpClient http) {
+    public MembershipStore(KubeHttpClient http, MemberClusterApi api) {
         this.http = http;
+        this.api = api;
     }
 
     @Override
     public SealingKey key() throws ApiFailure, JoinFailed {
+        if (api.namespace(KubeHttpClient.AGENT_NAMESPACE).isEmpty()) {
+            api.createNamespace(KubeHttpClient.AGENT_NAMESPACE);
+        }
         try {
             return new AgentKeyStore(http).loadOrCreate();
         } catch (SealException damaged) {

@@ -5,15 +5,12 @@ import io.vertx.ext.web.RoutingContext;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /**
  * Recognizes loopback host names and addresses without a DNS lookup, because an attacker could control the DNS
  * response.
  */
 final class LoopbackHosts {
-    private static final Pattern NAME = Pattern.compile("(?i)localhost|127(\\.\\d{1,3}){3}|\\[::1]");
-
     private LoopbackHosts() {}
 
     /**
@@ -22,7 +19,7 @@ final class LoopbackHosts {
      * @param host as in a URL, with an IPv6 address in brackets
      */
     static boolean isLoopbackHost(String host) {
-        return NAME.matcher(host).matches();
+        return io.qonnect.kb.name.HostAndPort.isLoopback(host);
     }
 
     /**
