@@ -172,7 +172,6 @@ public final class FederationView {
         unreadable = source.unreadable;
         if (reader.showsAll()) {
             MapCopier.replace(cited, source.cited);
-            clusterLog.copyFrom(source.clusterLog);
         }
         copyApplications(source, topics);
         if (topics.test(Topics.CLUSTERS)) {
@@ -190,7 +189,9 @@ public final class FederationView {
             moves = source.moves.copy(reader);
             MapCopier.replace(verdicts, source.verdicts);
         }
-        if (source.lastReports.keySet().stream().map(Topics::reports).anyMatch(topics)) {
+        if (Stream.concat(source.lastReports.keySet().stream(), lastReports.keySet().stream())
+                .map(Topics::reports)
+                .anyMatch(topics)) {
             copyReports(source);
         }
         if (topics.test(Topics.EVENTS)) {
@@ -242,6 +243,9 @@ public final class FederationView {
         MapCopier.replace(lastReports, source.lastReports);
         network.copyFrom(source.network, visibility);
         healthChanges.copyFrom(source.healthChanges);
+        if (visibility.showsAll()) {
+            clusterLog.copyFrom(source.clusterLog);
+        }
     }
 
     /** Returns the namespaces that this view has. Only a copy lacks any. */

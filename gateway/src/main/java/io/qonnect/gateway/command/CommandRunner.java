@@ -88,7 +88,7 @@ public final class CommandRunner {
             messages.println("Internal error. This is a bug of qonnect; the gateway's log shows where.");
             return ExitCode.INTERNAL;
         } finally {
-            turn.end();
+            turn.release();
         }
     }
 

@@ -15,6 +15,7 @@ import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.TopicRecord;
 import io.qonnect.client.view.ViewFeed;
 import io.qonnect.client.view.Visibility;
+import io.qonnect.gateway.access.Rights;
 import io.qonnect.gateway.model.CurrentFederationState;
 import io.qonnect.gateway.model.GatewayModels;
 import io.qonnect.kb.application.Application;
@@ -82,6 +83,7 @@ final class ModelFederationAccess implements FederationAccess {
     }
 
     private void copy(Consumer<CurrentFederationState> copier) {
+        reserveMemory();
         turn.beginRead();
         var unused = models.present().read(state -> {
             copier.accept(state);
@@ -97,6 +99,22 @@ final class ModelFederationAccess implements FederationAccess {
     private void copy(FederationView view, LatestReadings readings, Predicate<String> topics) {
         copy(view, topics);
         models.past().copyReadings(readings, view.visibility());
+    }
+
+    /** Reserves memory for a copy. An application that the user may not view counts less, because nothing is derived from it. */
+    private void reserveMemory() {
+        Rights rights = user.rights();
+        turn.reserve(models.present()
+                .read(state -> state.applicationKeys().stream()
+                                .mapToInt(key -> rights.shows(key) ? 4 : 1)
+                                .sum()
+                        / 4));
+    }
+
+    /** Empties a view until its next copy, so that commands that watch or wait take little memory. */
+    private void rest(FederationView view, Predicate<String> topics) {
+        view.copyFrom(new FederationView(), topics.and(topic -> !topic.equals(Topics.EVENTS)), view.visibility());
+        turn.release();
     }
 
     @Override
@@ -115,13 +133,14 @@ final class ModelFederationAccess implements FederationAccess {
     public FederationView viewForDryRun() {
         // a refusal or a warning must come before the turn, which any output ends
         reader();
+        reserveMemory();
         turn.beginDryRun();
         return view(DryRunSnapshot::reads);
     }
 
     @Override
     public ViewFeed follow(FederationView view, Predicate<String> topics) {
-        return new PacedViewFeed(() -> copy(view, topics), turn::end);
+        return new PacedViewFeed(() -> copy(view, topics), () -> rest(view, topics));
     }
 
     @Override
@@ -133,7 +152,7 @@ final class ModelFederationAccess implements FederationAccess {
 
     @Override
     public ViewFeed followPresent(FederationView view, LatestReadings readings, Predicate<String> topics) {
-        ViewFeed feed = new PacedViewFeed(() -> copy(view, readings, topics), turn::end);
+        ViewFeed feed = new PacedViewFeed(() -> copy(view, readings, topics), () -> rest(view, topics));
         feed.readToEnd();
         return feed;
     }

@@ -15,14 +15,18 @@ import org.jspecify.annotations.Nullable;
 final class WorkTurn {
     private static final Duration LONGEST_WAIT = Duration.ofSeconds(90);
 
+    /** The number of applications that all commands together may hold, with about 2 kB each. */
+    static final int MEMORY = 50_000;
+
     private final Lanes lanes;
     private final Thread owner = Thread.currentThread();
     private @Nullable Semaphore held;
+    private int reserved;
 
     /** The turns that all commands share. Dry runs plan whole federations, so they have their own, and hold up no listing. */
-    record Lanes(Semaphore reads, Semaphore dryRuns) {
+    record Lanes(Semaphore reads, Semaphore dryRuns, Semaphore memory) {
         Lanes() {
-            this(new Semaphore(2, true), new Semaphore(1, true));
+            this(new Semaphore(2, true), new Semaphore(1, true), new Semaphore(MEMORY));
         }
     }
 
@@ -44,16 +48,40 @@ final class WorkTurn {
         }
     }
 
+    /** Reserves memory for a number of applications, unless the command has some. A slow client keeps it reserved, since its listing stays in memory. */
+    void reserve(int applications) {
+        int wanted = Math.min(applications, MEMORY);
+        if (reserved > 0) {
+            return;
+        }
+        if (!lanes.memory().tryAcquire(wanted)) {
+            end();
+            acquire(lanes.memory(), wanted);
+        }
+        reserved = wanted;
+    }
+
+    /** Ends the turn, and gives the memory back. */
+    void release() {
+        end();
+        lanes.memory().release(reserved);
+        reserved = 0;
+    }
+
     private void begin(Semaphore lane) {
+        acquire(lane, 1);
+        held = lane;
+    }
+
+    private static void acquire(Semaphore from, int permits) {
         try {
-            if (!lane.tryAcquire(LONGEST_WAIT.toSeconds(), TimeUnit.SECONDS)) {
+            if (!from.tryAcquire(permits, LONGEST_WAIT.toSeconds(), TimeUnit.SECONDS)) {
                 throw RequestFailed.unknown(
                         "The gateway is too busy with other commands. It is safe to run this one again.");
             }
         } catch (InterruptedException cancelled) {
             throw CommandRunner.cancelled();
         }
-        held = lane;
     }
 
     /** Ends the turn, unless the caller is another thread, such as a spinner's. */

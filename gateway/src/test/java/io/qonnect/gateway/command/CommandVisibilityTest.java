@@ -2,6 +2,7 @@ package io.qonnect.gateway.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.cli.console.ExitCode;
 import io.qonnect.gateway.access.NamespaceSet;
 import io.qonnect.gateway.access.Rights;
@@ -14,14 +15,20 @@ import io.qonnect.kb.event.EventReasons;
 import io.qonnect.kb.history.EstimatedConsumption;
 import io.qonnect.kb.history.HistoryRecord;
 import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.reader.StrictDocumentParser;
 import io.qonnect.kb.record.DeadLetter;
 import io.qonnect.kb.report.ExpiringClaim;
 import io.qonnect.kb.report.Report;
+import io.qonnect.kb.seal.Keyring;
+import io.qonnect.kb.seal.SealException;
+import io.qonnect.kb.seal.SecretSealer;
 import io.qonnect.kb.tenant.Tenant;
 import io.qonnect.kb.topic.Topics;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
@@ -254,5 +261,27 @@ class CommandVisibilityTest {
                 Neighbourhood.HOME,
                 declaresCall && tenants ? List.of("db.next-door") : List.of());
         return records;
+    }
+
+    @Test
+    void showsNeitherASealedValueNorAHashThatWouldConfirmAGuess() throws SealException {
+        JsonNode sealed = StrictDocumentParser.read(document(OWN, "x").getBytes(StandardCharsets.UTF_8))
+                .orElseThrow()
+                .value();
+        SecretSealer.seal(sealed, OWN.namespace(), Keyring.generate().newest());
+        gateway.accept(document(OWN, "clear"));
+        String hash = gateway.read(
+                state -> Objects.requireNonNull(state.view().wishes().get(OWN)).hash());
+        CommandLines.reading(OWN, CLUSTER)
+                .forEach(line -> assertThat(users.run(Rights.VIEW_ALL, line).toString())
+                        .as(line)
+                        .doesNotContain(hash));
+        gateway.accept(sealed.toString());
+        assertThat(sealed.toString()).contains("sealed:ey");
+        CommandLines.all(OWN, CLUSTER)
+                .forEach(line -> assertThat(
+                                users.run(Rights.ALL, line, sealed.toString()).toString())
+                        .as(line)
+                        .doesNotContain("sealed:ey"));
     }
 }

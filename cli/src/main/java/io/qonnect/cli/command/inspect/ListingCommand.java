@@ -143,6 +143,8 @@ abstract class ListingCommand extends BaseCommand {
         }
         if (watch) {
             printer.remember(items);
+            // a watch may last for hours, and needs these no more
+            items = List.of();
             while (!Thread.currentThread().isInterrupted()) {
                 poll.run();
                 printer.printChanges(

@@ -5,10 +5,12 @@ import io.qonnect.cli.page.ResourceListing;
 import io.qonnect.cli.render.Table;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.kb.record.Json;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -22,8 +24,8 @@ final class ListingPrinter<T> {
     private final ResourceListing<T> listing;
     private final ListingCommand.Output output;
     private final Function<T, Object> document;
-    /** The text with which each item was printed last, by name. */
-    private final Map<String, String> shown = new HashMap<>();
+    /** A digest of the text with which each item was printed last, by name. The texts would take much of a gateway's memory. */
+    private final Map<String, UUID> shown = new HashMap<>();
 
     /**
      * Creates a printer.
@@ -83,14 +85,13 @@ final class ListingPrinter<T> {
 
     /** Notes how these items look now, so that {@link #printChanges} passes over them until they change. */
     void remember(List<T> items) {
-        items.forEach(item -> shown.put(listing.name().apply(item), stableText(item)));
+        items.forEach(item -> shown.put(listing.name().apply(item), digest(item)));
     }
 
     /** Prints the items whose text has changed, and names those that are gone. */
     void printChanges(List<T> now) {
         List<T> changed = now.stream()
-                .filter(item ->
-                        !stableText(item).equals(shown.get(listing.name().apply(item))))
+                .filter(item -> !digest(item).equals(shown.get(listing.name().apply(item))))
                 .toList();
         remember(changed);
         printEach(changed);
@@ -99,6 +100,10 @@ final class ListingPrinter<T> {
                 .filter(name -> !present.contains(name))
                 .forEach(name -> console.message(name + " is gone."));
         shown.keySet().retainAll(present);
+    }
+
+    private UUID digest(T item) {
+        return UUID.nameUUIDFromBytes(stableText(item).getBytes(StandardCharsets.UTF_8));
     }
 
     private String stableText(T whole) {
