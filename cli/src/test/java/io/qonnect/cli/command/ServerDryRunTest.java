@@ -9,6 +9,7 @@ import io.qonnect.admission.change.ChangeRequest;
 import io.qonnect.admission.change.NamespaceState;
 import io.qonnect.cli.page.DryRunFormatter;
 import io.qonnect.cli.page.PlacementExplanationFormatter;
+import io.qonnect.client.change.ApplicationChangeService;
 import io.qonnect.client.dryrun.DryRunSnapshot;
 import io.qonnect.client.dryrun.ServerDryRun;
 import io.qonnect.client.view.DryRunResult;
@@ -43,12 +44,17 @@ import io.qonnect.kb.report.Heartbeat;
 import io.qonnect.kb.report.NetworkReport;
 import io.qonnect.kb.report.NodeReport;
 import io.qonnect.kb.report.Report;
+import io.qonnect.kb.seal.Keyring;
+import io.qonnect.kb.seal.SealingStatus;
 import io.qonnect.kb.topic.Topics;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class ServerDryRunTest {
@@ -181,6 +187,39 @@ class ServerDryRunTest {
                 ServiceEndpoints.NONE, List.of(), List.of(new NetworkReport.Connection(peer, 12.0, 0, null)));
         byte[] value = Json.bytes(Report.of("a", 3, network));
         view.accept(new TopicRecord(Topics.reports("fog-cost"), 0, offset++, at.toEpochMilli(), "network", value));
+    }
+
+    @Test
+    void clearValuesCountAsSealedWhereTheFederationSeals() {
+        PaperTestbed.registrations().forEach(cluster -> take(Topics.CLUSTERS, cluster.name(), cluster));
+        PaperTestbed.profiles().forEach(this::lives);
+        ObjectNode secret =
+                Json.mapper().createObjectNode().put("apiVersion", "v1").put("kind", "Secret");
+        secret.putObject("metadata").put("name", "db");
+        secret.putObject("stringData").put("password", "hunter2");
+        Wish wish = ShopObjects.spec(ShopObjects.component("web", ShopObjects.deployment("web"), secret))
+                .wish(Bookinfo.KEY, 7);
+        AdmissionResult admitted = new AdmissionResult(wish, List.of(), List.of(), null);
+        ApplicationChangeService service = new ApplicationChangeService(
+                new ApplicationChangeService.Federation() {
+                    @Override
+                    public <T> T read(Function<FederationView, T> query) {
+                        return query.apply(view);
+                    }
+
+                    @Override
+                    public long send(AppKey application, byte @Nullable [] value, ChangeHeaders headers) {
+                        throw new AssertionError("a dry run sends nothing");
+                    }
+                },
+                InstantSource.system());
+        assertThat(DryRunFormatter.text(service.preview(admitted).outlook())).doesNotContain("key");
+
+        Keyring keys = Keyring.generate();
+        take(Topics.KEYS, SealingStatus.KEY, new SealingStatus(keys.newest(), keys.keyIds(), false, false));
+
+        // none of these agents reports a key
+        assertThat(DryRunFormatter.text(service.preview(admitted).outlook())).contains("no key");
     }
 
     private static SpecBuilder details(Objective only) {

@@ -6,6 +6,7 @@ import io.qonnect.admission.change.ChangeAdmission;
 import io.qonnect.admission.change.ChangeRequest;
 import io.qonnect.admission.change.CurrentVersion;
 import io.qonnect.admission.change.NamespaceState;
+import io.qonnect.admission.seal.VersionSealer;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.dryrun.DryRunSnapshot;
 import io.qonnect.client.dryrun.ServerDryRun;
@@ -14,6 +15,7 @@ import io.qonnect.client.seal.SealedKeyCheck;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.TenantLimitPredictor;
 import io.qonnect.kb.application.Application;
+import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.SealedSpecs;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.name.AppKey;
@@ -21,7 +23,9 @@ import io.qonnect.kb.reader.Problem;
 import io.qonnect.kb.reader.ReadResult;
 import io.qonnect.kb.record.ChangeHeaders;
 import io.qonnect.kb.record.ExpectedGeneration;
+import io.qonnect.kb.seal.Keyring;
 import io.qonnect.kb.seal.SealingStatus;
+import io.qonnect.kb.seal.SecretSealer;
 import io.qonnect.kb.tenant.Tenant;
 import io.qonnect.kb.tenant.TenantResolver;
 import java.nio.charset.StandardCharsets;
@@ -180,7 +184,31 @@ public final class ApplicationChangeService {
      * @param admitted the result of a check that has passed
      */
     public ServerDryRun.Result preview(AdmissionResult admitted) {
-        return new ServerDryRun(federation.read(DryRunSnapshot::of)).run(admitted.wish(), admitted.givers());
+        return new ServerDryRun(federation.read(DryRunSnapshot::of)).run(asStored(admitted.wish()), admitted.givers());
+    }
+
+    /**
+     * Returns a version with its clear values in the form that the lead would get, since only agents with a key may run those.
+     * A dry run opens nothing, so any key will do.
+     */
+    private Wish asStored(Wish wish) {
+        ApplicationSpec spec = wish.wanted().orElseThrow();
+        boolean hasClearValues = spec.components().stream()
+                .flatMap(component -> component.manifests().stream())
+                .anyMatch(SecretSealer::hasClearValues);
+        if (!hasClearValues || sealing().isEmpty()) {
+            return wish;
+        }
+        ReadResult<Application> sealed =
+                VersionSealer.seal(new Application(wish.application(), spec), Keyring.generate());
+        return wish.withSpec(sealed.value()
+                .orElseThrow(() -> RequestFailed.refused(sealed.sentences()))
+                .spec());
+    }
+
+    /** Returns how the federation seals; empty = writers send clear values. */
+    private Optional<SealingStatus> sealing() {
+        return federation.sealing().filter(status -> !status.undone());
     }
 
     /** Returns a change with sealed values if the federation seals, or the problem that sealing makes the change too large. */
@@ -192,7 +220,7 @@ public final class ApplicationChangeService {
                 || !mayHaveSecrets(document)) {
             return ReadResult.ok(change);
         }
-        Optional<SealingStatus> sealing = federation.sealing().filter(status -> !status.undone());
+        Optional<SealingStatus> sealing = sealing();
         if (sealing.isEmpty()) {
             return ReadResult.ok(change);
         }

@@ -3,6 +3,7 @@ package io.qonnect.client.seal;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.admission.kubernetes.ManifestValueConverter;
+import io.qonnect.admission.manifest.SealedValueCheck;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.kb.reader.ErrorCodes;
 import io.qonnect.kb.reader.Problem;
@@ -33,6 +34,10 @@ public final class DocumentSealer {
         Optional<JsonNode> clear = withClearValues(document);
         if (clear.isEmpty()) {
             return ReadResult.ok(document);
+        }
+        Optional<Problem> tooMany = tooMany(List.of(clear.get()));
+        if (tooMany.isPresent()) {
+            return ReadResult.refused(List.of(tooMany.get()));
         }
         JsonNode tree = clear.get().deepCopy();
         seal(tree, namespace, key);
@@ -78,6 +83,15 @@ public final class DocumentSealer {
             annotations.remove(LAST_APPLIED);
         }
         return hasSecret;
+    }
+
+    /** Counts the clear values before any is sealed, because each takes about a millisecond. */
+    static Optional<Problem> tooMany(List<JsonNode> trees) {
+        int count = trees.stream()
+                .flatMap(tree -> SecretSealer.secrets(tree).stream())
+                .mapToInt(secret -> SecretSealer.clearKeys(secret).size())
+                .sum();
+        return count > SealedValueCheck.MAX_VALUES ? Optional.of(SealedValueCheck.tooMany(count)) : Optional.empty();
     }
 
     static Problem tooLarge(int bytes) {

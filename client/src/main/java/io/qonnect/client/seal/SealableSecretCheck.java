@@ -14,16 +14,19 @@ import io.qonnect.kb.seal.Envelope;
 import io.qonnect.kb.seal.SealException;
 import io.qonnect.kb.seal.SealedValue;
 import io.qonnect.kb.seal.SecretSealer;
+import java.text.Normalizer;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
 /** Finds the mistakes in Secrets that sealing would hide, and sealed values that will not open where they stand. */
 final class SealableSecretCheck {
-    private final String namespace;
+    private final Optional<String> namespace;
     private final ProblemCollector problems;
 
-    SealableSecretCheck(String namespace, ProblemCollector problems) {
+    /** Creates a check. Without a namespace, the places of sealed values are not checked. */
+    SealableSecretCheck(Optional<String> namespace, ProblemCollector problems) {
         this.namespace = namespace;
         this.problems = problems;
     }
@@ -39,9 +42,27 @@ final class SealableSecretCheck {
             SopsDetector.problem(at).ifPresentOrElse(problems::add, () -> checkSecret(at, isTemplate));
             return;
         }
+        if (!isTemplate && looksLikeSecret(at.value(), kind)) {
+            problems.add(at.problem(
+                    ErrorCodes.KIND_NOT_ALLOWED,
+                    "looks like a Secret, but is not of the kind Secret",
+                    "the values of other objects would stay in clear",
+                    "Write kind: Secret"));
+            return;
+        }
         boolean hasTemplates =
                 isTemplate || !(kind.isEmpty() || kind.endsWith("List") || SecretsFile.isApplication(at));
         Stream.concat(at.fields().stream(), at.items().stream()).forEach(child -> check(child, hasTemplates));
+    }
+
+    /** Whether an object is probably a Secret whose kind is misspelt or missing. */
+    private static boolean looksLikeSecret(JsonNode object, String kind) {
+        String letters = Normalizer.normalize(kind, Normalizer.Form.NFKC)
+                .replaceAll("\\W", "")
+                .toLowerCase(Locale.ROOT);
+        return !object.path("apiVersion").asText().contains("/")
+                && (object.has("data") || object.has("stringData"))
+                && (letters.matches("secrets?") || (object.has("stringData") && object.has("metadata")));
     }
 
     private void checkSecret(LocatedValue secret, boolean isTemplate) {
@@ -112,8 +133,11 @@ final class SealableSecretCheck {
 
     private Optional<Problem> sealedProblem(LocatedValue secret, LocatedValue at) {
         try {
-            Envelope.parse(SealedValue.of(at.value()).orElseThrow().jwe())
-                    .requirePlace(SecretSealer.place(namespace, secret.value(), at.key()));
+            Envelope envelope =
+                    Envelope.parse(SealedValue.of(at.value()).orElseThrow().jwe());
+            if (namespace.isPresent()) {
+                envelope.requirePlace(SecretSealer.place(namespace.get(), secret.value(), at.key()));
+            }
             return Optional.empty();
         } catch (SealException refused) {
             return Optional.of(at.problem(
@@ -121,8 +145,10 @@ final class SealableSecretCheck {
                             ? ErrorCodes.SEALED_PLACE
                             : ErrorCodes.SEALED_VALUE,
                     String.valueOf(refused.getMessage()),
-                    "a sealed value opens only unchanged, and under its own namespace, Secret and key; the namespace here is "
-                            + namespace,
+                    "a sealed value opens only unchanged, and under its own namespace, Secret and key"
+                            + namespace
+                                    .map(name -> "; the namespace here is " + name)
+                                    .orElse(""),
                     "Write the clear value in its place and seal the file again, or give the right namespace with -n"));
         }
     }

@@ -8,9 +8,7 @@ import io.qonnect.admission.application.ApplicationReader;
 import io.qonnect.admission.application.PaperFormatConverter;
 import io.qonnect.admission.manifest.ManifestReader;
 import io.qonnect.client.text.DisplayFormatter;
-import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.DnsLabel;
-import io.qonnect.kb.reader.DocumentParseResult;
 import io.qonnect.kb.reader.ErrorCodes;
 import io.qonnect.kb.reader.LocatedValue;
 import io.qonnect.kb.reader.Problem;
@@ -61,13 +59,14 @@ public final class SecretsFile {
     private ReadResult<SecretsFile> checked() {
         ProblemCollector problems = new ProblemCollector();
         for (LocatedValue document : documents) {
-            Optional<String> own = namespaceOf(document);
             SopsDetector.problem(document)
                     .or(() -> namespaceProblem(document))
                     .ifPresentOrElse(
                             problems::add,
-                            () -> own.ifPresent(name -> new SealableSecretCheck(name, problems).check(document)));
+                            () -> new SealableSecretCheck(namespaceOf(document), problems).check(document));
         }
+        DocumentSealer.tooMany(documents.stream().map(LocatedValue::value).toList())
+                .ifPresent(problems::add);
         return problems.isEmpty() ? ReadResult.ok(this) : ReadResult.refused(problems.list());
     }
 
@@ -97,8 +96,10 @@ public final class SecretsFile {
             return Optional.of(namespace);
         }
         if (isApplication(document)) {
-            return ApplicationReader.keyOf(new DocumentParseResult(document, List.of()))
-                    .map(AppKey::namespace);
+            return document.field("metadata")
+                    .flatMap(metadata -> metadata.field("namespace").or(() -> metadata.field("name")))
+                    .map(name -> name.value().asText())
+                    .filter(DnsLabel::is);
         }
         List<String> stated = ManifestReader.flatten(document)
                 .filter(object -> !SecretSealer.secrets(object.value()).isEmpty())

@@ -43,6 +43,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -115,6 +117,16 @@ class SealedChangeTest {
                 .isInstanceOf(RequestFailed.class)
                 .hasMessageContaining("once its Secrets are sealed");
         assertThat(specs).isEmpty();
+    }
+
+    @Test
+    void refusesTooManyValuesBeforeItSealsAny() {
+        String values = IntStream.range(0, 5_000).mapToObj(i -> "k" + i + ": v").collect(Collectors.joining(", "));
+
+        assertThat(service.seal(change(SECRET.replace("user: ann", values))).sentences())
+                .singleElement()
+                .asString()
+                .contains("5001 values");
     }
 
     @Test

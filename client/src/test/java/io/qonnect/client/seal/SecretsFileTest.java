@@ -181,6 +181,21 @@ class SecretsFileTest {
         });
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "kind: secret\ndata: {a: YQ==}",
+                "kind: 'Secret '\ndata: {a: YQ==}",
+                "kind: Ｓecret\ndata: {a: YQ==}",
+                "kind: Secert\nstringData: {a: b}",
+                "stringData: {a: b}"
+            })
+    void doesNotPassOverASecretWhoseKindIsMisspelt(String fields) {
+        assertThat(read("apiVersion: v1\nmetadata: {name: db}\n" + fields).problems())
+                .extracting(Problem::code)
+                .containsExactly(ErrorCodes.KIND_NOT_ALLOWED);
+    }
+
     @Test
     void refusesAValueThatWasSealedForAnotherName() throws SealException {
         assertThat(read(seal(HEAD + "stringData: {a: hunter2}").replace("name: db", "name: other"))

@@ -8,20 +8,28 @@ import io.qonnect.cli.Main;
 import io.qonnect.cli.console.ExitCode;
 import io.qonnect.client.etcd.EtcdHttpClient;
 import io.qonnect.client.etcd.EtcdInspector;
+import io.qonnect.client.kafka.RecordSender;
+import io.qonnect.client.kafka.TopicFollower;
+import io.qonnect.client.view.TopicRecord;
 import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import io.qonnect.connections.kafka.topics.TopicAdmin;
 import io.qonnect.gateway.Gateway;
 import io.qonnect.gateway.vertx.login.LoginFactory;
 import io.qonnect.it.testbed.NeedsTools;
+import io.qonnect.kb.record.Json;
+import io.qonnect.kb.seal.Keyring;
+import io.qonnect.kb.seal.SealingStatus;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.testbed.kubernetes.ApiResource;
 import io.qonnect.testbed.kubernetes.DeploymentAvailability;
 import io.qonnect.testbed.process.ChildProcess;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -159,6 +167,37 @@ class SecuredIT {
         assertThat(out.toString()).startsWith("blind published");
         KafkaConnectionSettings submitter = guarded.users.access(guarded.broker.bootstrapServers(), "submitter");
         assertThatThrownBy(() -> read(submitter, Topics.SPECS)).isInstanceOf(TopicAuthorizationException.class);
+    }
+
+    @Test
+    void submitterSealsWithTheOnlyTopicThatItMayRead() throws Exception {
+        Path secret = Files.writeString(
+                folder.resolve("secret.yaml"),
+                "{apiVersion: v1, kind: Secret, metadata: {name: db}, stringData: {password: hunter2}}");
+        Keyring keys = Keyring.generate();
+        KafkaConnectionSettings streams = guarded.users.access(guarded.broker.bootstrapServers(), "qonnect-streams");
+        try (RecordSender intake = new RecordSender(streams)) {
+            intake.send(
+                    Topics.KEYS,
+                    "test",
+                    SealingStatus.KEY,
+                    Json.bytes(new SealingStatus(keys.newest(), keys.keyIds(), false, false)));
+            int code = runAs("submitter", "publish", "-f", secret.toString(), "--name", "sealed");
+            intake.send(Topics.KEYS, "test", SealingStatus.KEY, null);
+            assertThat(code).as(() -> err.toString()).isZero();
+        }
+
+        List<TopicRecord> specs = new ArrayList<>();
+        try (TopicFollower follower = new TopicFollower(streams, Topics.SPECS::equals, specs::add)) {
+            follower.readToEnd();
+        }
+        assertThat(specs)
+                .filteredOn(record -> "sealed/sealed".equals(record.key()))
+                .singleElement()
+                .satisfies(record -> assertThat(record.value())
+                        .asString(StandardCharsets.UTF_8)
+                        .contains("sealed:")
+                        .doesNotContain("hunter2"));
     }
 
     @Test
