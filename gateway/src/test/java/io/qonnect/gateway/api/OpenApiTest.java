@@ -6,6 +6,9 @@ import io.qonnect.gateway.fixture.ApiClient;
 import io.qonnect.gateway.fixture.RecordedGateway;
 import io.qonnect.gateway.fixture.RequestGenerator;
 import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.seal.Keyring;
+import io.qonnect.kb.seal.SealingStatus;
+import io.qonnect.kb.topic.Topics;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -19,6 +22,8 @@ class OpenApiTest {
     @Test
     void answersEveryOperationAsDescribed() {
         gateway.advise();
+        Keyring keys = Keyring.generate();
+        gateway.add(Topics.KEYS, SealingStatus.KEY, new SealingStatus(keys.newest(), keys.keyIds(), true, false));
         for (RequestGenerator.Request request : new RequestGenerator(1, BOOKINFO, "ratings", "fog-energy").valid()) {
             // expect errors from three operations: the recorded topics have no earlier version to compare with, and no
             // failure to resume from
