@@ -126,7 +126,7 @@ public record Backup(
         confinedTo.values().removeIf(List::isEmpty);
         needConsent.values().removeIf(List::isEmpty);
         return new Backup(
-                List.copyOf(view.clusters().values()),
+                List.copyOf(view.registrations().values()),
                 applications,
                 owners,
                 TenantResolver.allDeclared(view.tenants()).toList(),

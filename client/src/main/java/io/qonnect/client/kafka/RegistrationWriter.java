@@ -22,7 +22,7 @@ public final class RegistrationWriter {
 
     /** Returns the registration of a cluster from a view that has read the clusters. */
     public static ClusterRegistration of(FederationView view, String name) {
-        ClusterRegistration registration = view.clusters().get(name);
+        ClusterRegistration registration = view.registrations().get(name);
         if (registration == null) {
             throw RequestFailed.notAccepted("There is no cluster \"" + name + "\". Those registered: "
                     + String.join(", ", view.clusters().keySet()) + ".");
@@ -91,7 +91,7 @@ public final class RegistrationWriter {
             }
             later.removeIf(e -> e.offset() <= own);
             between.forEach(view::accept);
-            if (!view.clusters().containsKey(name)) {
+            if (!view.registrations().containsKey(name)) {
                 log.append(null);
                 throw RequestFailed.notAccepted(name + " was removed meanwhile, and stays so; nothing was changed.");
             }

@@ -90,7 +90,7 @@ public record ClusterStatus(
         view.profiles().values().stream()
                 .filter(p -> p.registered() || p.ready())
                 .forEach(p -> names.add(p.cluster()));
-        view.clusters().values().stream()
+        view.registrations().values().stream()
                 .filter(ClusterRegistration::isRemoved)
                 .forEach(removed -> names.remove(removed.name()));
         Map<String, Integer> copies = new HashMap<>();

@@ -50,7 +50,10 @@ public final class FederationView {
     public static final String STREAMS = "Streams";
 
     private final Map<AppKey, Wish> wishes = new TreeMap<>();
+    private final Map<String, ClusterRegistration> registrations = new TreeMap<>();
+    /** The registrations without those of revoked clusters that were removed. */
     private final Map<String, ClusterRegistration> clusters = new TreeMap<>();
+
     private final Map<String, ClusterProfile> profiles = new TreeMap<>();
     private final Map<AppKey, ScoreSheet> sheets = new TreeMap<>();
 
@@ -175,6 +178,7 @@ public final class FederationView {
         }
         copyApplications(source, topics);
         if (topics.test(Topics.CLUSTERS)) {
+            MapCopier.replace(registrations, source.registrations);
             MapCopier.replace(clusters, source.clusters);
         }
         if (topics.test(Topics.SENT_SECRETS)) {
@@ -325,10 +329,14 @@ public final class FederationView {
     private void acceptCluster(TopicRecord entry) {
         String key = entry.key() == null ? "" : entry.key();
         if (entry.value() == null) {
-            clusters.remove(key);
+            registrations.remove(key);
         }
-        read(entry, ClusterRegistration.class).filter(c -> c.name().equals(key)).ifPresent(c -> clusters.put(key, c));
-        silences.acceptRegistration(key, clusters.get(key), entry.timestamp());
+        read(entry, ClusterRegistration.class)
+                .filter(c -> c.name().equals(key))
+                .ifPresent(c -> registrations.put(key, c));
+        ClusterRegistration registration = registrations.get(key);
+        clusters.compute(key, (name, old) -> registration == null || registration.isRemoved() ? null : registration);
+        silences.acceptRegistration(key, registration, entry.timestamp());
         if (isRevoked(key)) {
             discardReports(key);
         }
@@ -344,7 +352,7 @@ public final class FederationView {
 
     /** Whether a cluster is revoked. The view then has none of its reports. */
     public boolean isRevoked(String cluster) {
-        ClusterRegistration registration = clusters.get(cluster);
+        ClusterRegistration registration = registrations.get(cluster);
         return registration != null && registration.revoked();
     }
 
@@ -445,6 +453,12 @@ public final class FederationView {
         return Optional.ofNullable(sealing);
     }
 
+    /** Returns the registrations of the members, and those that remain only to keep the name of a removed cluster revoked. */
+    public Map<String, ClusterRegistration> registrations() {
+        return Collections.unmodifiableMap(registrations);
+    }
+
+    /** Returns the registrations of the members. */
     public Map<String, ClusterRegistration> clusters() {
         return Collections.unmodifiableMap(clusters);
     }

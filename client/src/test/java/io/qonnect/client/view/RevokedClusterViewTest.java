@@ -2,6 +2,7 @@ package io.qonnect.client.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.qonnect.client.backup.Backup;
 import io.qonnect.kb.application.Spread;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.disclosure.SentSecret;
@@ -41,6 +42,10 @@ class RevokedClusterViewTest {
 
         assertThat(ClusterDrainStatus.of(view, "shop-1").isEmpty()).isTrue();
         assertThat(ClusterStatus.all(view)).extracting(ClusterStatus::cluster).containsExactly("shop-2");
+        assertThat(view.clusters()).as("doctor misses none of its topics").containsOnlyKeys("shop-2");
+        assertThat(Backup.of(view).clusters())
+                .filteredOn(ClusterRegistration::revoked)
+                .hasSize(1);
         assertThat(view.heartbeat("shop-1")).isEmpty();
     }
 

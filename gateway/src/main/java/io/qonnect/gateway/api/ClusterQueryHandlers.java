@@ -13,7 +13,6 @@ import io.qonnect.gateway.model.ClusterMetricHistory;
 import io.qonnect.gateway.model.CurrentFederationState;
 import io.qonnect.gateway.model.GatewayModels;
 import io.qonnect.kb.cluster.ClusterProfile;
-import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.Fact;
 import io.qonnect.kb.cluster.FactState;
 import io.qonnect.kb.cluster.Metric;
@@ -164,11 +163,8 @@ final class ClusterQueryHandlers {
 
     ApiReply names(ApiRequest request) {
         return ApiReply.json(new ClusterNames(models.present()
-                .read(present -> present.view().clusters().values().stream()
-                        .filter(cluster -> !cluster.isRemoved())
-                        .map(ClusterRegistration::name)
-                        .sorted()
-                        .toList())));
+                .read(present ->
+                        present.view().clusters().keySet().stream().sorted().toList())));
     }
 
     /** Lists the Secrets that a cluster was sent. The cluster may have been removed since. */
@@ -176,7 +172,7 @@ final class ClusterQueryHandlers {
         String name = request.name("cluster");
         return ApiReply.json(models.present().read(present -> {
             FederationView view = present.view();
-            if (!view.clusters().containsKey(name)
+            if (!view.registrations().containsKey(name)
                     && view.sentSecrets().sentTo(name).noneMatch(secret -> request.includes(secret.application()))) {
                 throw missing(name);
             }

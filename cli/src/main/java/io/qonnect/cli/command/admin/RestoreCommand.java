@@ -154,7 +154,7 @@ public final class RestoreCommand extends BaseCommand {
         backup.clusters().forEach(cluster -> topics.addAll(Topics.ofCluster(cluster.name())));
         RequiredTopicCreator.ensure(connection.kafka(), topics);
         List<ClusterRegistration> clusters = backup.clusters().stream()
-                .filter(cluster -> !known.clusters().containsKey(cluster.name()))
+                .filter(cluster -> !known.registrations().containsKey(cluster.name()))
                 .toList();
         clusters.forEach(
                 cluster -> sender.send(Topics.CLUSTERS, RecordSender.CLUSTER, cluster.name(), Json.bytes(cluster)));

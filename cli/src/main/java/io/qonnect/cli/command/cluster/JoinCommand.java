@@ -158,8 +158,10 @@ public final class JoinCommand extends BaseCommand {
         invitation.check();
         ClusterRegistration registration = registration();
         byte[] bytes = RegistrationWriter.bytes(registration);
-        ClusterRegistration present =
-                connection.view(ConnectionOptions.ViewTopic.Clusters).clusters().get(name);
+        ClusterRegistration present = connection
+                .view(ConnectionOptions.ViewTopic.Clusters)
+                .registrations()
+                .get(name);
         // --if-absent changes nothing, and must not fail the upgrade of a chart
         if (present != null && (invitation.renew || !ifAbsent)) {
             ClusterRegistrationEditor.requireNotRevoked(present);
