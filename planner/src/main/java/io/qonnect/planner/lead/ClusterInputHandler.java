@@ -312,6 +312,9 @@ final class ClusterInputHandler {
         String cluster = read.cluster();
         HeartbeatGap before = clusters.silence(cluster);
         boolean hadKey = before != null && before.last().publicKey() != null;
+        if (!hadKey && heartbeat.publicKey() != null) {
+            clusters.onAgentKey(cluster);
+        }
         if (hadKey != (heartbeat.publicKey() != null)) {
             applications.markDirtyOn(cluster);
             applications.markWaitingDirty(cluster);

@@ -64,6 +64,9 @@ final class ClusterStore implements PlanningContext {
     /** The ids of the private keys that this process has; null = all are assumed. */
     private @Nullable Set<String> keyIds;
 
+    private long keyIdsSince = Long.MIN_VALUE;
+    private final Map<String, Long> agentKeySince = new HashMap<>();
+
     private long nanos;
 
     /** Time until which decisions wait for the reports of live clusters. */
@@ -86,6 +89,17 @@ final class ClusterStore implements PlanningContext {
 
     void setKeys(Set<String> ids) {
         keyIds = Set.copyOf(ids);
+        keyIdsSince = nanos;
+    }
+
+    /** Notes that a cluster's agent, which had no key, has reported one. */
+    void onAgentKey(String cluster) {
+        agentKeySince.put(cluster, nanos);
+    }
+
+    @Override
+    public long keysSince(String cluster) {
+        return Math.max(keyIdsSince, agentKeySince.getOrDefault(cluster, Long.MIN_VALUE));
     }
 
     @Override

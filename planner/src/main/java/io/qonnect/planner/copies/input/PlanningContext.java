@@ -94,6 +94,9 @@ public interface PlanningContext {
     /** Whether this process has the private key of the federation that has this id. */
     boolean hasKey(String keyId);
 
+    /** Returns the monotonic time at which this process or the cluster's agent last got a key; Long.MIN_VALUE = never. */
+    long keysSince(String cluster);
+
     /** Whether the cluster was removed for good. */
     boolean forgotten(String cluster);
 

@@ -219,6 +219,9 @@ public record PlanningInput(
 
     /** Returns the monotonic time by which the pods of a {@link Copy} must be available; Long.MAX_VALUE = never. */
     public long lateAt(Copy copy) {
+        if (isCutOffByKey(copy)) {
+            return Long.MAX_VALUE;
+        }
         ObservedCopy seen = seen(copy);
         if (seen == null) {
             return waitsSince(copy, null) + MAX_DEADLINES * limits.progressDeadline();
@@ -249,6 +252,10 @@ public record PlanningInput(
         long since = copy.slot().isSite()
                 ? Math.max(clocks.since(copy), facts.stateSince(copy.cluster()))
                 : clocks.since(copy);
+        // a sealed command may have waited for a key
+        if (sealed.has(copy.component())) {
+            since = Math.max(since, facts.keysSince(copy.cluster()));
+        }
         return seen == null ? since : Math.max(since, seen.history().since());
     }
 
