@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.SealedSpecs;
+import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.kb.seal.Keyring;
 import io.qonnect.kb.seal.SealException;
@@ -100,6 +101,30 @@ class MissingKeyTest {
 
         setLeadKey(true);
         assertThat(shop.states()).contains("store@a:" + (fields.isEmpty() ? "Serving" : "Preparing"));
+    }
+
+    @Test
+    void aRolloutWaitsAndGoesOnInWaves() throws SealException {
+        shop.lead.cluster("c");
+        setAgentKey("c", true);
+        String rollout = "rollout: {waves: [1, 2], soak: 1m}";
+        String spread = "spread: {clusters: All}";
+        shop.publish(sealed(rollout, spread, "first"), SHEET + " c=0.1");
+        shop.lead.settle();
+        shop.lead.pass(LONG);
+        shop.publish(sealed(rollout, spread, "second"), SHEET + " c=0.1");
+        shop.lead.settle();
+        assertThat(generations()).containsExactlyInAnyOrder(2L, 1L, 1L);
+
+        setLeadKey(false);
+        shop.lead.pass(LONG);
+        setLeadKey(true);
+
+        assertThat(generations()).containsExactlyInAnyOrder(2L, 2L, 1L);
+    }
+
+    private Stream<Long> generations() {
+        return shop.lead.decision().copies().stream().map(Copy::generation);
     }
 
     private ApplicationSpec sealed(String fields, String ofComponent, String password) throws SealException {

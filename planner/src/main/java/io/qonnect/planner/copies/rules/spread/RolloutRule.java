@@ -148,6 +148,9 @@ public final class RolloutRule {
         if (draft.input.pause() != null) {
             return status(Rollout.State.Progressing, number, "The application is paused.");
         }
+        if (waves.stream().anyMatch(Wave::awaitsKey)) {
+            return status(Rollout.State.Progressing, number, "The lead lacks a key for the Secrets of this version.");
+        }
         boolean isLast = number > spec.waves().size();
         List<Slot> admitted = waves.stream()
                 .flatMap(wave -> wave.next(number, begins).stream())

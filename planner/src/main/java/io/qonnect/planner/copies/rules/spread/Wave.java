@@ -147,6 +147,13 @@ final class Wave {
                         draft.hasHeartbeats(copy) && draft.input.secrets().allows(newest, copy.cluster));
     }
 
+    /** Whether the lead lacks a key of the new version. The waiting copies must not be passed over then, as offline sites are. */
+    boolean awaitsKey() {
+        return waiting.stream()
+                .flatMap(copy -> draft.input.missingKey(component, copy.cluster).stream())
+                .anyMatch(reason -> reason.code().equals(PendingComponent.KEY_MISSING));
+    }
+
     /** Whether a copy runs the baseline. One that an earlier roll-out left with its version is the first to get a new one. */
     private boolean isBaseline(CopyDraft copy) {
         Rollout rollout = draft.rollout();
