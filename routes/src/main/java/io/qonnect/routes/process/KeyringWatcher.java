@@ -1,6 +1,7 @@
 package io.qonnect.routes.process;
 
 import io.qonnect.connections.KeyringFile;
+import io.qonnect.kb.seal.Keyring;
 import io.qonnect.telemetry.KeyFileGauges;
 import java.util.Optional;
 import java.util.concurrent.Executors;
@@ -10,7 +11,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Passes the federation's private keys to the main loop, at the start and whenever their file has changed. */
+/**
+ * Passes the federation's private keys to the main loop, at the start and whenever their file has changed. A key that the
+ * file has lost is kept, because running components may still need it.
+ */
 public final class KeyringWatcher implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(KeyringWatcher.class);
     private static final long INTERVAL_SECONDS = 1;
@@ -24,6 +28,8 @@ public final class KeyringWatcher implements AutoCloseable {
     });
 
     private KeyringFile.Content last = new KeyringFile.Content(Optional.empty(), Optional.empty());
+
+    private @Nullable Keyring held;
 
     /** Creates a watcher; {@code file} null = the process has no keys. */
     public KeyringWatcher(@Nullable KeyringFile file, Mailbox mailbox) {
@@ -43,7 +49,7 @@ public final class KeyringWatcher implements AutoCloseable {
         }
     }
 
-    private void read(KeyringFile watched) {
+    void read(KeyringFile watched) {
         KeyringFile.Content now = watched.read();
         if (!now.problem().equals(last.problem())) {
             now.problem()
@@ -54,7 +60,8 @@ public final class KeyringWatcher implements AutoCloseable {
         if (!now.keys().equals(last.keys())) {
             now.keys().ifPresent(keys -> {
                 LOG.info("The keys of the federation were read. ids={}", keys.keyIds());
-                mailbox.post(new LeadLoopMessage.KeysLoaded(keys));
+                held = held == null ? keys : keys.mergedWith(held);
+                mailbox.post(new LeadLoopMessage.KeysLoaded(held));
             });
         }
         last = now;
