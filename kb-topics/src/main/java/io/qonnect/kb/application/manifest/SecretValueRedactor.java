@@ -3,6 +3,7 @@ package io.qonnect.kb.application.manifest;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.kb.reader.SafeText;
 import io.qonnect.kb.record.Json;
+import io.qonnect.kb.seal.SecretSealer;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Collection;
@@ -43,13 +44,13 @@ public final class SecretValueRedactor {
                 .toList();
     }
 
-    /** Creates a redactor for the values of all Secrets among the objects. */
+    /** Creates a redactor for the values of all Secrets among the objects, and of those that they have as templates. */
     public static SecretValueRedactor of(Collection<? extends JsonNode> objects) {
         Set<String> forms = new HashSet<>();
         for (JsonNode object : objects) {
-            if (object.path("kind").asText().equals("Secret")) {
-                object.path("stringData").forEach(value -> add(forms, value.asText()));
-                object.path("data").forEach(value -> {
+            for (JsonNode secret : SecretSealer.secrets(object)) {
+                secret.path("stringData").forEach(value -> add(forms, value.asText()));
+                secret.path("data").forEach(value -> {
                     forms.add(value.asText());
                     add(forms, decoded(value.asText()));
                 });

@@ -39,4 +39,13 @@ class SecretValueRedactorTest {
         object.putObject("stringData").put("pin", "42").put("empty", "").put("key", "first \"line\"\nsecond line");
         return object;
     }
+
+    @Test
+    void hidesTheValuesOfASecretThatACustomResourceHasAsATemplate() {
+        ObjectNode resource = Json.mapper().createObjectNode().put("kind", "Object");
+        resource.putObject("spec").set("manifest", object("Secret"));
+
+        assertThat(SecretValueRedactor.of(List.of(resource)).redact("hunter22 is refused"))
+                .isEqualTo("*** is refused");
+    }
 }
