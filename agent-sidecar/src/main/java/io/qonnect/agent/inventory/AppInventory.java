@@ -38,6 +38,13 @@ public record AppInventory(
         return problem != null || components.values().stream().anyMatch(entry -> entry.goneSince() == null);
     }
 
+    /** Returns whether any component has a Secret, which the others may share. */
+    public boolean hasSecrets() {
+        return components.values().stream()
+                .flatMap(entry -> entry.objects().stream())
+                .anyMatch(ref -> ref.kind().equals("Secret"));
+    }
+
     public boolean isEmpty() {
         return components.isEmpty() && !namespaceCreated;
     }

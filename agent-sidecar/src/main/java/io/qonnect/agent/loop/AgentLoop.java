@@ -457,6 +457,8 @@ public final class AgentLoop {
         Instant inspectedAt = clock.instant();
         ComponentReport seen = inspector.inspect(key, state, entry);
         state.inherited = false;
+        state.hasUnknownSecrets =
+                state.command == null && inventory(key.application()).hasSecrets();
         if (seen != null && entry != null && ComponentReporter.isAwaitingStability(seen)) {
             reporter.checkAt(key, state, inspector.nextStabilityEnd(key, entry, inspectedAt));
         }

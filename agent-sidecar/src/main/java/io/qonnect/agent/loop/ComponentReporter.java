@@ -65,7 +65,7 @@ final class ComponentReporter {
     }
 
     void report(ComponentState state, ComponentReport observed) {
-        ComponentReport report = withoutSecrets(observed, state.command);
+        ComponentReport report = withoutSecrets(observed, state);
 
         ComponentReport last = state.reported;
         if (report.equals(last)) {
@@ -101,20 +101,25 @@ final class ComponentReporter {
         return lasts ? before : clock.instant();
     }
 
-    /** Hides the values of the component's Secrets in the message, which may quote a container or the kubelet. */
-    private static ComponentReport withoutSecrets(ComponentReport report, @Nullable Command command) {
+    /**
+     * Hides the values of the component's Secrets in the message, which may quote a container or the kubelet. Without a
+     * command, as when the agent cannot open a sealed one, the values are not known, so nothing is quoted.
+     */
+    private static ComponentReport withoutSecrets(ComponentReport report, ComponentState state) {
+        Command command = state.command;
         String message = report.message();
-        if ((message == null && report.notes().isEmpty()) || command == null) {
+        if ((message == null && report.notes().isEmpty()) || (command == null && !state.hasUnknownSecrets)) {
             return report;
         }
-        SecretValueRedactor redactor = redactorOf(command);
+        UnaryOperator<String> redactor =
+                command == null ? SecretValueRedactor::withoutQuotations : redactorOf(command)::redact;
         // only this kind of note quotes anything
         ComponentReport noted = report.withNotes(report.notes().stream()
                 .map(note -> note.kind() == ObjectNote.Kind.RunCannotStart
-                        ? new ObjectNote(note.kind(), note.object(), redactor.redact(note.message()))
+                        ? new ObjectNote(note.kind(), note.object(), redactor.apply(note.message()))
                         : note)
                 .toList());
-        return message == null ? noted : noted.withReason(report.reason(), redactor.redact(message));
+        return message == null ? noted : noted.withReason(report.reason(), redactor.apply(message));
     }
 
     private static SecretValueRedactor redactorOf(Command command) {

@@ -34,6 +34,9 @@ final class ComponentState {
     /** Whether the component ran before this agent started, and has not been reported since. */
     boolean inherited;
 
+    /** Whether the application has Secrets in this cluster, and no command tells their values. */
+    boolean hasUnknownSecrets;
+
     /** Last report sent. */
     @Nullable
     ComponentReport reported;

@@ -12,38 +12,57 @@ import io.qonnect.kb.record.Json;
 import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.kb.report.CopyDetails;
+import io.qonnect.kb.report.ObjectNote;
 import java.time.Clock;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class ComponentReporterSecretsTest {
+    private static final ComponentKey WEB = AppKey.parse("shop").component("web");
+    private static final Stamp STAMP = new Stamp(1, 1);
+
     @Test
     void hidesValuesThatAContainerPrinted() {
-        ComponentKey web = AppKey.parse("shop").component("web");
-        Stamp stamp = new Stamp(1, 1);
         ObjectNode secret = Json.mapper().createObjectNode().put("kind", "Secret");
         secret.putObject("data").put("password", "aHVudGVyMjI=");
+        Command command = new Command(WEB, STAMP, 1, Command.Action.Run, 1, List.of(secret));
+
+        assertThat(sent(command, crash("ended: hunter22 is wrong")).message()).isEqualTo("ended: *** is wrong");
+    }
+
+    @Test
+    void quotesNothingWithoutACommand() {
+        assertThat(sent(null, crash("ended: login: hunter22 is wrong")).message())
+                .isEqualTo("ended: ***");
+    }
+
+    @Test
+    void quotesNothingInANoteWithoutACommand() {
+        ObjectNote note = new ObjectNote(ObjectNote.Kind.RunCannotStart, "CronJob/sync", "cannot start: hunter22");
+
+        assertThat(sent(null, crash("ended").withNotes(List.of(note))).notes())
+                .extracting(ObjectNote::message)
+                .containsExactly("cannot start: ***");
+    }
+
+    private static ComponentReport crash(String message) {
+        return new ComponentReport(WEB, STAMP, 1, CopyCondition.Failed, false, 0, 1, "CrashLoopBackOff", message);
+    }
+
+    private static ComponentReport sent(@Nullable Command command, ComponentReport observed) {
         ComponentState state = new ComponentState();
-        state.command = new Command(web, stamp, 1, Command.Action.Run, 1, List.of(secret));
+        state.command = command;
+        state.hasUnknownSecrets = command == null;
         AgentTaskExecutor threads = new SimulatedThreads();
         RecordedReports reports = new RecordedReports();
         NodeReporter nodes = new NodeReporter(new ObservedCluster(), threads, reports, Clock.systemUTC());
 
         new ComponentReporter(
                         threads, Clock.systemUTC(), reports, nodes, key -> {}, (key, redactor) -> CopyDetails.NONE)
-                .report(
-                        state,
-                        new ComponentReport(
-                                web,
-                                stamp,
-                                1,
-                                CopyCondition.Failed,
-                                false,
-                                0,
-                                1,
-                                "CrashLoopBackOff",
-                                "ended: hunter22 is wrong"));
+                .report(state, observed);
 
-        assertThat(reports.components).extracting(ComponentReport::message).containsExactly("ended: *** is wrong");
+        assertThat(reports.components).hasSize(1);
+        return reports.components.get(0);
     }
 }

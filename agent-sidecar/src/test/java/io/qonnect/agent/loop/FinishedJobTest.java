@@ -18,6 +18,7 @@ import io.qonnect.kb.record.Json;
 import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -188,6 +189,24 @@ class FinishedJobTest {
         loop.onCommand(run(3, 1, "v1"));
 
         assertThat(api.find(JOB)).isPresent();
+    }
+
+    @Test
+    void quotesNothingAfterARestartUntilACommandTellsTheSecrets() {
+        ObjectNode secret = object(new ObjectRef("v1", "Secret", "shop", "db"));
+        secret.putObject("stringData").put("password", "hunter22");
+        Command plain = run(2, 1, "v1");
+        Command command = plain.withObjects(
+                Stream.concat(plain.objects().stream(), Stream.of(secret)).toList());
+        loop.onCommand(command);
+        seen(false, new HealthIssue("BackoffLimitExceeded", "migrate: hunter22 is wrong", true));
+        gone();
+
+        loop = AgentFixture.started(api, threads, reports);
+        assertThat(last().message()).isEqualTo("migrate: ***");
+
+        loop.onCommand(command);
+        assertThat(last().message()).isEqualTo("migrate: *** is wrong");
     }
 
     /** {@code ttlSecondsAfterFinished} also deletes failed Jobs, so the agent must remember the failure. */

@@ -100,6 +100,12 @@ public final class SecretValueRedactor {
         return hidden.contains(OMISSION) ? redactAtOmissions(hidden) : hidden;
     }
 
+    /** Returns a message with {@value #HIDDEN} in place of all that it quotes, for a caller that does not know which values to hide. */
+    public static String withoutQuotations(String message) {
+        int colon = message.indexOf(QUOTATION);
+        return colon < 0 ? message : message.substring(0, colon) + QUOTATION + HIDDEN;
+    }
+
     /** Hides the rest of a value with which a quotation begins. The kubelet keeps only the end of a long message. */
     private String redactAtQuotations(String text) {
         String hidden = text;
