@@ -32,14 +32,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Prints how long {@code get apps} takes through a gateway, beside the last release whose command line reads only topics. */
+/** Prints how long {@code get apps} takes through a gateway, beside the last release whose command line reads only topics. {@code -Dqonnect.applications=10000} needs {@code QONNECT_JAVA_OPTIONS=-Xmx1g}. */
 @NeedsTools
 @Tag("slow")
 @Timeout(value = 40, unit = TimeUnit.MINUTES)
 class CommandSpeedIT {
     private static final Release RELEASED = new Release(Path.of("../cli/src/test/released/dc45c84b"));
     private static final int ROUNDS = Integer.getInteger("qonnect.rounds", 5);
-    private static final int MANY = Integer.getInteger("qonnect.applications", 10_000);
+    private static final int MANY = Integer.getInteger("qonnect.applications", 300);
     private static final String APPLICATION = """
     {"apiVersion": "qonnect.io/v1alpha1", "kind": "Application", "metadata": {"name": "%1$s", "namespace": "%2$s"},
      "spec": {"components": [{"name": "settings", "manifests": [

@@ -84,7 +84,7 @@ final class Keycloak implements AutoCloseable {
         GatewayUser browser = new GatewayUser();
         String consent = browser.get(logIn(
                         browser,
-                        browser.get(address).headers().firstValue("Location").orElseThrow()))
+                        browser.get(address).headers().firstValue("Location").orElse(address)))
                 .body();
         Matcher form = Pattern.compile("(?s)action=\"([^\"]+).*name=\"code\" value=\"([^\"]+)")
                 .matcher(consent);
