@@ -14,7 +14,10 @@ import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.PendingComponent;
 import io.qonnect.kb.decision.Slot;
 import io.qonnect.kb.link.Connectivity;
+import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.record.Json;
+import io.qonnect.kb.report.ComponentReport;
+import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.kb.seal.Keyring;
 import io.qonnect.kb.seal.SealException;
 import io.qonnect.kb.seal.SealedValue;
@@ -34,6 +37,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests what the lead decides and sends for an application whose Secrets are sealed, with and without the keys. */
 class SealedCommandTest {
@@ -236,6 +241,59 @@ class SealedCommandTest {
         assertThat(shop.lead.decision().copies()).extracting(Copy::generation).containsOnly(2L);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"spread: {clusters: All}", "spread: {clusters: 2}", "entry: Stays", "entry: Follows"})
+    void aKeyThatComesBackEndsTheWaitOfEveryKindOfComponent(String fields) throws SealException {
+        Stream.of("a", "b")
+                .forEach(cluster -> shop.lead.declare(
+                        cluster, open -> open.withConnectivity(new Connectivity(null, "one", null, Map.of()))));
+        String[] sheet = {"web a=0.9 b=0.1", "web-entry a=0.9 b=0.1"};
+        publish(sealed(withIngress(fields, "old-key")), sheet);
+        List<String> running = shop.states();
+
+        replaceLead(null);
+        publish(sealed(withIngress(fields, "new-key")), sheet);
+        int decisions = shop.lead.log.size();
+        shop.lead.pass(Duration.ofMinutes(5));
+        assertThat(shop.lead.log.subList(decisions, shop.lead.log.size()))
+                .noneMatch(decision -> decision.kind().isChange());
+        assertThat(shop.states()).isEqualTo(running);
+        assertThat(shop.lead.decision().pending())
+                .isNotEmpty()
+                .allMatch(pending -> pending.has(PendingComponent.KEY_MISSING));
+
+        giveLeadKeys(keys);
+        settle();
+        assertThat(shop.states()).isEqualTo(running);
+        assertThat(shop.lead.decision().pending()).isEmpty();
+        assertThat(shop.lead.decision().copies()).extracting(Copy::generation).containsOnly(2L);
+    }
+
+    @Test
+    void aRestoreWithoutTheKeyAdoptsTheRunningCopyOnceTheKeyIsThere() throws SealException {
+        replaceLead(null);
+        shop.lead.report(
+                "b",
+                new ComponentReport(
+                        LeadFixture.APP.component("db"),
+                        new Stamp(1, 1),
+                        0,
+                        CopyCondition.Available,
+                        true,
+                        1,
+                        1,
+                        null,
+                        null));
+
+        publish(sealed(spec(PASSWORD, DEPLOYMENT)), "db a=0.9 b=0.9", "web a=0.9");
+        assertThat(shop.states()).containsExactly("web@a:Serving");
+        assertThat(shop.pending("db")).contains(PendingComponent.KEY_MISSING);
+
+        giveLeadKeys(keys);
+        settle();
+        assertThat(shop.states()).containsExactly("db@b:Serving", "web@a:Serving");
+    }
+
     private String done() {
         return Objects.requireNonNull(
                 Objects.requireNonNull(shop.lead.decision().choice(Slot.first("db")))
@@ -252,16 +310,13 @@ class SealedCommandTest {
     }
 
     private static ApplicationSpec withEntry(String placement, String key) {
+        return withIngress("entry: {policy: Follows, overlap: 5m}" + placement, key);
+    }
+
+    private static ApplicationSpec withIngress(String fields, String key) {
         String ingress =
                 "{apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {name: web}, spec: {tls: [{secretName: tls}], defaultBackend: {service: {name: web, port: {number: 80}}}}}";
-        return SpreadLead.spec(
-                "",
-                List.of(SpreadLead.component(
-                        "web",
-                        "entry: {policy: Follows, overlap: 5m}" + placement,
-                        "web:1",
-                        ingress,
-                        secret("tls", key))));
+        return SpreadLead.spec("", List.of(SpreadLead.component("web", fields, "web:1", ingress, secret("tls", key))));
     }
 
     private ApplicationSpec sealed(ApplicationSpec spec) throws SealException {
