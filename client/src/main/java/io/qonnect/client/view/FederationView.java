@@ -26,7 +26,6 @@ import io.qonnect.kb.seal.SealingStatus;
 import io.qonnect.kb.tenant.Tenant;
 import io.qonnect.kb.topic.Topics;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -57,18 +56,8 @@ public final class FederationView {
     private final Map<String, ClusterProfile> profiles = new TreeMap<>();
     private final Map<AppKey, ScoreSheet> sheets = new TreeMap<>();
 
-    /**
-     * The latest component reports, by cluster and then by Kafka record key. The record key is used because a tombstone
-     * has no value that names the component.
-     */
-    private final Map<String, Map<String, ComponentReport>> reports = new TreeMap<>();
-
-    private final Map<String, Heartbeat> heartbeats = new TreeMap<>();
-    private final Map<String, ServedApi> servedApis = new TreeMap<>();
-    private final Map<String, List<ExpiringClaim>> expiringClaims = new TreeMap<>();
-    private final Map<String, Long> lastReports = new TreeMap<>();
+    private final AgentReportIndex reports = new AgentReportIndex();
     private final TreeMap<Long, DeadLetter> refusedSpecs = new TreeMap<>();
-    private final TreeMap<Long, Event> unchangedSpecs = new TreeMap<>();
     private final RefusalCollector refusals = new RefusalCollector();
     private final Map<String, Tenant> tenants = new TreeMap<>();
     private final ControlPlaneVersions writers = new ControlPlaneVersions();
@@ -77,7 +66,7 @@ public final class FederationView {
     private final SilenceCollector silences = new SilenceCollector();
     private final HealthChangeCollector healthChanges = new HealthChangeCollector();
     private final Map<AppKey, Instant> acceptedAt = new HashMap<>();
-    private final List<Event> events = new ArrayList<>();
+    private final EventIndex events = new EventIndex();
     private DecisionLogReducer reducer = new DecisionLogReducer();
     private LeadTermCollector terms = new LeadTermCollector();
     private MoveCollector moves = new MoveCollector();
@@ -88,9 +77,6 @@ public final class FederationView {
 
     private @Nullable SealingStatus sealing;
     private long unreadable;
-
-    /** The position of the first of {@link #events} among all that were read, and in a copy the position after its last. */
-    private long eventPosition;
 
     private Visibility visibility = Visibility.ALL;
 
@@ -145,14 +131,9 @@ public final class FederationView {
      * @param max the number of events to keep; a tenth as many dead letters are kept
      */
     public void trim(Instant before, int max) {
-        int dropped = Math.max(0, events.size() - max);
-        events.subList(0, dropped).clear();
-        eventPosition += dropped;
+        events.trim(max);
         while (refusedSpecs.size() > max / 10) {
             refusedSpecs.pollFirstEntry();
-        }
-        while (unchangedSpecs.size() > max) {
-            unchangedSpecs.pollFirstEntry();
         }
         refusals.trim(wishes::containsKey, max / 10);
         moves.forgetBefore(before);
@@ -193,15 +174,13 @@ public final class FederationView {
             moves = source.moves.copy(reader);
             MapCopier.replace(verdicts, source.verdicts);
         }
-        if (Stream.concat(source.lastReports.keySet().stream(), lastReports.keySet().stream())
+        if (Stream.concat(source.reports.clusters(), reports.clusters())
                 .map(Topics::reports)
                 .anyMatch(topics)) {
             copyReports(source);
         }
         if (topics.test(Topics.EVENTS)) {
-            int known = (int) Math.max(0, eventPosition - source.eventPosition);
-            source.events.stream().skip(known).filter(reader::showsEvent).forEach(this::addEvent);
-            eventPosition = source.eventPosition + source.events.size();
+            events.appendFrom(source.events, reader);
         }
     }
 
@@ -233,18 +212,7 @@ public final class FederationView {
     }
 
     private void copyReports(FederationView source) {
-        reports.clear();
-        source.reports.forEach((cluster, all) -> MapCopier.replace(
-                reports.computeIfAbsent(cluster, none -> new HashMap<>()),
-                all,
-                (key, report) -> visibility.shows(report.component().application())));
-        MapCopier.replace(expiringClaims, source.expiringClaims);
-        expiringClaims.replaceAll((cluster, claims) -> claims.stream()
-                .filter(claim -> visibility.shows(claim.application()))
-                .toList());
-        MapCopier.replace(heartbeats, source.heartbeats);
-        MapCopier.replace(servedApis, source.servedApis);
-        MapCopier.replace(lastReports, source.lastReports);
+        reports.copyFrom(source.reports, visibility);
         network.copyFrom(source.network, visibility);
         healthChanges.copyFrom(source.healthChanges);
         if (visibility.showsAll()) {
@@ -271,10 +239,7 @@ public final class FederationView {
             network.accept(cluster.get(), entry.key(), null);
             clusterLog.report(cluster.get(), entry, null);
             healthChanges.acceptTombstone(cluster.get(), String.valueOf(entry.key()));
-            if (Report.EXPIRING_KEY.equals(entry.key())) {
-                expiringClaims.remove(cluster.get());
-            }
-            Optional.ofNullable(reports.get(cluster.get())).ifPresent(all -> all.remove(entry.key()));
+            reports.acceptTombstone(cluster.get(), entry.key());
         } else if (cluster.isPresent()) {
             read(entry, Report.class).ifPresent(report -> store(cluster.get(), entry, report));
         } else if (entry.topic().equals(Topics.deadLetters(Topics.SPECS))) {
@@ -302,13 +267,8 @@ public final class FederationView {
         }
     }
 
-    private void addEvent(Event event) {
-        events.add(event);
-        Optional.ofNullable(event.unchanged()).ifPresent(answered -> unchangedSpecs.put(answered.offset(), event));
-    }
-
     private void store(Event event, TopicRecord entry) {
-        addEvent(event);
+        events.add(event);
         silences.acceptEvent(event, entry.timestamp());
         refusals.accept(event, Instant.ofEpochMilli(entry.timestamp()));
     }
@@ -344,8 +304,8 @@ public final class FederationView {
 
     /** Discards what a revoked cluster has reported, so that it does not matter which of the two topics was read first. */
     private void discardReports(String cluster) {
-        Stream.of(reports, heartbeats, servedApis, expiringClaims, lastReports, cited)
-                .forEach(byCluster -> byCluster.remove(cluster));
+        reports.forget(cluster);
+        cited.remove(cluster);
         network.forget(cluster);
         clusterLog.forgetReports(cluster);
     }
@@ -412,24 +372,16 @@ public final class FederationView {
     }
 
     private void store(String cluster, TopicRecord entry, Report report) {
-        lastReports.merge(cluster, entry.timestamp(), Math::max);
+        reports.accept(cluster, entry, report);
         network.accept(cluster, entry.key(), report);
         clusterLog.report(cluster, entry, report);
         if (report.heartbeat() != null) {
-            heartbeats.put(cluster, report.heartbeat());
             silences.acceptHeartbeat(cluster, report.heartbeat(), entry.timestamp());
-        }
-        if (report.api() != null) {
-            servedApis.put(cluster, report.api());
-        }
-        if (Report.EXPIRING_KEY.equals(entry.key())) {
-            expiringClaims.put(cluster, Objects.requireNonNullElse(report.expiring(), List.of()));
         }
         ComponentReport body = report.component();
         if (body != null) {
             healthChanges.accept(cluster, body, Instant.ofEpochMilli(entry.timestamp()));
             recordStamp(cluster, body.stamp(), "the agent of " + cluster + " for " + body.component());
-            reports.computeIfAbsent(cluster, c -> new HashMap<>()).put(Report.COMPONENT_KEY + body.component(), body);
         }
     }
 
@@ -487,7 +439,7 @@ public final class FederationView {
     }
 
     public List<Event> events() {
-        return Collections.unmodifiableList(events);
+        return events.all();
     }
 
     /** Returns the last report of a cluster's agent on a component. */
@@ -497,7 +449,7 @@ public final class FederationView {
 
     /** Returns the last report on a component by the key of its record. */
     public Optional<ComponentReport> report(String cluster, String key) {
-        return Optional.ofNullable(reports.getOrDefault(cluster, Map.of()).get(key));
+        return reports.component(cluster, key);
     }
 
     /** Returns an immutable copy of what a dry run needs of each cluster. */
@@ -511,7 +463,7 @@ public final class FederationView {
 
     /** Whether a cluster is silent or lost, or its agent has never reported. */
     public boolean isOffline(String cluster) {
-        return !lastReports.containsKey(cluster) || silences.of(cluster).isPresent() || silences.isLost(cluster);
+        return reports.lastReport(cluster).isEmpty() || silences.of(cluster).isPresent() || silences.isLost(cluster);
     }
 
     public HealthChangeCollector healthChanges() {
@@ -529,12 +481,12 @@ public final class FederationView {
 
     /** Returns the last heartbeat of a cluster. */
     public Optional<Heartbeat> heartbeat(String cluster) {
-        return Optional.ofNullable(heartbeats.get(cluster));
+        return reports.heartbeat(cluster);
     }
 
     /** Returns the time of the agent's last report, in ms since 1970 by the broker's clock. */
     public Optional<Long> lastReport(String cluster) {
-        return Optional.ofNullable(lastReports.get(cluster));
+        return reports.lastReport(cluster);
     }
 
     /** Returns why the record at an offset of the {@code specs} topic was refused; empty = it was not. */
@@ -547,10 +499,7 @@ public final class FederationView {
      * federation that seals, in an event, which expires.
      */
     public Optional<Long> unchangedGeneration(AppKey application, long offset) {
-        return Optional.ofNullable(unchangedSpecs.get(offset))
-                .filter(event -> application.toString().equals(event.application()))
-                .map(Event::unchanged)
-                .map(Event.Unchanged::generation);
+        return events.unchangedGeneration(application, offset);
     }
 
     /** Returns an application's last change if Intake refused it. */
@@ -586,21 +535,13 @@ public final class FederationView {
 
     /** Returns the newest event with one of these reasons. */
     public Optional<Event> lastEvent(String... reasons) {
-        return newest(e -> List.of(reasons).contains(e.reason()));
+        return events.newest(e -> List.of(reasons).contains(e.reason()));
     }
 
     /** Returns the newest event about a cluster with one of these reasons. */
     public Optional<Event> lastEventOf(String cluster, String... reasons) {
-        return newest(e -> cluster.equals(e.cluster()) && List.of(reasons).contains(e.reason()));
-    }
-
-    private Optional<Event> newest(Predicate<Event> wanted) {
-        for (int i = events.size() - 1; i >= 0; i--) {
-            if (wanted.test(events.get(i))) {
-                return Optional.of(events.get(i));
-            }
-        }
-        return Optional.empty();
+        return events.newest(
+                e -> cluster.equals(e.cluster()) && List.of(reasons).contains(e.reason()));
     }
 
     /** Returns how many records could not be parsed. */
@@ -623,11 +564,11 @@ public final class FederationView {
 
     /** Returns what the API server of a cluster serves; empty = no agent of the cluster has reported it. */
     public Optional<ServedApi> servedApi(String cluster) {
-        return Optional.ofNullable(servedApis.get(cluster));
+        return reports.servedApi(cluster);
     }
 
     /** Returns the claims that the agents keep as a safety net, by cluster. */
     public Map<String, List<ExpiringClaim>> expiringClaims() {
-        return Collections.unmodifiableMap(expiringClaims);
+        return reports.expiringClaims();
     }
 }
