@@ -9,7 +9,6 @@ import io.qonnect.agent.kinds.OperatorDiscovery;
 import io.qonnect.agent.kubernetes.ApiDiscovery;
 import io.qonnect.agent.kubernetes.KubeMemberClusterApi;
 import io.qonnect.agent.kubernetes.client.KubeClients;
-import io.qonnect.agent.kubernetes.client.KubeHttpClient;
 import io.qonnect.agent.kubernetes.stores.AgentKeyStore;
 import io.qonnect.agent.kubernetes.stores.FenceLeaseStore;
 import io.qonnect.agent.kubernetes.watch.KubeEventReader;
@@ -27,7 +26,6 @@ import io.qonnect.agent.reconcile.links.ClusterLinkNamespaceManager;
 import io.qonnect.kb.cluster.ServedApi;
 import io.qonnect.kb.record.ProductVersion;
 import io.qonnect.kb.report.Heartbeat;
-import io.qonnect.kb.seal.SealException;
 import io.qonnect.telemetry.ReadyFile;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -95,6 +93,7 @@ final class Agent implements AutoCloseable {
     private final ClusterLinkTaskRunner links;
     private final @Nullable ProbeServer probePort;
     private final CommandOpener opener;
+    private final AgentKeyLoader keyLoader;
     private final CommandReader commands;
     private final ActiveAgentMonitor monitor;
     private boolean active = true;
@@ -149,11 +148,13 @@ final class Agent implements AutoCloseable {
                         new ClusterLinkNamespaceManager(api)));
         InetSocketAddress probeAddress = settings.probeAddress();
         this.probePort = probeAddress == null ? null : new ProbeServer(probeAddress, settings.cluster());
-        this.opener = new CommandOpener(settings.cluster());
+        this.opener =
+                new CommandOpener(settings.cluster(), command -> threads.runInLoop(() -> loop.onCommand(command)));
+        this.keyLoader = new AgentKeyLoader(new AgentKeyStore(clients.calls()), opener);
         this.commands = new CommandReader(
                 settings.kafka(),
                 settings.cluster(),
-                record -> opener.open(record).ifPresent(command -> threads.runInLoop(() -> loop.onCommand(command))),
+                opener::accept,
                 links,
                 (namespace, policy) -> threads.runInLoop(() -> loop.quotas().onPolicy(namespace, policy)),
                 this::takeOver,
@@ -199,6 +200,9 @@ final class Agent implements AutoCloseable {
         caughtUp.await();
         startHeartbeats();
         startLatencyProbe();
+        if (opener.publicKey() == null) {
+            repeat("key", AgentKeyLoader.RETRY_MILLIS, keyLoader);
+        }
         repeat("kinds", KIND_SEARCH_MILLIS, this::searchMissingKinds);
         ApiDiscovery discovery = new ApiDiscovery(clients.calls());
         repeat(
@@ -263,7 +267,7 @@ final class Agent implements AutoCloseable {
         }
         try {
             api.inventories();
-            loadKey();
+            keyLoader.run();
             monitor.takeOver();
             List<AppInventory> stored = api.inventories();
             tookOver = true;
@@ -279,25 +283,6 @@ final class Agent implements AutoCloseable {
             LOG.info("the inventories cannot be read yet, trying again why={}", failure.getMessage());
             var unused = closed.await(1, TimeUnit.SECONDS);
             return false;
-        }
-    }
-
-    /** Loads the agent's key. An agent that cannot have one still runs everything without sealed Secrets. */
-    private void loadKey() throws ApiFailure {
-        String remedy = "this cluster gets no sealed Secrets, because the Secret " + KubeHttpClient.AGENT_NAMESPACE
-                + "/" + AgentKeyStore.NAME;
-        try {
-            opener.setKey(new AgentKeyStore(clients.calls()).loadOrCreate());
-        } catch (SealException malformed) {
-            LOG.error("{} {}. Delete that Secret, and restart the agent", remedy, malformed.getMessage());
-        } catch (ApiFailure failure) {
-            if (failure.isRetriable() && !failure.isServerError()) {
-                throw failure;
-            }
-            LOG.error(
-                    "{} cannot be read or created. Allow that, and restart the agent. why={}",
-                    remedy,
-                    failure.getMessage());
         }
     }
 

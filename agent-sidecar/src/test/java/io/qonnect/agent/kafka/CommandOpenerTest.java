@@ -11,6 +11,7 @@ import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.seal.SealException;
 import io.qonnect.kb.seal.SealingKey;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -18,7 +19,8 @@ class CommandOpenerTest {
     private static final ComponentKey DB = AppKey.parse("shop").component("db");
 
     private final SealingKey key = SealingKey.generate();
-    private final CommandOpener opener = new CommandOpener("edge-1");
+    private final List<Command> executed = new ArrayList<>();
+    private final CommandOpener opener = new CommandOpener("edge-1", executed::add);
 
     private static Command run(ComponentKey component, String password) {
         ObjectNode secret = Json.mapper().createObjectNode().put("kind", "Secret");
@@ -33,35 +35,48 @@ class CommandOpenerTest {
     }
 
     @Test
-    void opensWhatIsSealedForItOnceItHasItsKey() throws SealException {
-        Command command = run(DB, "aHVudGVyMg==");
-        assertThat(opener.open(sealed(command, "edge-1", key))).isEmpty();
-        assertThat(opener.open(command)).contains(command);
+    void opensWhatIsSealedForItAlsoIfItsKeyComesLater() throws SealException {
+        Command first = run(DB, "aHVudGVyMg==");
+        Command second = first.withStamp(new Stamp(1, 2));
+        opener.accept(sealed(first, "edge-1", key));
+        assertThat(executed).isEmpty();
+
+        opener.setKey(key);
+        opener.accept(sealed(second, "edge-1", key));
+
+        assertThat(executed).containsExactly(first, second);
+    }
+
+    @Test
+    void aLateKeyDoesNotStartWhatWasStoppedMeanwhile() throws SealException {
+        Command stop = new Command(DB, new Stamp(1, 2), 1, Command.Action.Stop, 0, List.of());
+        opener.accept(sealed(run(DB, ""), "edge-1", key));
+        opener.accept(stop);
 
         opener.setKey(key);
 
-        assertThat(opener.open(sealed(command, "edge-1", key))).contains(command);
+        assertThat(executed).containsExactly(stop);
     }
 
     @Test
     void dropsWhatIsMeantForAnotherKeyClusterOrComponent() throws SealException {
         opener.setKey(key);
 
-        assertThat(opener.open(sealed(run(DB, ""), "edge-1", SealingKey.generate())))
-                .isEmpty();
-        assertThat(opener.open(sealed(run(DB, ""), "edge-2", key))).isEmpty();
-        assertThat(opener.open(sealed(run(AppKey.parse("bank").component("db"), ""), "edge-1", key)))
-                .isEmpty();
-        assertThat(opener.open(sealed(run(DB, ""), "edge-1", key).withSealed(null)))
-                .isEmpty();
+        opener.accept(sealed(run(DB, ""), "edge-1", SealingKey.generate()));
+        opener.accept(sealed(run(DB, ""), "edge-2", key));
+        opener.accept(sealed(run(AppKey.parse("bank").component("db"), ""), "edge-1", key));
+        opener.accept(sealed(run(DB, ""), "edge-1", key).withSealed(null));
+
+        assertThat(executed).isEmpty();
     }
 
     @Test
     void dropsValuesThatAnEarlierLeadHasPassedOnSealed() {
         Command own = run(DB, "sealed:eyJ");
 
-        assertThat(opener.open(own)).isEmpty();
-        assertThat(opener.open(own.withObjects(List.of(), own.objects(), List.of())))
-                .isEmpty();
+        opener.accept(own);
+        opener.accept(own.withObjects(List.of(), own.objects(), List.of()));
+
+        assertThat(executed).isEmpty();
     }
 }
