@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.regex.Pattern;
@@ -90,15 +91,15 @@ public final class AgentUserCreator {
      *
      * @param isRenewal whether the operator has confirmed that the user is the agent's; counts only if Kafka has no
      *     permissions that could show it
-     * @return whether the agent's user has a password already
+     * @return what the agent's user has already
      */
-    public boolean requireOwnName(boolean isRenewal) {
+    public Existing requireOwnName(boolean isRenewal) {
         try (Admin admin = AgentUserCheck.open(administrator)) {
             return requireOwnName(admin, isRenewal);
         }
     }
 
-    private boolean requireOwnName(Admin admin, boolean isRenewal) {
+    private Existing requireOwnName(Admin admin, boolean isRenewal) {
         boolean hasPassword = get(admin.describeUserScramCredentials(List.of(cluster))
                         .users())
                 .contains(cluster);
@@ -115,8 +116,11 @@ public final class AgentUserCreator {
                             : "which may be somebody else's. Add --renew if it is the agent's, or choose")
                     + " another name, delete that user, or give its settings with --agent-config. Nothing was done.");
         }
-        return hasPassword;
+        return new Existing(hasPassword, Set.copyOf(held.orElse(List.of())));
     }
+
+    /** What the user of an agent had before {@link #create}. It may have permissions and log in without SCRAM. */
+    public record Existing(boolean hasPassword, Set<AclBinding> rights) {}
 
     /** Grants the permissions and sets the password. The permissions come first, as they mark the user as the agent's. */
     public void create() {
@@ -128,14 +132,20 @@ public final class AgentUserCreator {
         }
     }
 
-    /** Undoes {@link #create}. */
-    public void delete() {
+    /** Takes back what {@link #create} has added. A password that was replaced cannot come back. */
+    public void undo(Existing before) {
         try (Admin admin = AgentUserCheck.open(administrator)) {
-            get(admin.alterUserScramCredentials(List.of(new UserScramCredentialDeletion(cluster, mechanism)))
-                    .all());
-            var unused = ifAuthorizing(
-                    admin.deleteAcls(rights().stream().map(AclBinding::toFilter).toList())
-                            .all());
+            if (!before.hasPassword()) {
+                get(admin.alterUserScramCredentials(List.of(new UserScramCredentialDeletion(cluster, mechanism)))
+                        .all());
+            }
+            List<AclBindingFilter> added = rights().stream()
+                    .filter(right -> !before.rights().contains(right))
+                    .map(AclBinding::toFilter)
+                    .toList();
+            if (!added.isEmpty()) {
+                var unused = ifAuthorizing(admin.deleteAcls(added).all());
+            }
         }
     }
 

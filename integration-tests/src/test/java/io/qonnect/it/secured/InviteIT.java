@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.agent.kubernetes.stores.MembershipStore;
+import io.qonnect.client.kafka.AgentUserCreator;
+import io.qonnect.client.rights.KafkaAcls;
 import io.qonnect.it.operations.Operator;
 import io.qonnect.it.testbed.NeedsTools;
 import io.qonnect.kb.cluster.Tier;
@@ -28,8 +30,11 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclBindingFilter;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -202,6 +207,35 @@ class InviteIT {
             Awaitility.await()
                     .until(() ->
                             !admin.describeUserScramCredentials().users().get().contains(KafkaUsers.ADMIN));
+        }
+    }
+
+    @Test
+    void leavesAUserItsPermissionsWhenItsNewPasswordIsTakenBack() throws Exception {
+        List<AclBinding> rights =
+                AgentUserCreator.bindings(KafkaAcls.of(KafkaAcls.Role.agent, "edge-2"), "User:edge-2");
+        try (var admin = federation.broker.admin()) {
+            admin.createAcls(rights).all().get();
+            Callable<Boolean> hasRights = () ->
+                    admin.describeAcls(AclBindingFilter.ANY).values().get().containsAll(rights);
+            Awaitility.await().until(hasRights);
+            AgentUserCreator creator = new AgentUserCreator(federation.broker.access(), "edge-2");
+            AgentUserCreator.Existing before = creator.requireOwnName(false);
+            creator.create();
+            Awaitility.await()
+                    .until(() ->
+                            admin.describeUserScramCredentials().users().get().contains("edge-2"));
+            creator.undo(before);
+            // a broker applies changes in order, so it has seen all of the undoing once it knows a later permission
+            List<AclBinding> later = AgentUserCreator.bindings(KafkaAcls.of(KafkaAcls.Role.feed, ""), "User:later");
+            admin.createAcls(later).all().get();
+            Awaitility.await()
+                    .until(() -> admin.describeAcls(AclBindingFilter.ANY)
+                            .values()
+                            .get()
+                            .containsAll(later));
+            assertThat(hasRights.call()).isTrue();
+            assertThat(admin.describeUserScramCredentials().users().get()).doesNotContain("edge-2");
         }
     }
 

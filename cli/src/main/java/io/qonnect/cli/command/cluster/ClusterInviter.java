@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -45,7 +46,7 @@ final class ClusterInviter {
     private final Map<String, String> security;
     private final @Nullable String sealedSecurity;
     private final List<String> warnings = new ArrayList<>();
-    private boolean replacesPassword;
+    private AgentUserCreator.Existing existing = new AgentUserCreator.Existing(false, Set.of());
 
     private ClusterInviter(InviteOptions options, ConnectionOptions connection, String cluster) {
         this.options = options;
@@ -82,7 +83,7 @@ final class ClusterInviter {
                     cluster + " has an agent already. To give that agent or its successor new settings, add --renew.");
         }
         if (inviter.users != null) {
-            inviter.replacesPassword = inviter.users.requireOwnName(options.renew);
+            inviter.existing = inviter.users.requireOwnName(options.renew);
         } else if (!inviter.security.isEmpty()) {
             inviter.tryUser(false);
         }
@@ -163,13 +164,15 @@ final class ClusterInviter {
         try {
             tryUser(true);
         } catch (RequestFailed unfit) {
-            if (!replacesPassword) {
-                creator.delete();
+            creator.undo(existing);
+            if (existing.hasPassword()) {
+                console.message("Warning: the Kafka user " + token.cluster()
+                        + " has a new password, which no agent knows. Invite the cluster again.");
             }
             throw unfit;
         }
         console.message(
-                replacesPassword
+                existing.hasPassword()
                         ? "The Kafka user " + token.cluster()
                                 + " has a new password. Earlier invitations no longer work, and an agent that runs cannot connect again until it gets this one."
                         : "The Kafka user " + token.cluster() + " was created, with the permissions of an agent.");
