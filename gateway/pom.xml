@@ -12,6 +12,7 @@
     <dependency><groupId>io.qonnect</groupId><artifactId>connections</artifactId></dependency>
     <dependency><groupId>io.qonnect</groupId><artifactId>client</artifactId></dependency>
     <dependency><groupId>io.qonnect</groupId><artifactId>cli</artifactId></dependency>
+    <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>io.qonnect</groupId><artifactId>telemetry</artifactId></dependency>
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-web</artifactId></dependency>
     <dependency><groupId>org.bitbucket.b_c</groupId><artifactId>jose4j</artifactId></dependency>

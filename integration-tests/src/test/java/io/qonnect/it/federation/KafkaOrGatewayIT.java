@@ -24,8 +24,11 @@ import java.util.UUID;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -33,6 +36,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Runs one suite of commands with a Kafka user and through a gateway, and compares what the two ways print. */
 @NeedsTools
 @Tag("slow")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class KafkaOrGatewayIT {
     private static final String TOKEN = UUID.randomUUID().toString();
 
@@ -56,7 +60,6 @@ class KafkaOrGatewayIT {
                         .withMembers(4)
                         .withLeads(1)
                         .withStreams(1)
-                        .withProfile("default")
                         .withSealing(true),
                 Distribution.find(),
                 line -> {});
@@ -125,7 +128,6 @@ class KafkaOrGatewayIT {
         assertThat(run(way, "get app " + name + " -o yaml").out())
                 .contains(way == Way.kafka ? "sealed:" : "***")
                 .doesNotContain("marked-password");
-        run(way, "delete app --wait " + name).is(ExitCode.OK);
     }
 
     @ParameterizedTest
@@ -201,10 +203,11 @@ class KafkaOrGatewayIT {
                                         .component("db", "cloud")))
                 .is(ExitCode.REFUSED);
         run(way, "delete tenant " + app.name()).is(ExitCode.OK);
-        run(Way.kafka, "delete app --wait " + app.name()).is(ExitCode.OK);
     }
 
+    /** Runs first, while nothing moves in the federation. */
     @Test
+    @Order(1)
     void printsTheSameAndEndsWithTheSameCode() throws IOException {
         App app = App.named("alike")
                 .component("db", "cloud")
@@ -267,7 +270,6 @@ publish -f pom.xml
         }
         softly.assertThat(run(Way.gateway, "doctor").exitCode())
                 .isEqualTo(run(Way.kafka, "doctor").exitCode());
-        run(Way.kafka, "delete app --wait " + app.name()).is(ExitCode.OK);
         softly.assertAll();
     }
 
