@@ -67,7 +67,7 @@ final class SealingChecks {
         Map<String, Set<AppKey>> users = KeyUsage.byKey(view.wishes().values());
         boolean sealedValues = !status.undone() || !users.isEmpty();
         List<Finding> findings = Stream.of(
-                        trouble(),
+                        trouble().filter(any -> sealedValues),
                         missingKeys(users),
                         unconverted(users),
                         earlierLead().filter(any -> sealedValues),

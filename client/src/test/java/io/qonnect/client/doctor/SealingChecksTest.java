@@ -107,6 +107,14 @@ class SealingChecksTest {
     }
 
     @Test
+    void needsNoKeysOnceEverythingIsInClearAgain() throws SealException {
+        announce(true, "The key file /keys.json does not exist.");
+        store(null);
+
+        assertThat(findings()).singleElement().asString().startsWith("ok");
+    }
+
+    @Test
     void reportsAFailedBeginningForADay() {
         federation.event(EventReasons.SEALING_TROUBLE, null, "The key file /keys.json does not exist.");
         assertThat(findings()).singleElement().asString().startsWith("warning: Streams could not begin");
