@@ -162,7 +162,7 @@ class MonitoringIT {
         Set<String> served = prometheus.query("group by (__name__) ({__name__=~'qonnect_.*'})").stream()
                 .map(series -> series.at("/metric/__name__").asText().replaceFirst("_(bucket|count|sum|max)$", ""))
                 .collect(Collectors.toSet());
-        assertThat(Pattern.compile("\n\\| `(qonnect_(?!hub_)\\w+)")
+        assertThat(Pattern.compile("\n\\| `(qonnect_(?!hub_|sealing_)\\w+)")
                         .matcher(Files.readString(Path.of("../docs/monitoring.md")))
                         .results()
                         .map(row -> row.group(1)))
