@@ -38,9 +38,10 @@ class ViewCopyTest {
                         .filter(field -> !field.getModifiers().contains(JavaModifier.STATIC)
                                 && field.getAccessesToSelf().stream()
                                         .noneMatch(access ->
-                                                access.getOrigin().getName().matches(".*copy.*|addEvent")))
-                        .map(field -> field.getFullName()))
-                .isEmpty();
+                                                access.getOrigin().getName().matches(".*copy.*|appendFrom")))
+                        .map(field -> field.getName()))
+                // a copy derives this index from its events
+                .containsExactly("unchangedSpecs");
     }
 
     /** Whoever adds a class here must see to it that the class says nothing of the hidden namespaces. */
