@@ -130,7 +130,8 @@ class StolenDeviceIT {
                             federation.startStreams("streams-1", federation.users.clientFile("qonnect-streams")),
                             federation.startAgent("agent", federation.users.clientFile(CLUSTER)))
                     .forEach(federation::awaitReady);
-            run(federation, "publish", "-f", file("former", "", "former-password"), "--wait");
+            // until the cluster is scored, the application fits nowhere
+eventually(() -> run(federation, "publish", "-f", file("former", "", "former-password"), "--wait"));
             run(federation, "delete", "former", "--wait");
             run(federation, "publish", "-f", file("shop", "", "first-password"), "--wait");
             eventually(() -> assertThat(valuesOf(federation, Topics.SENT_SECRETS))
