@@ -97,7 +97,7 @@ class StolenDeviceIT {
             eventually(() -> assertThat(commands(federation)).contains("password-of-mine"));
 
             // a drain leaves components with data where they are
-            assertThat(attempt(federation, "drain", CLUSTER).out()).contains("shop db can go nowhere now");
+            assertThat(attempt(federation, "drain", CLUSTER, "--wait").out()).contains("shop db can go nowhere now");
             run(federation, "publish", "-f", file("shop", "", "second-password"));
             eventually(() -> assertThat(commands(federation)).contains("second-password"));
 
@@ -131,8 +131,8 @@ class StolenDeviceIT {
                             federation.startAgent("agent", federation.users.clientFile(CLUSTER)))
                     .forEach(federation::awaitReady);
             // until the cluster is scored, the application fits nowhere
-eventually(() -> run(federation, "publish", "-f", file("former", "", "former-password"), "--wait"));
-            run(federation, "delete", "former", "--wait");
+            eventually(() -> run(federation, "publish", "-f", file("former", "", "former-password"), "--wait"));
+            run(federation, "delete", "app", "former", "--wait");
             run(federation, "publish", "-f", file("shop", "", "first-password"), "--wait");
             eventually(() -> assertThat(valuesOf(federation, Topics.SENT_SECRETS))
                     .contains("former", "shop")
@@ -157,7 +157,7 @@ eventually(() -> run(federation, "publish", "-f", file("former", "", "former-pas
                     .contains("is revoked")
                     .doesNotContain("Bring");
 
-            run(federation, "delete", "shop");
+            run(federation, "delete", "app", "shop");
             eventually(() -> run(federation, "remove", CLUSTER, "--forget", "--yes-i-mean", CLUSTER));
 
             assertThat(attempt(federation, "get", "clusters").out()).doesNotContain(CLUSTER);

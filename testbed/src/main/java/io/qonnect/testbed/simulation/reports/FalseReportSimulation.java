@@ -62,6 +62,8 @@ public final class FalseReportSimulation implements ModelledControlPlane.Listene
     private final int revokedAt;
 
     private boolean revoked;
+    /** Until when a new lead may decide nothing, because it awaits the heartbeat of a silent cluster. */
+    private Instant leadWaitsUntil = START;
 
     private FalseReportSimulation(long seed) {
         dice = new Dice(seed);
@@ -102,7 +104,7 @@ public final class FalseReportSimulation implements ModelledControlPlane.Listene
             }
             operate();
             tick();
-            if (revoked) {
+            if (revoked && plane.now().isAfter(leadWaitsUntil)) {
                 checkLiarIsGivenUp();
             }
         }
@@ -181,6 +183,7 @@ public final class FalseReportSimulation implements ModelledControlPlane.Listene
         } else if (dice.chance(0.03)) {
             note(NEW_LEAD);
             plane.replaceLead(++epoch);
+            leadWaitsUntil = plane.now().plus(TICK.multipliedBy(2));
         } else if (!declaredLabelsOnly && dice.chance(0.01)) {
             note(LABELS_REQUIRED);
             plane.requireDeclaredLabels();
