@@ -23,6 +23,9 @@ public final class LineWrapper {
     }
 
     private static String wrapLine(String line, int width) {
+        if (line.length() <= width) {
+            return line;
+        }
         String indent = " ".repeat(continuationColumn(line, width));
         StringBuilder wrapped = new StringBuilder();
         String rest = line;

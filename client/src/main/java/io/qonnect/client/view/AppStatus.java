@@ -9,12 +9,13 @@ import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.decision.Pause;
 import io.qonnect.kb.decision.Rollout;
 import io.qonnect.kb.name.AppKey;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -160,8 +161,8 @@ public record AppStatus(
         List<String> parts = new ArrayList<>();
         weights.forEach((objective, weight) -> {
             if (weight > 0) {
-                String text = String.format(Locale.ROOT, "%.2f", weight).replaceFirst("\\.?0+$", "");
-                parts.add(objective.name() + " " + text);
+                BigDecimal rounded = BigDecimal.valueOf(weight).setScale(2, RoundingMode.HALF_UP);
+                parts.add(objective.name() + " " + rounded.stripTrailingZeros().toPlainString());
             }
         });
         return parts.isEmpty() ? "-" : String.join(" ", parts);
