@@ -127,7 +127,7 @@ class NeighboursTest {
                 .containsAll(new ApiDescription()
                         .operations().stream()
                                 .map(ApiDescription.Operation::id)
-                                .filter(id -> !id.equals("stream"))
+                                .filter(id -> !RequestGenerator.LEFT_OUT.contains(id))
                                 .toList());
         for (RequestGenerator.Request request : requests) {
             assertThat(reply(request, one))
