@@ -35,7 +35,7 @@ import picocli.CommandLine.Parameters;
         footer = {
             "",
             "Examples:",
-            "  qonnect join edge-7 --tier edge --invite --gateway-url https://qonnect.example.org --admin-config admin.properties",
+            "  qonnect join e1 --tier edge --invite --gateway-url https://qonnect.example.org",
             "  qonnect join edge-7 --tier edge --expose nodes --fact price=\"0.02 EUR/h\"",
             "  qonnect join gke-1 --tier cloud --max-cpu 64 --max-memory 256Gi"
         })
