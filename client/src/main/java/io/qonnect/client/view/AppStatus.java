@@ -87,7 +87,9 @@ public record AppStatus(
     public static List<AppStatus> all(FederationView view) {
         Set<AppKey> keys = new TreeSet<>(view.decisionState().decisions().keySet());
         view.wishes().values().stream().filter(w -> !w.deleted()).forEach(w -> keys.add(w.application()));
-        return keys.stream().map(key -> of(view, key)).toList();
+        return keys.stream()
+                .map(key -> view.statuses().confirmed(view, key).orElseGet(() -> of(view, key)))
+                .toList();
     }
 
     /** Returns the status of one application; Deleted if it is unknown. */

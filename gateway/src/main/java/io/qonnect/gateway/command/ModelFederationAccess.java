@@ -93,7 +93,10 @@ final class ModelFederationAccess implements FederationAccess {
 
     private void copy(FederationView view, Predicate<String> topics) {
         Visibility reader = reader();
-        copy(state -> view.copyFrom(state.view(), topics, reader));
+        copy(state -> {
+            view.copyFrom(state.view(), topics, reader);
+            view.useStatuses(state.statuses(reader));
+        });
     }
 
     private void copy(FederationView view, LatestReadings readings, Predicate<String> topics) {

@@ -2,6 +2,7 @@ package io.qonnect.gateway.model;
 
 import io.qonnect.client.versions.ApplicationVersionCollector;
 import io.qonnect.client.view.AppState;
+import io.qonnect.client.view.AppStatus;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.TopicRecord;
 import io.qonnect.client.view.Visibility;
@@ -221,6 +222,13 @@ public final class CurrentFederationState {
     /** Returns the keys of the applications that are not deleted or still have a component copy, in order. */
     public Set<AppKey> applicationKeys() {
         return Collections.unmodifiableSet(applications.keySet());
+    }
+
+    /** Returns the cached statuses of the applications that a reader may view, as a reader of their namespace alone sees them. */
+    public Stream<AppStatus> statuses(Visibility visibility) {
+        return applications.values().stream()
+                .map(cached -> cached.withinNamespace().status())
+                .filter(status -> visibility.shows(status.application()));
     }
 
     /** Returns an application as a reader may see it; empty = it does not exist, or the reader may not view it. */
