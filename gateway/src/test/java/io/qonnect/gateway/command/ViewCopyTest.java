@@ -40,8 +40,8 @@ class ViewCopyTest {
                                         .noneMatch(access ->
                                                 access.getOrigin().getName().matches(".*copy.*|appendFrom")))
                         .map(field -> field.getName()))
-                // a copy derives this index from its events
-                .containsExactly("unchangedSpecs");
+                // a copy derives the first from its events, and only a copy has the second
+                .containsExactlyInAnyOrder("unchangedSpecs", "untroubled");
     }
 
     /** Whoever adds a class here must see to it that the class says nothing of the hidden namespaces. */
