@@ -115,7 +115,7 @@ public final class InvitingFederation implements AutoCloseable {
         int tlsPort = PortAllocator.free();
         ChildProcess ingress = launch(
                 "ingress",
-                JvmCommand.of("-Xmx32m")
+                JvmCommand.of("-Xmx128m")
                         .mainClass(
                                 TlsIngress.class.getName(),
                                 location.address(),
