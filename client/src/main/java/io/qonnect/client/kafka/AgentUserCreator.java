@@ -119,7 +119,7 @@ public final class AgentUserCreator {
         return new Existing(hasPassword, Set.copyOf(held.orElse(List.of())));
     }
 
-    /** What the user of an agent had before {@link #create}. It may have permissions and log in without SCRAM. */
+    /** The state of an agent's user before {@link #create}. It may have permissions and log in without SCRAM. */
     public record Existing(boolean hasPassword, Set<AclBinding> rights) {}
 
     /** Grants the permissions and sets the password. The permissions come first, as they mark the user as the agent's. */

@@ -12,7 +12,7 @@ import io.qonnect.kb.topic.Topics;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What readers see of the revoked cluster shop-1, whose agent goes on reporting. */
+/** The view of the revoked cluster shop-1, whose agent goes on reporting. */
 class RevokedClusterViewTest {
     private final LedFleet fleet = new LedFleet(2)
             .publish(Spread.all(List.of()), 1, null)

@@ -34,7 +34,7 @@ public final class CommandRunner {
     private final Backend backend;
     private final WorkTurn.Lanes lanes = new WorkTurn.Lanes();
 
-    /** What the commands of all users share. */
+    /** The models and connections that the commands of all users share. */
     record Backend(
             GatewayModels models,
             UserChangeWriter writer,

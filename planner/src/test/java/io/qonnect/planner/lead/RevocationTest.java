@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the lead does when an operator revokes the cluster b, whose agent goes on reporting. */
+/** The lead's decisions when an operator revokes the cluster b, whose agent goes on reporting. */
 class RevocationTest {
     private static final String SECRET =
             ", {apiVersion: v1, kind: Secret, metadata: {name: db}, stringData: {password: x}}";

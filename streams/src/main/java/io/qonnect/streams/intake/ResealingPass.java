@@ -36,7 +36,7 @@ final class ResealingPass {
     /** About how many values one step seals or opens. */
     private static final int VALUES_PER_STEP = 100;
 
-    /** What one record costs its readers, in values. */
+    /** The cost of one record to its readers, counted in values. */
     private static final int COST_OF_RECORD = 5;
 
     private static final int APPLICATIONS_PER_READ = 10;

@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Logs a user in by a code that the user enters in a browser on any machine (RFC 8628). */
 final class DeviceCodeLogin {
-    /** What RFC 8628 adds to the pause each time the provider says {@code slow_down}. */
+    /** The time that RFC 8628 adds to the pause each time the provider says {@code slow_down}. */
     private static final long SLOW_DOWN_SECONDS = 5;
 
     private DeviceCodeLogin() {}

@@ -85,7 +85,7 @@ public final class LoginCommand extends BaseCommand {
     @Nullable
     Path caFile;
 
-    /** What a way to log in gives; null = nothing. */
+    /** The result of a way to log in; null = it gives no such value. */
     private record Tokens(@Nullable String token, @Nullable String refreshToken) {}
 
     @Override
