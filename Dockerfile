@@ -4,6 +4,13 @@
 
 # Any image with a shell and Java 17 or later will do.
 ARG JAVA_IMAGE=docker.io/library/eclipse-temurin:17.0.21_9-jre-noble
+# Any image with restic 0.18.1, busybox and a /tmp will do.
+ARG RESTIC_IMAGE=docker.io/restic/restic:0.18.1
+
+# The mover copies volumes. The agent gives each of its Jobs a script and a user.
+FROM ${RESTIC_IMAGE} AS mover
+ENTRYPOINT []
+CMD ["restic", "version"]
 
 FROM ${JAVA_IMAGE} AS java
 WORKDIR /opt/qonnect

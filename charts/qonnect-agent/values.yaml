@@ -20,6 +20,13 @@ image:
   pullPolicy: IfNotPresent
 imagePullSecrets: []
 
+mover:
+  image:
+    # The image of the Jobs that copy volumes, which run in the namespaces of applications. Empty: qonnect-mover, beside the agent's image.
+    repository: ""
+    # Empty: the tag of the agent's image.
+    tag: ""
+
 # HOST:PORT near those whom this cluster serves, such as their router: what a connection takes is the cluster's latency.
 latencyTo: ""
 

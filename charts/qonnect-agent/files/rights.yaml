@@ -38,6 +38,10 @@ rules:
 - apiGroups: [""]
   resources: ["persistentvolumeclaims"]
   verbs: ["list", "watch"]
+# The storage classes in which the data of a moving component can get its claims.
+- apiGroups: ["storage.k8s.io"]
+  resources: ["storageclasses"]
+  verbs: ["list"]
 # Why pods fail: the messages of probes, volumes and controllers.
 - apiGroups: [""]
   resources: ["events"]
@@ -54,7 +58,7 @@ rules:
 - apiGroups: ["camel.apache.org"]
   resources: ["integrationkits", "integrationplatforms"]
   verbs: ["get", "list"]
-# Why an integration has crashed, which only its log says. Without this rule the exit code is reported.
+# Why an integration has crashed, and what a Job that copies data reports, which only their logs say.
 - apiGroups: [""]
   resources: ["pods/log"]
   verbs: ["get"]

@@ -77,6 +77,13 @@ tolerations:
   {{- end }}
 {{- end }}
 
+{{/* The image of the Jobs that copy volumes. The values that `helm upgrade --reuse-values` keeps may lack the key. */}}
+{{- define "qonnect-agent.moverImage" -}}
+{{- $image := (.Values.mover | default dict).image | default dict -}}
+{{- $beside := regexReplaceAll "[^/]+$" .Values.image.repository "qonnect-mover" -}}
+{{ $image.repository | default $beside }}:{{ $image.tag | default .Values.image.tag | default .Chart.AppVersion }}
+{{- end }}
+
 {{/* What their containers share. */}}
 {{- define "qonnect-agent.container" -}}
 image: "{{ .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}"

@@ -54,6 +54,7 @@ spec:
             {{- if or (not .Values.invite) (ne .Values.systemId "qonnect") }}
             - {name: QONNECT_SYSTEM_ID, value: {{ .Values.systemId | quote }}}
             {{- end }}
+            - {name: QONNECT_MOVER_IMAGE, value: {{ include "qonnect-agent.moverImage" . | quote }}}
             - {name: QONNECT_READY_FILE, value: /tmp/ready}
             {{- include "qonnect-agent.telemetryEnv" . | nindent 12 }}
             {{- with .Values.claimRetention }}

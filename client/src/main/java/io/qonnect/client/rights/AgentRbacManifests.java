@@ -292,6 +292,11 @@ public final class AgentRbacManifests {
                 List.of("persistentvolumeclaims"),
                 List.of("list", "watch")));
         rules.add(new Rule(
+                "The storage classes in which the data of a moving component can get its claims.",
+                List.of("storage.k8s.io"),
+                List.of("storageclasses"),
+                List.of("list")));
+        rules.add(new Rule(
                 "Why pods fail: the messages of probes, volumes and controllers.",
                 List.of(""),
                 List.of("events"),
@@ -308,7 +313,7 @@ public final class AgentRbacManifests {
                 List.of("integrationkits", "integrationplatforms"),
                 List.of("get", "list")));
         rules.add(new Rule(
-                "Why an integration has crashed, which only its log says. Without this rule the exit code is reported.",
+                "Why an integration has crashed, and what a Job that copies data reports, which only their logs say.",
                 List.of(""),
                 List.of("pods/log"),
                 List.of("get")));

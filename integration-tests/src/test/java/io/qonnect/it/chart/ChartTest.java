@@ -156,6 +156,21 @@ class ChartTest {
                 .toList();
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "image.tag, v7, registry.example.org/qonnect-mover:v7",
+        "mover.image.tag, v8, registry.example.org/qonnect-mover:v8",
+        "image.repository, qonnect-agent, qonnect-mover:v6",
+        "mover.image.repository, mirror:5000/restic, mirror:5000/restic:v6"
+    })
+    void moverImageIsBesideAgentImageUnlessSet(String name, String value, String image) {
+        Map<String, String> values = new HashMap<>(MEMBER);
+        values.put("image.tag", "v6");
+        values.put(name, value);
+        assertThat(Chart.AGENT.render("agent", "qonnect-system", values).toString())
+                .contains("{\"name\":\"QONNECT_MOVER_IMAGE\",\"value\":\"" + image + "\"}");
+    }
+
     @Test
     void reportsAllMissingValuesAtOnce() {
         assertThatThrownBy(() -> Chart.AGENT.render("agent", "default", Map.of()))

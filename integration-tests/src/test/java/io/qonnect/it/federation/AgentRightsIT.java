@@ -78,6 +78,7 @@ class AgentRightsIT {
                 rbac.authorization.k8s.io/clusterroles: get
                 rbac.authorization.k8s.io/rolebindings: create delete get list patch watch
                 rbac.authorization.k8s.io/roles: create delete get list patch watch
+                storage.k8s.io/storageclasses: list
                 """);
             fleet.federation().agent(CLUSTER).restart();
             App app = App.named("least-rights").component("web", "cloud").on(CLUSTER);
