@@ -60,6 +60,7 @@ public final class Federation implements AutoCloseable {
     private @Nullable RealMemberClusters real;
     private @Nullable LocalGateway gateway;
     private @Nullable LocalHubCluster hub;
+    private @Nullable ObjectStore store;
     private Consumer<String> beforeStreams = servers -> {};
 
     private Federation(FederationOptions options, List<MemberSpec> specs) {
@@ -442,6 +443,19 @@ public final class Federation implements AutoCloseable {
         return local;
     }
 
+    /** Lets components move with their data between clusters with real nodes, and returns the store for that. */
+    public ObjectStore enableDataMoves(Distribution distribution, ProgressListener progress) {
+        ObjectStore running =
+                DataMoveInstaller.install(this, options.folder().resolve("store"), distribution, progress);
+        store = running;
+        return running;
+    }
+
+    /** Returns the object store for moves with data, if it was started. */
+    public Optional<ObjectStore> store() {
+        return Optional.ofNullable(store);
+    }
+
     /** Returns the cluster that holds Application resources, if it was started. */
     public Optional<LocalHubCluster> hub() {
         return Optional.ofNullable(hub);
@@ -497,7 +511,7 @@ public final class Federation implements AutoCloseable {
         }
         Stream.<ManagedProcess>concat(shared().brokers().stream(), shared().etcds().stream())
                 .forEach(server -> parts.put(server.name(), server));
-        for (ManagedProcess managedProcess : new @Nullable ManagedProcess[] {membersEtcd, simulated}) {
+        for (ManagedProcess managedProcess : new @Nullable ManagedProcess[] {membersEtcd, simulated, store}) {
             if (managedProcess != null) {
                 parts.put(managedProcess.name(), managedProcess);
             }

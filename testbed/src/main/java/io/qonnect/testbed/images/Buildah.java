@@ -31,8 +31,12 @@ final class Buildah {
                 : Optional.empty();
     }
 
-    /** Builds one target of a Dockerfile, based on an image from an archive, and writes the result as an archive. */
-    void build(Path context, String target, String base, Path baseArchive, String image, Path archive) {
+    /**
+     * Builds one target of a Dockerfile, based on an image from an archive, and writes the result as an archive.
+     *
+     * @param baseArgument the build argument that names the base image, as {@code ARGUMENT=IMAGE}
+     */
+    void build(Path context, String target, String baseArgument, Path baseArchive, String image, Path archive) {
         Path whole = archive.resolveSibling(archive.getFileName() + ".whole");
         try {
             Files.deleteIfExists(whole);
@@ -46,7 +50,7 @@ final class Buildah {
                     "docker",
                     "--pull-never",
                     "--build-arg",
-                    "JAVA_IMAGE=" + base,
+                    baseArgument,
                     "--target",
                     target,
                     "--tag",

@@ -143,7 +143,7 @@ public final class TestbedImages {
         Path archive = cache.get(target, tag, file -> {
             progress.step("building the image of " + (target.equals("agent") ? "the agent" : "leads and Streams"));
             new Buildah(cache.folder().resolve("buildah"), command())
-                    .build(checkout, target, JAVA, java, repository + ":" + tag, file);
+                    .build(checkout, target, "JAVA_IMAGE=" + JAVA, java, repository + ":" + tag, file);
         });
         return new ProductImage(archive, tag);
     }

@@ -14,8 +14,8 @@ final class LocalVolumeProvisioner {
     /** Parent folder of the volumes, which are named by their number from 1. */
     static final String FOLDER = NodeConfigFiles.DISK + "/volumes";
 
-    private static final ApiResource CLASSES = new ApiResource("storage.k8s.io/v1", "storageclasses");
-    private static final ApiResource VOLUMES = new ApiResource("v1", "persistentvolumes");
+    static final ApiResource CLASSES = new ApiResource("storage.k8s.io/v1", "storageclasses");
+    static final ApiResource VOLUMES = new ApiResource("v1", "persistentvolumes");
 
     private LocalVolumeProvisioner() {}
 

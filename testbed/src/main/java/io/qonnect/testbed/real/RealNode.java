@@ -55,10 +55,11 @@ public final class RealNode {
             mkdir -p /var/lib/kubelet/logs
             for volume in $(seq "$1"); do mkdir -p "$2/$volume"; done
             mount --bind /var/lib/kubelet/logs /var/log/pods
+            %s
             echo $$ >"$0/mounts.new"
             mv "$0/mounts.new" "$0/mounts.pid"
             exec sleep infinity
-            """;
+            """.formatted(LocalPathDisk.MOUNT);
 
     private final String cluster;
     private final String name;
@@ -110,7 +111,7 @@ public final class RealNode {
         }
         ChildProcess containerd = start(
                 CONTAINERD, List.of("containerd", "--config", files.containerd().toString()));
-        Path socket = Path.of("/proc/" + process(MOUNTS).pid() + "/root" + NodeConfigFiles.SOCKET);
+        Path socket = fromHost(NodeConfigFiles.SOCKET);
         ReadinessWaiter.await(containerd, TIMEOUT, () -> Files.exists(socket));
     }
 
@@ -246,12 +247,22 @@ public final class RealNode {
         runWithMounts("rm", "-f", fillerFile());
     }
 
+    /** Returns the disk with the node's volumes of the class {@value LocalPathProvisioner#CLASS}. */
+    public LocalPathDisk localPathDisk() {
+        return new LocalPathDisk(this, files.folder());
+    }
+
+    /** Returns the path by which this machine reaches a file of the running node. */
+    Path fromHost(String file) {
+        return Path.of("/proc/" + process(MOUNTS).pid() + "/root" + file);
+    }
+
     private String fillerFile() {
         return NodeConfigFiles.DISK + "/filler";
     }
 
     /** Runs a command in the node's mount namespace, waits for it, and returns its output. */
-    private String runWithMounts(String... command) {
+    String runWithMounts(String... command) {
         List<String> all = new ArrayList<>(
                 List.of("nsenter", "--mount=/proc/" + process(MOUNTS).pid() + "/ns/mnt"));
         all.addAll(List.of(command));

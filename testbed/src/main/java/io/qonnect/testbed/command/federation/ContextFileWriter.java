@@ -55,6 +55,7 @@ final class ContextFileWriter {
         federation
                 .hub()
                 .ifPresent(hub -> content.put("hub", hub.cluster().kubeconfig().toString()));
+        federation.store().ifPresent(store -> content.put("storeSecret", store.secretManifest("store")));
         federation.gateway().ifPresent(gateway -> content.put("gateway", gateway.contextEntry()));
         Map<String, String> metrics = federation.metricsAddresses();
         metrics.replaceAll((process, address) -> "http://" + address + "/metrics");

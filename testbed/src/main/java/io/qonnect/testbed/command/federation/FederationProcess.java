@@ -32,7 +32,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The arguments are, in order: context name, folder, members, leads, profile, cluster kind, whether to start the
  * watchdog, whether to serve metrics, the file of sources or an empty text, whether to add Camel K, whether to start
- * the gateway, whether to start a hub, Streams instances, servers, whether to estimate clouds, to require declared labels, and to seal. The folder says which example to start, if any: see {@link ExampleMark}.
+ * the gateway, whether to start a hub, Streams instances, servers, whether to estimate clouds, to require declared labels, to seal, and to move data.
+ * The folder says which example to start, if any: see {@link ExampleMark}.
  */
 public final class FederationProcess {
     static final String LOCK_FILE = "keeper.lock";
@@ -45,6 +46,7 @@ public final class FederationProcess {
     private final boolean camelK;
     private final boolean gateway;
     private final boolean hub;
+    private final boolean data;
     private final Optional<ExampleWorld> example;
     private final CountDownLatch ending = new CountDownLatch(1);
     private volatile boolean running;
@@ -62,7 +64,8 @@ public final class FederationProcess {
             String sources,
             boolean camelK,
             boolean gateway,
-            boolean hub) {
+            boolean hub,
+            boolean data) {
         this.name = name;
         this.file = options.folder().resolve("context.json");
         this.options = options;
@@ -71,6 +74,7 @@ public final class FederationProcess {
         this.camelK = camelK;
         this.gateway = gateway;
         this.hub = hub;
+        this.data = data;
         this.example = ExampleMark.read(options.folder()).map(ExampleWorld::named);
     }
 
@@ -94,7 +98,8 @@ public final class FederationProcess {
                         args[8],
                         Boolean.parseBoolean(args[9]),
                         Boolean.parseBoolean(args[10]),
-                        Boolean.parseBoolean(args[11]))
+                        Boolean.parseBoolean(args[11]),
+                        Boolean.parseBoolean(args[17]))
                 .run();
     }
 
@@ -172,6 +177,9 @@ public final class FederationProcess {
             if (!sources.isEmpty()) {
                 printLine("starting the sources of " + sources);
                 federation.startSignals(Distribution.find(), Path.of(sources));
+            }
+            if (data) {
+                federation.enableDataMoves(Distribution.find(), FederationProcess::printLine);
             }
             if (camelK) {
                 federation.real().installCamelK(federation.bootstrapServers(), FederationProcess::printLine);

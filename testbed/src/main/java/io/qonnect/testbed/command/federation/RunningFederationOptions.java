@@ -59,6 +59,7 @@ public record RunningFederationOptions(FederationContext context) {
                 "--require-declared-labels",
                 Boolean.toString(context.content().path("requireDeclaredLabels").asBoolean()));
         options.put("--sealing", Boolean.toString(context.content().has("keysFile")));
+        options.put("--data", Boolean.toString(context.content().has("storeSecret")));
         options.put("--hub", Boolean.toString(context.content().has("hub")));
         options.put("--no-gateway", Boolean.toString(parts("gateway") == 0));
         options.put("--watchdog", Boolean.toString(parts("watchdog") > 0));

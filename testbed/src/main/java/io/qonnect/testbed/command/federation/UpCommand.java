@@ -20,6 +20,7 @@ import io.qonnect.signals.config.MetricSourceFileReader;
 import io.qonnect.testbed.TestbedException;
 import io.qonnect.testbed.example.ExampleWorld;
 import io.qonnect.testbed.federation.ClusterKind;
+import io.qonnect.testbed.federation.DataMoveInstaller;
 import io.qonnect.testbed.federation.Distribution;
 import io.qonnect.testbed.federation.FederationOptions;
 import io.qonnect.testbed.federation.LocalGateway;
@@ -104,6 +105,11 @@ public final class UpCommand extends TestbedCommand.Up {
     @Nullable
     Path signals;
 
+    @Option(
+            names = "--data",
+            description = "Also run an object store and a storage class for moves with data; needs --clusters real.")
+    boolean data;
+
     @Mixin
     FederationFlags flags = new FederationFlags();
 
@@ -115,6 +121,9 @@ public final class UpCommand extends TestbedCommand.Up {
         Console console = console();
         if (hub && noGateway) {
             throw RequestFailed.usage("--hub needs the gateway, which mirrors its resources. Leave out --no-gateway.");
+        }
+        if (data && !flags.hasRealClusters()) {
+            throw RequestFailed.usage("--data needs --clusters real, because pods copy the data.");
         }
         String name = FederationContext.name(context, System.getenv());
         if (!DnsLabel.is(name)) {
@@ -227,6 +236,9 @@ public final class UpCommand extends TestbedCommand.Up {
         if (federation.content().has("hub")) {
             console.message("Hub: export KUBECONFIG=" + SuggestedCommandFormatter.shellQuote(federation.text("hub")));
         }
+        if (federation.content().has("storeSecret")) {
+            console.message("The Secret for data.store: " + federation.text("storeSecret"));
+        }
     }
 
     private static void awaitClusters(FederationContext federation, int members, Console console) {
@@ -255,6 +267,9 @@ public final class UpCommand extends TestbedCommand.Up {
             }
             if (options.clusterKind() == ClusterKind.real) {
                 RealClusterImages.build(Distribution.find(), line -> spinner.printLine("  " + line));
+            }
+            if (data) {
+                DataMoveInstaller.buildImages(Distribution.find(), line -> spinner.printLine("  " + line));
             }
             if (withCamelK) {
                 new CamelImages(line -> spinner.printLine("  " + line))
@@ -297,7 +312,8 @@ public final class UpCommand extends TestbedCommand.Up {
                 Boolean.toString(cloudEstimates),
                 Boolean.toString(requireDeclaredLabels),
                 // the data of an earlier run that sealed opens only with its keys
-                Boolean.toString(sealing || Files.exists(options.keysFile()))));
+                Boolean.toString(sealing || Files.exists(options.keysFile())),
+                Boolean.toString(data)));
         return new ProcessBuilder(command)
                 .redirectOutput(log.toFile())
                 .redirectErrorStream(true)

@@ -1,0 +1,33 @@
+package io.qonnect.it.real;
+
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.qonnect.testbed.federation.DataMoveInstaller;
+import io.qonnect.testbed.federation.Distribution;
+import io.qonnect.testbed.federation.ObjectStore;
+import java.io.IOException;
+import java.util.Optional;
+
+/** A federation with real nodes in which components can move with their data. */
+record DataFederation(RealFederation real, ObjectStore store) implements AutoCloseable {
+    /** Starts the federation. A missing program skips the test, except when {@code CI} is set. */
+    static DataFederation start(int leads) throws IOException {
+        Optional<String> missing = DataMoveInstaller.missing();
+        assumeTrue(missing.isEmpty() || System.getenv("CI") != null, () -> missing.orElse(""));
+        RealFederation real = RealFederation.start(leads);
+        try {
+            ObjectStore store = real.federation()
+                    .enableDataMoves(Distribution.find(), line -> System.out.println("[real] " + line));
+            real.awaitClusters();
+            return new DataFederation(real, store);
+        } catch (RuntimeException failed) {
+            real.close();
+            throw failed;
+        }
+    }
+
+    @Override
+    public void close() {
+        real.close();
+    }
+}
