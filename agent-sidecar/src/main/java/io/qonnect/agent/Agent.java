@@ -1,5 +1,6 @@
 package io.qonnect.agent;
 
+import io.qonnect.agent.data.kubernetes.StorageClassReader;
 import io.qonnect.agent.inventory.AppInventory;
 import io.qonnect.agent.kafka.CommandOpener;
 import io.qonnect.agent.kafka.CommandReader;
@@ -124,8 +125,8 @@ final class Agent implements AutoCloseable {
         this.reports = new ReportProducer(
                 settings.kafka(), settings.cluster(), incarnation, this::onHeartbeatAcknowledged, traces);
         OwnershipLabeler labels = new OwnershipLabeler(settings.systemId());
-        ComponentReconciler reconciler =
-                new ComponentReconciler(api, labels, fencing, Clock.systemUTC(), settings.claimRetention());
+        ComponentReconciler reconciler = new ComponentReconciler(
+                api, labels, fencing, Clock.systemUTC(), settings.claimRetention(), settings.moverImage());
         this.loop = new AgentLoop(reconciler, threads, reports, Clock.systemUTC(), settings.namespaceStays());
         this.watch = new MemberClusterWatch(
                 clients.watches(), threads, loop, this::onWatchesListed, this::onClusterRestored);
@@ -208,7 +209,8 @@ final class Agent implements AutoCloseable {
         repeat(
                 "discovery",
                 DISCOVERY_MILLIS,
-                new ServedApiReporter(discovery, new OperatorDiscovery(api), this::reportServedApi));
+                new ServedApiReporter(
+                        discovery, new OperatorDiscovery(api), new StorageClassReader(api), this::reportServedApi));
         firstAcknowledgement.await();
         if (closed.getCount() > 0) {
             LOG.info("agent is ready cluster={}", settings.cluster());

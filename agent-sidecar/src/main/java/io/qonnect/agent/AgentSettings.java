@@ -1,5 +1,6 @@
 package io.qonnect.agent;
 
+import io.qonnect.agent.data.kubernetes.KubeDataCluster;
 import io.qonnect.connections.EnvironmentReader;
 import io.qonnect.connections.TimeoutProfile;
 import io.qonnect.connections.kafka.KafkaConnectionSettings;
@@ -28,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  *     s ({@code QONNECT_NAMESPACE_STAYS_SECONDS})
  * @param claimRetention how long a volume claim with data is kept instead of being deleted; zero = not at all
  *     ({@code QONNECT_CLAIM_RETENTION})
+ * @param moverImage image of the Jobs that move data ({@code QONNECT_MOVER_IMAGE})
  * @param latencyTo unresolved address near the users of the cluster, to which latency is measured; null = no
  *     measurement ({@code QONNECT_LATENCY_TO})
  * @param probeAddress unresolved address at which the agents of other clusters test their connection to this cluster;
@@ -42,6 +44,7 @@ record AgentSettings(
         String systemId,
         Duration namespaceStays,
         Duration claimRetention,
+        String moverImage,
         @Nullable InetSocketAddress latencyTo,
         @Nullable InetSocketAddress probeAddress,
         @Nullable Path readyFile) {
@@ -93,6 +96,7 @@ record AgentSettings(
                         systemId,
                         namespaceStays,
                         claimRetention,
+                        reader.optional("QONNECT_MOVER_IMAGE").orElse(KubeDataCluster.DEFAULT_IMAGE),
                         latencyTo,
                         probeAddress,
                         readyFile),

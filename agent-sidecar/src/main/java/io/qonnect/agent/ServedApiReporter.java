@@ -1,5 +1,6 @@
 package io.qonnect.agent;
 
+import io.qonnect.agent.data.kubernetes.StorageClassReader;
 import io.qonnect.agent.kinds.OperatorDiscovery;
 import io.qonnect.agent.kubernetes.ApiDiscovery;
 import io.qonnect.agent.reconcile.api.ApiFailure;
@@ -9,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reports the kinds, operators and Kamelets of the cluster whenever they have changed. Not thread safe. */
+/** Reports the kinds, operators, Kamelets and storage classes of the cluster whenever they have changed. Not thread safe. */
 final class ServedApiReporter implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(ServedApiReporter.class);
 
@@ -20,12 +21,18 @@ final class ServedApiReporter implements Runnable {
 
     private final ApiDiscovery discovery;
     private final OperatorDiscovery operators;
+    private final StorageClassReader storage;
     private final Consumer<ServedApi> report;
     private @Nullable ServedApi kinds;
     private @Nullable ServedApi reported;
     private int runsToSurvey;
 
-    ServedApiReporter(ApiDiscovery discovery, OperatorDiscovery operators, Consumer<ServedApi> report) {
+    ServedApiReporter(
+            ApiDiscovery discovery,
+            OperatorDiscovery operators,
+            StorageClassReader storage,
+            Consumer<ServedApi> report) {
+        this.storage = storage;
         this.discovery = discovery;
         this.operators = operators;
         this.report = report;
@@ -41,7 +48,7 @@ final class ServedApiReporter implements Runnable {
             if (kinds == null || --runsToSurvey > 0) {
                 return;
             }
-            ServedApi served = operators.complete(kinds);
+            ServedApi served = operators.complete(kinds).withData(storage.read());
             runsToSurvey = RUNS_PER_SURVEY;
             if (!served.equals(reported)) {
                 report.accept(served);

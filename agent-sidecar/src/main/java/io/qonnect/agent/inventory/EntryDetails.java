@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param notes the notes that only requests to the API server reveal. A restarted agent reports them from its first
  *     report on
  * @param providers the {@link Command#providers} of the command, which a restarted agent reports although Kafka has lost the command
+ * @param data whether the component's data may have a permit or a record in this cluster
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @Value.Builder
@@ -42,10 +43,11 @@ public record EntryDetails(
         Map<String, OperatorClaim> operatorClaims,
         Map<String, BoundClaim> boundClaims,
         List<ObjectNote> notes,
-        Map<String, String> providers)
+        Map<String, String> providers,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean data)
         implements WithEntryDetails {
     public static final EntryDetails NONE =
-            new EntryDetails(Map.of(), Set.of(), Map.of(), Set.of(), Map.of(), Map.of(), List.of(), Map.of());
+            new EntryDetails(Map.of(), Set.of(), Map.of(), Set.of(), Map.of(), Map.of(), List.of(), Map.of(), false);
 
     public EntryDetails {
         digests = sorted(digests);
@@ -87,7 +89,9 @@ public record EntryDetails(
 
     /** Returns only the facts about claims, which stay in the cluster when their component moves away. */
     public EntryDetails ofClaims() {
-        return NONE.withOperatorClaims(operatorClaims).withBoundClaims(boundClaims);
+        return NONE.withOperatorClaims(operatorClaims)
+                .withBoundClaims(boundClaims)
+                .withData(data);
     }
 
     /** Returns a copy without the claims of objects that no longer belong to the component. */

@@ -204,6 +204,11 @@ public final class KubeMemberClusterApi implements MemberClusterApi {
     }
 
     @Override
+    public String lastLine(ObjectRef pod, String container) throws ApiFailure {
+        return http.text(kinds.path(pod) + "/log?tailLines=1&limitBytes=4096&container=" + container);
+    }
+
+    @Override
     public boolean hasNodes(String labelSelector) throws ApiFailure {
         return !http.get(
                         "/api/v1/nodes",

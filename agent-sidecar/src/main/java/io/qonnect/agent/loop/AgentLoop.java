@@ -69,6 +69,7 @@ public final class AgentLoop {
     private final RetainedClaimCleanup retainedClaims;
     private final ApplicationHandoverCoordinator handovers;
     private final TenantQuotaController quotas;
+    private final DataTaskController data;
     private final NavigableMap<AppKey, AppInventory> inventories = new TreeMap<>();
     private final NavigableMap<ComponentKey, ComponentState> components = new TreeMap<>();
     private ApplicationReconcileListener listener = application -> {};
@@ -128,6 +129,8 @@ public final class AgentLoop {
                 inventories,
                 components,
                 this::reportIfChanged);
+        this.data = new DataTaskController(
+                reconciler, taskExecutor, clock, inventories, components, this::reportIfChanged, this::correctDrift);
         this.retainedClaims = new RetainedClaimCleanup(
                 reconciler.retention(), taskExecutor, clock, components, key -> startWork(key, state(key)), key -> {
                     reportIfChanged(key);
@@ -191,6 +194,7 @@ public final class AgentLoop {
      */
     public void onListed() {
         listed = true;
+        List.copyOf(components.keySet()).forEach(data::step);
         components.keySet().forEach(this::reportIfChanged);
         nodes.onListed();
         Set<String> known = new TreeSet<>();
@@ -345,6 +349,7 @@ public final class AgentLoop {
         } else {
             retryLater(key, state, last, outcome);
         }
+        data.step(key);
         reportIfChanged(key);
         handovers.refreshGivers(command);
         retainedClaims.update();
@@ -436,7 +441,7 @@ public final class AgentLoop {
     /** Reports the state of a component, if the state has changed. */
     private void reportIfChanged(ComponentKey key) {
         ComponentState state = components.get(key);
-        if (!listed || state == null) {
+        if (!listed || state == null || (state.inherited && data.isUnknown(key))) {
             return;
         }
         quotas.onChanged(key.application().namespace());
@@ -468,7 +473,8 @@ public final class AgentLoop {
         if (seen != null) {
             reporter.report(
                     state,
-                    seen.withActions(reconciler.actions().of(key))
+                    data.complete(seen)
+                            .withActions(reconciler.actions().of(key))
                             .withQuota(quotas.enforcementIn(key.application().namespace())));
             droppedObjects.seen(state, entry, seen);
         }
@@ -505,6 +511,7 @@ public final class AgentLoop {
         inventories.put(key.application(), inventory);
         ComponentState state = state(key);
         state.working = false;
+        data.step(key);
         reportIfChanged(key);
         listener.onReconciled(key.application());
         namespaces.left(key.application().namespace(), state.command != null && state.command.permanent());

@@ -87,7 +87,10 @@ final class ComponentReportFactory {
         CopyCondition condition = gone ? CopyCondition.Gone : CopyCondition.Progressing;
         ObservedComponentHealth verdict = new ObservedComponentHealth(condition, false, 0, 0, null);
         ComponentReport report = report(key, entry.stamp(), entry.generation(), verdict, gone ? null : outcome);
-        return entry.kept().isEmpty() ? report : report.withKeptClaims(names(entry.kept()));
+        return entry.kept().isEmpty()
+                ? report
+                : report.withKeptClaims(
+                        names(entry.kept().stream().map(ObjectRef::name).toList()));
     }
 
     /**
@@ -106,9 +109,9 @@ final class ComponentReportFactory {
         return stopped(key, null, entry).withReason(TERMINATING, what + " is still there after more than a minute");
     }
 
-    private static String names(List<ObjectRef> claims) {
-        String names =
-                claims.stream().limit(MAX_NAMED_CLAIMS).map(ObjectRef::name).collect(Collectors.joining(", "));
+    /** Returns the names of claims as text for people. */
+    static String names(List<String> claims) {
+        String names = claims.stream().limit(MAX_NAMED_CLAIMS).collect(Collectors.joining(", "));
         return names + (claims.size() > MAX_NAMED_CLAIMS ? " and " + (claims.size() - MAX_NAMED_CLAIMS) + " more" : "");
     }
 

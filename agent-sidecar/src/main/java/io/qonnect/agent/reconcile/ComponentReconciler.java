@@ -1,6 +1,9 @@
 package io.qonnect.agent.reconcile;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.agent.data.DataCluster;
+import io.qonnect.agent.data.PermitKeeper;
+import io.qonnect.agent.data.kubernetes.KubeDataCluster;
 import io.qonnect.agent.inventory.AppInventory;
 import io.qonnect.agent.inventory.EntryDetails;
 import io.qonnect.agent.inventory.InventoryEntry;
@@ -28,8 +31,10 @@ import io.qonnect.agent.reconcile.namespace.ApplicationNamespaceManager;
 import io.qonnect.agent.reconcile.namespace.ApplicationNamespaceManager.NamespaceState;
 import io.qonnect.agent.reconcile.prune.DroppedObjectInspector;
 import io.qonnect.kb.command.Command;
+import io.qonnect.kb.data.DataTask;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
+import io.qonnect.kb.report.ComponentReport;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -58,6 +63,8 @@ public final class ComponentReconciler {
     private final ComponentApplier components;
     private final ActionLog actions;
     private final ClaimRetention retention;
+    private final Clock clock;
+    private final String moverImage;
     private final IgnoredFieldPreserver ignoredFields = new IgnoredFieldPreserver();
     private final CommandChangeTracker changes = new CommandChangeTracker();
     private final StandInServiceRegistry linked = new StandInServiceRegistry();
@@ -72,18 +79,32 @@ public final class ComponentReconciler {
         this(api, objectLabels, permit, Clock.systemUTC(), Duration.ZERO);
     }
 
-    /**
-     * Creates a reconciler.
-     *
-     * @param claimRetention how long a claim with data is kept instead of being deleted; zero = not at all
-     */
+    /** Creates a reconciler whose Jobs for data run in the default image. */
     public ComponentReconciler(
             MemberClusterApi api,
             OwnershipLabeler objectLabels,
             ExclusiveComponentWriteGuard permit,
             Clock clock,
             Duration claimRetention) {
+        this(api, objectLabels, permit, clock, claimRetention, KubeDataCluster.DEFAULT_IMAGE);
+    }
+
+    /**
+     * Creates a reconciler.
+     *
+     * @param claimRetention how long a claim with data is kept instead of being deleted; zero = not at all
+     * @param moverImage the image of the Jobs that move data
+     */
+    public ComponentReconciler(
+            MemberClusterApi api,
+            OwnershipLabeler objectLabels,
+            ExclusiveComponentWriteGuard permit,
+            Clock clock,
+            Duration claimRetention,
+            String moverImage) {
         this.api = api;
+        this.clock = clock;
+        this.moverImage = moverImage;
         this.actions = new ActionLog(clock);
         this.retention = new ClaimRetention(api, objectLabels, actions, clock, claimRetention);
         this.namespaces = new ApplicationNamespaceManager(api);
@@ -117,6 +138,11 @@ public final class ComponentReconciler {
     /** Returns a deleter for one step of work on the editor's component. */
     public ObjectDeleter deleter(InventoryEditor editor) {
         return new ObjectDeleter(api, retention, actions, editor);
+    }
+
+    /** Returns the data of a command's component, for one step of work. */
+    public DataCluster dataOf(Command command) {
+        return new KubeDataCluster(api, objectLabels, command, moverImage, clock);
     }
 
     public ClaimRetention retention() {
@@ -162,8 +188,9 @@ public final class ComponentReconciler {
                                 + before.stamp().text() + " was acted on; it was dropped");
             }
             String namespace = command.component().application().namespace();
-            NamespaceState namespaceState =
-                    command.action() == Command.Action.Run ? namespaces.checkAccess(namespace) : NamespaceState.Open;
+            NamespaceState namespaceState = command.action() == Command.Action.Run || fillsClaims(command)
+                    ? namespaces.checkAccess(namespace)
+                    : NamespaceState.Open;
             if (namespaceState == NamespaceState.Closed && !components.runs(command.component(), before)) {
                 return new CommandOutcome(
                         Phase.Blocked, known, "NamespaceNotAllowed", ApplicationNamespaceManager.closedText(namespace));
@@ -184,11 +211,16 @@ public final class ComponentReconciler {
             ObjectDeleter deleter = deleter(editor);
             ComponentObjectRemover remover =
                     new ComponentObjectRemover(api, objectLabels, effective, editor, deleter, context);
-            if (command.action() != Command.Action.Run) {
-                return remover.stop();
-            }
             if (namespaceMissing && !(command.paused() && details.due().isEmpty())) {
                 namespaces.create(namespace);
+            }
+            Optional<String> refusal = details.data() ? updatePermit(command, editor) : Optional.empty();
+            if (refusal.isPresent()) {
+                return new CommandOutcome(
+                        Phase.Blocked, editor.inventory(), ComponentReport.DATA_NOT_CURRENT, refusal.get());
+            }
+            if (command.action() != Command.Action.Run) {
+                return remover.stop();
             }
             context.preparation().run();
             return run(effective, components.attempt(effective, read, editor, deleter), editor, remover, context);
@@ -197,11 +229,25 @@ public final class ComponentReconciler {
         }
     }
 
+    private static boolean fillsClaims(Command command) {
+        DataTask task = command.data();
+        return task != null && task.kind().fillsClaims();
+    }
+
+    /** Gives or withdraws the permit for the component's data, and returns why one that the command asks for is refused. */
+    private Optional<String> updatePermit(Command command, InventoryEditor editor) throws ApiFailure {
+        PermitKeeper.Outcome outcome = new PermitKeeper(dataOf(command), command, clock.instant()).apply();
+        editor.updateDetails(details -> details.withData(outcome.hasData()));
+        return Optional.ofNullable(outcome.refusal());
+    }
+
     /** Returns the details that are recorded with a command. */
     private EntryDetails detailsAhead(Command command, @Nullable InventoryEntry before) {
-        EntryDetails details = before == null ? EntryDetails.NONE : before.details();
+        EntryDetails known = before == null ? EntryDetails.NONE : before.details();
+        EntryDetails details = known.withData(known.data() || command.data() != null);
         if (command.action() != Command.Action.Run) {
-            return details.ofClaims();
+            // claims that are filled from a snapshot have not lost their data, even if their volumes are new
+            return fillsClaims(command) ? details.ofClaims().withBoundClaims(Map.of()) : details.ofClaims();
         }
         InventoryEntry running = before != null && before.action() == Command.Action.Run ? before : null;
         boolean sameVersion = running != null && running.generation() == command.generation();

@@ -38,6 +38,7 @@ import org.jspecify.annotations.Nullable;
  * @param movedTo the cluster to which somebody moved the component by hand; null = none. It ranks before all other
  *     clusters as long as it can take the component, and allows nothing that the other fields forbid
  * @param spread in how many clusters the component runs; null = in one. {@code replicas} counts for each cluster
+ * @param data how the data in the component's claims moves with it; null = claims keep the component in their cluster
  */
 @Value.Builder
 @RecordStyle
@@ -60,7 +61,8 @@ public record ComponentSpec(
         @Nullable ServiceLevel serviceLevel,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<IgnoredFields> ignoreDifferences,
         @Nullable String movedTo,
-        @Nullable Spread spread)
+        @Nullable Spread spread,
+        @Nullable DataSpec data)
         implements WithComponentSpec {
     public ComponentSpec {
         tiers = List.copyOf(tiers);
@@ -104,6 +106,7 @@ public record ComponentSpec(
                 null,
                 null,
                 List.of(),
+                null,
                 null,
                 null);
     }

@@ -6,6 +6,7 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -98,6 +99,10 @@ public final class SharedObjectFinder {
                 open.add(manifest);
             }
         });
+        Optional.ofNullable(component.data())
+                .map(data -> "Secret/" + data.store())
+                .filter(id -> listedOnce.containsKey(id) && !own.contains(id))
+                .ifPresent(used::add);
         while (!open.isEmpty()) {
             for (String id : references(open.remove())) {
                 JsonNode manifest = listedOnce.get(id);

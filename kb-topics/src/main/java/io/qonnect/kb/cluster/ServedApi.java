@@ -16,12 +16,14 @@ import org.jspecify.annotations.Nullable;
  *     them
  * @param kamelets Kamelets as {@code NAMESPACE/NAME}, or as {@code NAME} if every namespace can use them; null =
  *     unknown
+ * @param data null = the agent cannot move data
  */
 public record ServedApi(
         String version,
         Map<String, List<String>> kinds,
         @Nullable List<String> operators,
-        @Nullable List<String> kamelets) {
+        @Nullable List<String> kamelets,
+        @Nullable DataSupport data) {
     public static final String CAMEL_K = "Camel K";
     public static final String KEDA = "KEDA";
 
@@ -42,6 +44,19 @@ public record ServedApi(
     /** Creates an instance that does not say whether Camel K, KEDA or any Kamelets are installed. */
     public ServedApi(String version, Map<String, List<String>> kinds) {
         this(version, kinds, null, null);
+    }
+
+    /** Creates an instance for an agent that cannot move data. */
+    public ServedApi(
+            String version,
+            Map<String, List<String>> kinds,
+            @Nullable List<String> operators,
+            @Nullable List<String> kamelets) {
+        this(version, kinds, operators, kamelets, null);
+    }
+
+    public ServedApi withData(DataSupport support) {
+        return new ServedApi(version, kinds, operators, kamelets, support);
     }
 
     public boolean serves(String apiVersion, String kind) {

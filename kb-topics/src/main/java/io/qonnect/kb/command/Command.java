@@ -6,6 +6,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.kb.application.IgnoredFields;
 import io.qonnect.kb.builder.RecordStyle;
+import io.qonnect.kb.data.DataTask;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.report.BuiltImage;
@@ -47,6 +48,9 @@ import org.jspecify.annotations.Nullable;
  * @param sealed the real command if the action is {@link Action#Sealed}; otherwise null
  * @param providers for each called component, the cluster of the copy whose address is filled in. The agent only reports
  *     them back. Empty in an application without {@code spread}
+ * @param data what to do with the component's data; null = nothing
+ * @param dataObjects the manifests that the task of a command to stop needs: claims, workloads and the store's Secret. They
+ *     are not in {@code objects}, which the agent would record as running
  */
 @Value.Builder
 @RecordStyle
@@ -71,7 +75,9 @@ public record Command(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> takeOver,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> skipped,
         @Nullable SealedCommand sealed,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> providers)
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> providers,
+        @Nullable DataTask data,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<JsonNode> dataObjects)
         implements WithCommand {
 
     /** Creates a command that is not paused, ignores no fields and takes nothing from other applications. */
@@ -106,7 +112,9 @@ public record Command(
                 Map.of(),
                 List.of(),
                 null,
-                Map.of());
+                Map.of(),
+                null,
+                List.of());
     }
 
     /** Creates a command whose lists {@code shared}, {@code keep} and {@code images} are empty. */
@@ -188,6 +196,7 @@ public record Command(
 
     public Command {
         objects = objects == null ? List.of() : List.copyOf(objects);
+        dataObjects = dataObjects == null ? List.of() : List.copyOf(dataObjects);
         shared = shared == null ? List.of() : List.copyOf(shared);
         keep = keep == null ? List.of() : List.copyOf(keep);
         skipped = skipped == null ? List.of() : List.copyOf(skipped);

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.qonnect.kb.builder.RecordStyle;
 import io.qonnect.kb.cluster.Resources;
+import io.qonnect.kb.data.DataTask;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.report.BuiltImage;
 import io.qonnect.kb.report.ReportPosition;
@@ -52,6 +53,8 @@ import org.jspecify.annotations.Nullable;
  * @param clusterValues the values of the {@code ${cluster.*}} placeholders in its manifests, by name
  * @param dnsTargets for an entry in several clusters, the addresses that external-dns is to publish, separated by commas,
  *     by object such as {@code Ingress/web}
+ * @param data what the agent does with the component's data; null = nothing. The destination of a move is a Retired copy
+ *     with a task, because a lead of an earlier release would start a copy in any other state
  */
 @Value.Builder
 @RecordStyle
@@ -84,7 +87,8 @@ public record Copy(
         @Nullable Resources scaled,
         @JsonProperty("slot") @Nullable String slotId,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> clusterValues,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> dnsTargets) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> dnsTargets,
+        @Nullable DataTask data) {
 
     public Copy {
         bindings = bindings == null ? List.of() : List.copyOf(bindings);

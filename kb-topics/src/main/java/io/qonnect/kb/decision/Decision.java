@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.qonnect.kb.builder.RecordStyle;
 import io.qonnect.kb.cluster.Resources;
+import io.qonnect.kb.data.DataStatus;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.Stamp;
 import java.time.Instant;
@@ -57,6 +58,7 @@ import org.jspecify.annotations.Nullable;
  * @param undeclared the copies that clusters report outside their components' declarations, ordered by component, then cluster
  * @param outages the outages that go on or ended lately, the oldest of each component first; absent in decisions of earlier releases
  * @param rollout how far the wish has reached the spread components; null = the application has none
+ * @param data for each component whose data moves with it, its stay and its move
  */
 @Value.Builder
 @RecordStyle
@@ -87,7 +89,8 @@ public record Decision(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<MeasuredTraffic> traffic,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<UndeclaredCopy> undeclared,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Outage> outages,
-        @Nullable Rollout rollout) {
+        @Nullable Rollout rollout,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, DataStatus> data) {
     /** Kinds of decision records. */
     public enum Kind {
         /**
@@ -151,6 +154,7 @@ public record Decision(
         homes = homes == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(homes));
         moves = moves == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(moves));
         trials = trials == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(trials));
+        data = data == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(data));
         outages = outages == null ? List.of() : List.copyOf(outages);
         failures = failures == null ? Map.of() : sorted(failures);
         failureCauses = failureCauses == null ? Map.of() : sorted(failureCauses);
@@ -207,7 +211,8 @@ public record Decision(
                 .trials(Map.of())
                 .traffic(List.of())
                 .undeclared(List.of())
-                .outages(List.of());
+                .outages(List.of())
+                .data(Map.of());
     }
 
     /**

@@ -41,6 +41,12 @@ public record PendingComponent(
      */
     public static final String DATA_KEPT = EventReasons.DATA_KEPT;
 
+    /** Reason code: the component is stopped while its data moves. */
+    public static final String DATA_MOVING = "DataMoving";
+
+    /** Reason code: the component should move with its data, and the last attempt has failed. */
+    public static final String DATA_MOVE_FAILED = "DataMoveFailed";
+
     /** Reason code: the component has Secrets, and what is declared of the cluster that has or claims it does not allow them there. */
     public static final String SECRETS_WITHHELD = EventReasons.SECRETS_WITHHELD;
 

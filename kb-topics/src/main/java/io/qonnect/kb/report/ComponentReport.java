@@ -3,6 +3,7 @@ package io.qonnect.kb.report;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.qonnect.kb.builder.RecordStyle;
 import io.qonnect.kb.cluster.Resources;
+import io.qonnect.kb.data.DataReport;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
 import java.time.Instant;
@@ -47,6 +48,7 @@ import org.jspecify.annotations.Nullable;
  * @param troubledSince since when the copy has had its present {@linkplain #hasTrouble trouble}, by the agent's clock. Compaction removes the report that first showed the trouble; null = it has none, or the agent is too old to say
  * @param providers the {@code providers} of the last command that the agent recorded, from which a lead without decisions learns
  *     whose addresses the copy has
+ * @param data the data of a component with {@code data} in this cluster; null = the cluster has none
  */
 @Value.Builder
 @RecordStyle
@@ -74,7 +76,8 @@ public record ComponentReport(
         @Nullable QuotaEnforcement quota,
         @Nullable CopyDetails details,
         @Nullable Instant troubledSince,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> providers)
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> providers,
+        @Nullable DataReport data)
         implements WithComponentReport {
     /**
      * Reason code of a component that is starting normally. Nothing is wrong, but the time counts towards its start
@@ -87,6 +90,9 @@ public record ComponentReport(
 
     /** Reason code of a component whose pods the enforced quota of its tenant refuses, as it would in every cluster. */
     public static final String TENANT_QUOTA = "TenantQuotaExceeded";
+
+    /** Reason code of a component that gets no permit, because its claims here do not have its current data. */
+    public static final String DATA_NOT_CURRENT = "DataNotCurrent";
 
     public ComponentReport {
         work = BatchJobStatus.NONE.equals(work) ? null : work;
@@ -133,7 +139,8 @@ public record ComponentReport(
                 null,
                 null,
                 null,
-                Map.of());
+                Map.of(),
+                null);
     }
 
     /** Returns this report, marked to say that the component consists only of Jobs, all of which have completed. */

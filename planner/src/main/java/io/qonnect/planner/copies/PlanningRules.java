@@ -4,6 +4,7 @@ import io.qonnect.planner.copies.draft.DecisionDraft;
 import io.qonnect.planner.copies.input.PlanningInput;
 import io.qonnect.planner.copies.rules.PlanningRule;
 import io.qonnect.planner.copies.rules.choice.ClusterChoiceRule;
+import io.qonnect.planner.copies.rules.choice.DataMoveRule;
 import io.qonnect.planner.copies.rules.choice.EndedHoldRule;
 import io.qonnect.planner.copies.rules.choice.MeasuredTrafficRule;
 import io.qonnect.planner.copies.rules.choice.MoveWithdrawalRule;
@@ -49,6 +50,11 @@ import io.qonnect.planner.copies.rules.spread.ClusterValueRule;
 import io.qonnect.planner.copies.rules.spread.RolloutRule;
 import io.qonnect.planner.copies.rules.spread.SiteRule;
 import io.qonnect.planner.copies.rules.spread.SlotRule;
+import io.qonnect.planner.copies.rules.transfer.DataHomeRule;
+import io.qonnect.planner.copies.rules.transfer.HomeStartRule;
+import io.qonnect.planner.copies.rules.transfer.LeftoverRule;
+import io.qonnect.planner.copies.rules.transfer.PermitRule;
+import io.qonnect.planner.copies.rules.transfer.TransferStepRule;
 import java.util.List;
 
 /** The planning rules, in the order in which they run. Each phase needs the results of those before it. */
@@ -111,6 +117,11 @@ final class PlanningRules {
                     ApplicationTakeOverRule::apply,
                     RetainedClaimRule::apply),
 
+            // Take the moves with data a step further. Only a commit changes the cluster of such a component.
+            phase(When.SCORED, DataHomeRule::apply),
+            phase(When.ALWAYS, TransferStepRule::apply),
+            phase(When.SCORED, HomeStartRule::apply),
+
             // Determine which components must leave their cluster, and which moves end.
             phase(
                     When.WANTED,
@@ -127,7 +138,7 @@ final class PlanningRules {
                     ClusterChoiceRule::apply,
                     TrialOutcomeRule::apply,
                     EntryPlacementRule::apply),
-            phase(When.SCORED, WithheldSecretsRule::apply),
+            phase(When.SCORED, DataMoveRule::apply, WithheldSecretsRule::apply),
 
             // Decide which copies start, and which serve again.
             phase(When.EXCLUSIVE, ExclusiveStartRule::apply),
@@ -147,6 +158,9 @@ final class PlanningRules {
                     DrainGracePeriodRule::apply,
                     ObjectHandoverRule::apply),
             phase(When.SCORED, DnsTargetRule::apply),
+
+            // Tell the agents where pods may start on data, and which old data to delete.
+            phase(When.ALWAYS, LeftoverRule::apply, PermitRule::apply),
 
             // From the final copies, record what the agents and later planning steps need.
             phase(

@@ -47,6 +47,7 @@ final class ClusterStore implements PlanningContext {
     private final TreeSet<String> unread = new TreeSet<>();
     private final ClusterLivenessTracker liveness;
     private final SiblingGate siblings;
+    private final DataSenders dataSenders = new DataSenders();
     private final MoveLimiter moveLimiter;
     private final ClusterSilenceTracker silences = new ClusterSilenceTracker();
     private final CapacityLedger ledger = new CapacityLedger();
@@ -109,6 +110,15 @@ final class ClusterStore implements PlanningContext {
 
     ClusterLivenessTracker liveness() {
         return liveness;
+    }
+
+    DataSenders dataSenders() {
+        return dataSenders;
+    }
+
+    @Override
+    public boolean sendsDataOfOthers(String cluster, AppKey application) {
+        return dataSenders.sendsForOthers(cluster, application);
     }
 
     MoveLimiter moveLimiter() {
@@ -311,6 +321,8 @@ final class ClusterStore implements PlanningContext {
         if (clusterReports != null
                 && entry != null
                 && entry.report().condition() == CopyCondition.Gone
+                // the report on data that stays is needed if a lead of an earlier release drops the stay
+                && entry.report().data() == null
                 && entry.report().stamp().isBelow(stamp)) {
             clusterReports.remove(component);
         }
@@ -508,7 +520,8 @@ final class ClusterStore implements PlanningContext {
                 report.providers(),
                 report.requests(),
                 entry.history(),
-                entry.recent());
+                entry.recent(),
+                report.data());
     }
 
     @Override

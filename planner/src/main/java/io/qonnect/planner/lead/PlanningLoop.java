@@ -94,6 +94,7 @@ final class PlanningLoop {
     /** Sets the newest decision of an application and updates reservations and move limits. */
     void decide(AppState state, @Nullable Decision decision, InputArrival arrival) {
         ReservationUpdater.follow(clusters.ledger(), state, decision).forEach(applications::markWaitingDirty);
+        clusters.dataSenders().follow(state.key, decision).forEach(applications::markWaitingDirty);
         applications.decide(state, decision, arrival);
         countIncoming(state);
     }

@@ -80,7 +80,7 @@ final class ReservationUpdater {
         expect(ledger, state, null, state.decision, new TreeSet<>());
         return state.decision == null
                 ? Set.of()
-                : new TreeSet<>(exclusiveMoveTargets(state.decision).values());
+                : new TreeSet<>(stopFirstDestinations(state.decision).values());
     }
 
     private static boolean failedToStart(@Nullable Decision decision, Copy copy) {
@@ -99,8 +99,8 @@ final class ReservationUpdater {
             @Nullable Decision old,
             @Nullable Decision next,
             Set<String> released) {
-        Map<String, String> now = next == null ? Map.of() : exclusiveMoveTargets(next);
-        Map<String, String> before = old == null ? Map.of() : exclusiveMoveTargets(old);
+        Map<String, String> now = next == null ? Map.of() : stopFirstDestinations(next);
+        Map<String, String> before = old == null ? Map.of() : stopFirstDestinations(old);
         before.forEach((component, cluster) -> {
             if (!cluster.equals(now.get(component)) && ledger.cancelExpected(cluster, state.key.component(component))) {
                 released.add(cluster);
@@ -113,7 +113,7 @@ final class ReservationUpdater {
     }
 
     /** Returns the destination cluster of each component that must finish stopping before it can start there. */
-    private static Map<String, String> exclusiveMoveTargets(Decision decision) {
+    private static Map<String, String> stopFirstDestinations(Decision decision) {
         Map<String, String> clusters = new TreeMap<>();
         for (ClusterChoice choice : decision.choices()) {
             List<Copy> copies = decision.copiesOf(choice.component());
@@ -122,6 +122,9 @@ final class ReservationUpdater {
                 clusters.put(choice.component(), choice.cluster());
             }
         }
+        decision.data()
+                .forEach((component, status) ->
+                        status.openTransfer().ifPresent(move -> clusters.put(component, move.destination())));
         return clusters;
     }
 

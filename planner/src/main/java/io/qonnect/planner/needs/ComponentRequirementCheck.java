@@ -6,7 +6,9 @@ import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.ObjectIds;
 import io.qonnect.kb.application.manifest.ManifestKind;
 import io.qonnect.kb.camel.CamelManifestInspector;
+import io.qonnect.kb.cluster.DataSupport;
 import io.qonnect.kb.cluster.ServedApi;
+import io.qonnect.kb.data.DataObjects;
 import io.qonnect.kb.report.MissingKindMessage;
 import io.qonnect.planner.selection.ExclusionReason;
 import io.qonnect.qos.explain.RejectionKind;
@@ -51,8 +53,9 @@ public final class ComponentRequirementCheck {
             String cluster,
             @Nullable ServedApi api,
             Predicate<String> isSeen) {
-        if (api == null) {
-            return null;
+        ExclusionReason forData = component.data() == null ? null : missingForData(component, cluster, api);
+        if (api == null || forData != null) {
+            return forData;
         }
         for (JsonNode manifest : Stream.concat(component.manifests().stream(), sharedAutoscalers(component))
                 .toList()) {
@@ -115,5 +118,26 @@ public final class ComponentRequirementCheck {
                         && !usable.contains(namespace + "/" + name)
                         && !usable.contains(name.substring(name.indexOf('/') + 1)))
                 .toList();
+    }
+
+    /** Returns what a cluster lacks to take a component whose data moves; null = nothing. */
+    private static @Nullable ExclusionReason missingForData(
+            ComponentSpec component, String cluster, @Nullable ServedApi api) {
+        DataSupport support = api == null ? null : api.data();
+        if (support == null) {
+            return new ExclusionReason(
+                    RejectionKind.NO_DATA_MOVER.code(),
+                    "the agent of " + cluster + " has not said that it can move data; upgrade that agent");
+        }
+        List<String> classes = support.storageClasses();
+        for (JsonNode claim : DataObjects.claimSpecs(component.manifests())) {
+            String name = claim.path("storageClassName").asText();
+            if (classes != null && (name.isEmpty() ? !support.hasDefaultClass() : !classes.contains(name))) {
+                return new ExclusionReason(
+                        RejectionKind.NO_STORAGE_CLASS.code(),
+                        cluster + (name.isEmpty() ? " has no default storage class" : " has no storage class " + name));
+            }
+        }
+        return null;
     }
 }

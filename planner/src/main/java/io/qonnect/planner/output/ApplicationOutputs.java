@@ -5,6 +5,8 @@ import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.SealedSpecs;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.command.Command;
+import io.qonnect.kb.data.DataObjects;
+import io.qonnect.kb.data.DataTask;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyObjects;
 import io.qonnect.kb.decision.CopyState;
@@ -114,7 +116,7 @@ final class ApplicationOutputs {
     Command render(Copy copy, CommandSealer sealer) throws SealException {
         CopyObjects own = objects.getOrDefault(
                 outputKey(copy.component(), copy.cluster()), CopyObjects.unknown(copy.component(), copy.cluster()));
-        if (copy.state() == CopyState.Retired) {
+        if (!needsManifests(copy)) {
             Command stop = CopyCommandRenderer.retire(key, copy, own);
             return newest == null ? stop : CopyCommandRenderer.withSkippedObjects(stop, newest);
         }
@@ -128,6 +130,11 @@ final class ApplicationOutputs {
             return null;
         }
         ApplicationSpec clear = isSealed(copy) ? sealer.open(spec, component, key.namespace()) : spec;
+        if (copy.state() == CopyState.Retired) {
+            return CommandRenderer.stop(key, copy)
+                    .withDataObjects(DataObjects.of(
+                            clear, clear.component(copy.component()).orElseThrow()));
+        }
         Command run = CopyCommandRenderer.run(
                 clear,
                 clear.component(copy.component()).orElseThrow(),
@@ -138,12 +145,17 @@ final class ApplicationOutputs {
 
     /** Whether the command that {@link #render} makes for a copy has values that its wish has sealed. */
     boolean isSealed(Copy copy) {
-        Wish wish = copy.state() == CopyState.Retired ? null : wishOf(copy);
+        Wish wish = needsManifests(copy) ? wishOf(copy) : null;
         ApplicationSpec spec = wish == null ? null : wish.spec();
         return spec != null
                 && spec.component(copy.component())
                         .filter(component -> SealedSpecs.hasSealedValues(spec, component))
                         .isPresent();
+    }
+
+    private static boolean needsManifests(Copy copy) {
+        DataTask task = copy.data();
+        return copy.state() != CopyState.Retired || (task != null && task.kind().copies());
     }
 
     private @Nullable Wish wishOf(Copy copy) {

@@ -51,14 +51,15 @@ public final class CommandRenderer {
     /** Returns the command that stops a Retired copy. */
     public static Command stop(AppKey application, Copy copy) {
         return new Command(
-                application.component(copy.component()),
-                copy.stamp(),
-                copy.generation(),
-                Command.Action.Stop,
-                0,
-                null,
-                List.of(),
-                copy.permanent());
+                        application.component(copy.component()),
+                        copy.stamp(),
+                        copy.generation(),
+                        Command.Action.Stop,
+                        0,
+                        null,
+                        List.of(),
+                        copy.permanent())
+                .withData(copy.data());
     }
 
     /**
@@ -112,6 +113,7 @@ public final class CommandRenderer {
                         List.of(),
                         copy.images())
                 .withPaused(copy.paused())
+                .withData(copy.data())
                 .withIgnoreDifferences(component.ignoreDifferences());
     }
 

@@ -33,7 +33,9 @@ public final class ApiPathResolver {
             "apps/v1",
             Map.of("DaemonSet", "daemonsets", "Deployment", "deployments", "StatefulSet", "statefulsets"),
             "batch/v1",
-            Map.of("CronJob", "cronjobs", "Job", "jobs"));
+            Map.of("CronJob", "cronjobs", "Job", "jobs"),
+            "storage.k8s.io/v1",
+            Map.of("StorageClass", "storageclasses"));
 
     private final KubeHttpClient http;
     private final Map<String, Map<String, String>> pluralsByVersion = new ConcurrentHashMap<>();

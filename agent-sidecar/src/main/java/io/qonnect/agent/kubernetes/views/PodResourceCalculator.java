@@ -13,7 +13,7 @@ import io.qonnect.kb.quantity.KubernetesQuantityParser;
  * <p>Pod-level requests replace those of the containers. The API server has already derived missing requests from
  * limits. A container that is being resized counts with the largest of its requested, allocated and current resources.
  */
-final class PodResourceCalculator {
+public final class PodResourceCalculator {
     private final JsonNode spec;
     private final JsonNode status;
 
@@ -22,7 +22,8 @@ final class PodResourceCalculator {
         this.status = pod.path("status");
     }
 
-    static Resources of(JsonNode pod) {
+    /** Returns the request of a pod or of a pod template. */
+    public static Resources of(JsonNode pod) {
         return new PodResourceCalculator(pod).sum();
     }
 

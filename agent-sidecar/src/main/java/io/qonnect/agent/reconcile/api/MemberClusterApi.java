@@ -72,6 +72,11 @@ public interface MemberClusterApi {
     /** Returns the end of the log of a pod's most recently terminated container; empty = there is no log. */
     String lastLog(ObjectRef pod) throws ApiFailure;
 
+    /** Returns the last line that a container has written to its log; empty = there is none. */
+    default String lastLine(ObjectRef pod, String container) throws ApiFailure {
+        return lastLog(pod).lines().reduce("", (earlier, later) -> later);
+    }
+
     /** Returns whether any node matches a label selector. */
     boolean hasNodes(String labelSelector) throws ApiFailure;
 

@@ -2,6 +2,7 @@ package io.qonnect.planner.copies.draft;
 
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.cluster.Resources;
+import io.qonnect.kb.data.DataTask;
 import io.qonnect.kb.decision.ComponentSize;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
@@ -110,6 +111,9 @@ public final class CopyDraft {
     /** See {@link CronJobHandover#byHand()}. */
     private List<String> suspendedByHand = List.of();
 
+    /** See {@link Copy#data()}. */
+    private @Nullable DataTask dataTask;
+
     CopyDraft(Copy copy) {
         before = copy;
         component = copy.component();
@@ -133,6 +137,7 @@ public final class CopyDraft {
         usedClaims = copy.usedClaims();
         paused = copy.paused();
         jobs = copy.jobs();
+        dataTask = copy.data();
         scaled = copy.scaled();
         suspendedByHand = copy.suspendedByHand();
         suspended.addAll(copy.suspended());
@@ -300,6 +305,14 @@ public final class CopyDraft {
         scaled = pods.pods() == wished.pods() ? null : pods;
     }
 
+    public @Nullable DataTask dataTask() {
+        return dataTask;
+    }
+
+    public void setDataTask(@Nullable DataTask task) {
+        dataTask = task;
+    }
+
     public void setPaused(boolean paused) {
         this.paused = paused;
     }
@@ -422,6 +435,7 @@ public final class CopyDraft {
                 || before.replicas() != replicas
                 || before.unannounced() != unannounced
                 || before.paused() != paused
+                || !Objects.equals(before.data(), dataTask)
                 || (state.runs() && !before.dnsTargets().equals(dnsTargets))
                 || (state.runs() && !before.clusterValues().equals(clusterValues))
                 || !before.bindings().equals(bindings);
@@ -464,6 +478,7 @@ public final class CopyDraft {
                 .jobs(jobs)
                 .scaled(scaled)
                 .slotId(slot.id())
+                .data(dataTask)
                 .dnsTargets(state.runs() ? dnsTargets : Map.of())
                 .clusterValues(state.runs() ? clusterValues : Map.of())
                 .build();

@@ -18,8 +18,9 @@ public final class CopyRenewer {
         ComponentSpec component = draft.slots.spec(slot);
         String target = copy.cluster;
 
-        boolean renderable =
-                draft.input.usableSheet() != null && draft.input.secrets().allows(component, target);
+        boolean renderable = draft.input.usableSheet() != null
+                && draft.input.secrets().allows(component, target)
+                && (component.data() == null || draft.input.movesData(target));
         Copy before = copy.before;
         if (copy.is(CopyState.Retired) && before != null && before.state() == CopyState.Serving) {
             copy.cancelRetirement("it is wanted again in " + target);

@@ -1,5 +1,6 @@
 package io.qonnect.planner.copies.draft;
 
+import io.qonnect.kb.data.DataStatus;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.RetainedVolumeClaims;
 import java.util.Collections;
@@ -11,17 +12,20 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** The clusters that hold the data of the components, and the claims that stopped copies have left behind. */
 public final class DataLocations {
     private final Map<String, String> homes = new TreeMap<>();
     private final Map<String, RetainedVolumeClaims> kept = new TreeMap<>();
+    private final Map<String, DataStatus> statuses = new TreeMap<>();
     private final Set<String> divided = new TreeSet<>();
 
     DataLocations(@Nullable Decision current) {
         if (current != null) {
             homes.putAll(current.homes());
+            statuses.putAll(current.data());
             current.kept().forEach(this::keep);
         }
     }
@@ -59,6 +63,28 @@ public final class DataLocations {
 
     public boolean isDivided(String component) {
         return divided.contains(component);
+    }
+
+    /** Returns the stay and the move of a component with {@code data}; {@link DataStatus#NONE} if nothing is recorded. */
+    public DataStatus status(String component) {
+        return statuses.getOrDefault(component, DataStatus.NONE);
+    }
+
+    public boolean hasStatus(String component) {
+        return statuses.containsKey(component);
+    }
+
+    /** Returns a snapshot of the recorded statuses, by component. */
+    public Map<String, DataStatus> statuses() {
+        return statuses.isEmpty() ? Map.of() : new TreeMap<>(statuses);
+    }
+
+    public void updateStatus(String component, UnaryOperator<DataStatus> change) {
+        statuses.put(component, change.apply(status(component)));
+    }
+
+    public void forgetStatus(String component) {
+        statuses.remove(component);
     }
 
     /** Records claims that stay in a cluster without a copy. */

@@ -1,5 +1,6 @@
 package io.qonnect.planner.copies.draft;
 
+import io.qonnect.kb.data.DataStatus;
 import io.qonnect.kb.decision.ClusterChoice;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyObjects;
@@ -38,7 +39,8 @@ public record DecisionContent(
         @Nullable Pause pause,
         List<MeasuredTraffic> traffic,
         List<UndeclaredCopy> undeclared,
-        @Nullable Rollout rollout) {
+        @Nullable Rollout rollout,
+        Map<String, DataStatus> data) {
     public static DecisionContent of(Decision decision) {
         return new DecisionContent(
                 decision.generation(),
@@ -54,7 +56,8 @@ public record DecisionContent(
                 decision.pause(),
                 decision.traffic(),
                 decision.undeclared(),
-                decision.rollout());
+                decision.rollout(),
+                decision.data());
     }
 
     /** Sets this content in a decision that is being built. */
@@ -73,7 +76,8 @@ public record DecisionContent(
                 .pause(pause)
                 .traffic(traffic)
                 .undeclared(undeclared)
-                .rollout(rollout);
+                .rollout(rollout)
+                .data(data);
     }
 
     private <T> Map<String, Map<String, T>> ofFailures(Function<Failure, T> part) {
@@ -105,6 +109,7 @@ public record DecisionContent(
                         pause,
                         traffic,
                         undeclared,
-                        rollout));
+                        rollout,
+                        data));
     }
 }

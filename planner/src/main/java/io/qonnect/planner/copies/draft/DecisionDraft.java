@@ -2,6 +2,7 @@ package io.qonnect.planner.copies.draft;
 
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.ObjectIds;
+import io.qonnect.kb.data.DataTask;
 import io.qonnect.kb.decision.ClusterChoice;
 import io.qonnect.kb.decision.ComponentSize;
 import io.qonnect.kb.decision.Copy;
@@ -20,6 +21,7 @@ import io.qonnect.planner.connectivity.CallGraph;
 import io.qonnect.planner.copies.input.ApplicationClusterAvailability;
 import io.qonnect.planner.copies.input.ObservedCopy;
 import io.qonnect.planner.copies.input.PlanningInput;
+import io.qonnect.planner.copies.input.StrayCopy;
 import io.qonnect.planner.selection.CurrentPlacement;
 import io.qonnect.planner.selection.RemainingCapacity;
 import java.util.ArrayList;
@@ -187,6 +189,17 @@ public final class DecisionDraft {
         copy.assignTo(slot);
         put(copy);
         return copy;
+    }
+
+    /** Gives a cluster where a component does not run a task for its data, which a Retired copy carries. */
+    public void assignDataTask(String component, String cluster, DataTask task, String reason) {
+        CopyDraft copy = copy(component, cluster);
+        if (copy == null) {
+            copy = new CopyDraft(new StrayCopy(component, cluster), input.wish().generation(), reason, false);
+            put(copy);
+        }
+        copy.transitionTo(CopyState.Retired, reason);
+        copy.setDataTask(task);
     }
 
     /** Returns the other copies in a copy's slot. */
@@ -588,6 +601,7 @@ public final class DecisionDraft {
                 deleted ? null : input.pause(),
                 traffic,
                 deleted ? List.of() : undeclared,
-                deleted ? null : rollout);
+                deleted ? null : rollout,
+                data.statuses());
     }
 }

@@ -4,6 +4,8 @@ import io.qonnect.planner.copies.input.AwaitedChange;
 import io.qonnect.planner.copies.input.MoveQueueKey;
 import io.qonnect.planner.copies.input.MoveReason;
 import io.qonnect.planner.copies.input.PlanningInput;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
@@ -53,6 +55,13 @@ public final class ReplanTriggers {
     /** Requests another planning step no later than the given monotonic time. */
     public void wakeAt(long nanos) {
         wakeAt = Math.min(wakeAt, nanos);
+    }
+
+    /** Whether a wall-clock time that a decision records has been reached. If not, the application is planned again by then. */
+    public boolean hasPassed(Instant time) {
+        Duration left = Duration.between(input.wallClock(), time);
+        return left.isNegative()
+                || hasPassed(input.facts().nanos() + (left.toDays() > 0 ? Duration.ofDays(1) : left).toNanos());
     }
 
     public void await(AwaitedChange change) {

@@ -61,7 +61,7 @@ public final class ComponentData {
         boolean desired = draft.input
                 .spec()
                 .component(component)
-                .filter(c -> wantsDataIn(c, home))
+                .filter(c -> c.data() != null || wantsDataIn(c, home))
                 .isPresent();
         // Keep the component pinned to its data until the new wish has a score sheet, even if that wish excludes the
         // cluster. A wish without a score sheet may never take effect.
@@ -89,10 +89,11 @@ public final class ComponentData {
         return home == null || copy.cluster.equals(home);
     }
 
-    /** Whether the component must wait, because it cannot start now in the cluster that holds its data. */
+    /** Whether the component must wait, because its data moves, or it cannot start now in the cluster that holds its data. */
     public static boolean waitsForData(DecisionDraft draft, String component) {
         PendingComponent pending = draft.pending(Slot.first(component));
-        return isTied(draft, component) && pending != null && pending.has(PendingComponent.DATA_KEPT);
+        return DataMoves.isStopped(draft, component)
+                || (isTied(draft, component) && pending != null && pending.has(PendingComponent.DATA_KEPT));
     }
 
     /**

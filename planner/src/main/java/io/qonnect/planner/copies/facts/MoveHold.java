@@ -25,6 +25,11 @@ public record MoveHold(String code, String cause, String duration) {
         if (copy == null || copy.is(CopyState.Stranded) || ComponentData.isTied(draft, copy.component)) {
             return Optional.empty();
         }
+        return regardlessOfData(draft, copy);
+    }
+
+    /** Returns the first hold of a copy even if its data ties it to its cluster, as a move with that data needs. */
+    public static Optional<MoveHold> regardlessOfData(DecisionDraft draft, CopyDraft copy) {
         boolean serves = copy.is(CopyState.Serving);
         // A draining copy serves again when its successor fails, and a pause keeps the component there, too.
         boolean staysInPause = serves || copy.is(CopyState.Draining);
@@ -57,7 +62,7 @@ public record MoveHold(String code, String cause, String duration) {
         boolean wanted = draft.input
                 .spec()
                 .component(copy.component)
-                .filter(component -> ComponentData.wantsDataIn(component, copy.cluster))
+                .filter(component -> component.data() != null || ComponentData.wantsDataIn(component, copy.cluster))
                 .isPresent();
         return ComponentData.unlistedData(draft, copy)
                 .filter(claim -> wanted)

@@ -26,9 +26,19 @@ public final class SlotConnections {
     /** Returns why the calls that a slot makes would not work from a cluster. */
     public static Optional<ClusterRejection> refusal(DecisionDraft draft, Slot slot, String cluster) {
         ComponentSpec component = draft.slots.spec(slot);
-        if (component.runsInOneCluster()) {
-            return Optional.empty();
-        }
+        return component.runsInOneCluster() ? Optional.empty() : refusalOfCalls(draft, component, cluster);
+    }
+
+    /** Returns why calls to or from a slot that work in its present cluster would not work in another one. */
+    public static Optional<ClusterRejection> harmOfMove(DecisionDraft draft, Slot slot, String from, String to) {
+        ComponentSpec component = draft.slots.spec(slot);
+        return refusalOfCalls(draft, component, to)
+                .filter(refusal -> refusalOfCalls(draft, component, from).isEmpty())
+                .or(() -> harmToCallers(draft, slot, from, to));
+    }
+
+    private static Optional<ClusterRejection> refusalOfCalls(
+            DecisionDraft draft, ComponentSpec component, String cluster) {
         Stream<ClusterRejection> ofComponents = component.connectivity().stream()
                 .flatMap(call ->
                         refusal(draft, component.name(), cluster, call, SlotSet.chosenClusters(draft, call.target()))

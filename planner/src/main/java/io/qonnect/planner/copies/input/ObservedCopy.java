@@ -1,6 +1,7 @@
 package io.qonnect.planner.copies.input;
 
 import io.qonnect.kb.cluster.Resources;
+import io.qonnect.kb.data.DataReport;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.report.BatchJobStatus;
 import io.qonnect.kb.report.BuiltImage;
@@ -29,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param requests what the pods request together; null = not known at the moment
  * @param history what earlier reports on the same command showed
  * @param recent what the reports on all commands showed lately
+ * @param data the data of a component with {@code data} in the cluster; null = none
  */
 public record ObservedCopy(
         Stamp stamp,
@@ -46,7 +48,8 @@ public record ObservedCopy(
         Map<String, String> providers,
         @Nullable Resources requests,
         CopyHistory history,
-        RecentReports recent) {
+        RecentReports recent,
+        @Nullable DataReport data) {
     /**
      * Whether the agent has started to apply the command. A report of AlreadyExists does not count: it comes from an
      * older agent that cannot transfer objects.

@@ -137,4 +137,7 @@ public interface PlanningContext {
 
     /** Returns the highest report sequence read from the cluster; -1 = none. */
     long sequence(String cluster);
+
+    /** Whether the cluster is the source of another application's move with data. */
+    boolean sendsDataOfOthers(String cluster, AppKey application);
 }

@@ -4,6 +4,7 @@ import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ClaimUsage;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.cluster.ServedApi;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.Failure;
@@ -100,6 +101,12 @@ public record PlanningInput(
     /** Returns why a missing key keeps the commands of a component from a cluster; empty = none does. */
     public Optional<ExclusionReason> missingKey(String component, String cluster) {
         return sealed.obstacle(component, cluster, facts);
+    }
+
+    /** Whether a cluster's agent has said that it gives permits and moves data. */
+    public boolean movesData(String cluster) {
+        ServedApi api = facts.servedApi(cluster);
+        return api != null && api.data() != null;
     }
 
     public SecretClearance secrets() {

@@ -5,6 +5,7 @@ import io.qonnect.kb.application.ComponentSecrets;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.EntrySpec;
 import io.qonnect.kb.application.ObjectIds;
+import io.qonnect.kb.data.DataStatus;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyObjects;
 import io.qonnect.kb.decision.Decision;
@@ -65,6 +66,9 @@ public record SecretClearance(PlanningInput input) {
         Decision current = input.current();
         Copy own = current == null ? null : current.copy(component.name(), cluster);
         boolean runs = own != null && own.state().runs();
+        if (current != null && isHomeOfMovingData(current, component, cluster, runs)) {
+            return true;
+        }
         if (isRuledOutByName(component, cluster) || lacksNaming(component, cluster)) {
             return false;
         }
@@ -119,5 +123,16 @@ public record SecretClearance(PlanningInput input) {
                 .flatMap(giver -> Stream.ofNullable(input.other(giver).decision()))
                 .flatMap(decision -> decision.objects().stream());
         return Stream.concat(own, given).filter(objects -> objects.cluster().equals(cluster));
+    }
+
+    /** Whether a component has run in a cluster, and needs the store's keys there to take its data away. */
+    private static boolean isHomeOfMovingData(Decision current, ComponentSpec component, String cluster, boolean runs) {
+        return component.data() != null
+                && cluster.equals(current.homes().get(component.name()))
+                && (runs
+                        || current.data()
+                                        .getOrDefault(component.name(), DataStatus.NONE)
+                                        .stay()
+                                > 0);
     }
 }

@@ -139,7 +139,8 @@ final class SimReportDisturbances {
                         truth.quota(),
                         truth.details(),
                         null,
-                        truth.providers())
+                        truth.providers(),
+                        truth.data())
                 .withWork(new BatchJobStatus(work.schedules(), ofCronJobs));
     }
 }

@@ -7,6 +7,7 @@ import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionDraft;
 import io.qonnect.planner.copies.facts.ComponentData;
+import io.qonnect.planner.copies.facts.DataMoves;
 import io.qonnect.planner.copies.facts.Fences;
 import io.qonnect.planner.copies.facts.MoveHold;
 import io.qonnect.planner.copies.facts.SharedClaims;
@@ -120,8 +121,10 @@ final class PendingExplainer {
                 PendingComponent.DATA_KEPT,
                 causeAtHome(draft, scores, pick, home) + "; the data of " + name + " is there, in its claims: it "
                         + (runs ? "stays" : "waits for " + home)
-                        + ". To have it start elsewhere without its data, exclude " + home
-                        + " under its clusterAffinity");
+                        + (DataMoves.settings(draft, name).isPresent()
+                                ? ". Its data can move only while it runs there"
+                                : ". To have it start elsewhere without its data, exclude " + home
+                                        + " under its clusterAffinity"));
     }
 
     private static String causeAtHome(DecisionDraft draft, ComponentScores scores, SelectionResult pick, String home) {

@@ -114,7 +114,10 @@ public final class CopyStateUpdateRule {
         if (draft.input.facts().forgotten(copy.cluster)) {
             draft.forget(copy);
             draft.addCause(DecisionCause.ClusterLost, copy.cluster + " is gone for good");
-        } else if (copy.before != null && draft.input.gone(copy.before) && Sites.mayRecordReport(draft, copy)) {
+        } else if (copy.before != null
+                && copy.dataTask() == null
+                && draft.input.gone(copy.before)
+                && Sites.mayRecordReport(draft, copy)) {
             draft.forget(copy);
             recordKeptClaims(draft, copy);
             draft.addCause(DecisionCause.CopyReported, copy.component + " is gone from " + copy.cluster);

@@ -147,9 +147,9 @@ public final class ProviderBindingRule {
         CopyDraft provider = provider(dependency, consumer);
         if (provider == null) {
             ProviderBinding kept = bindingTo(dependency, consumer);
-            if (kept != null && draft.input.spec().isExclusive()) {
-                // A component that must never run twice has no running copy in the middle of a move. Keep its old
-                // address, because a temporary address would restart the caller's pods needlessly.
+            if (kept != null && (draft.input.spec().isExclusive() || draft.data.hasStatus(dependency.target()))) {
+                // A component that stops before it starts elsewhere has no running copy in the middle of a move. Keep
+                // its old address, because a temporary address would restart the caller's pods needlessly.
                 return kept;
             }
             return new ProviderBinding(dependency.target(), "", host(dependency, null, consumer), dependency.port());

@@ -1,0 +1,77 @@
+package io.qonnect.agent.data;
+
+import io.qonnect.kb.builder.RecordStyle;
+import io.qonnect.kb.data.Snapshot;
+import java.util.List;
+import java.util.Set;
+import org.immutables.value.Value;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One pod's work on data.
+ *
+ * @param attempt tells this Job from earlier ones with the same work
+ * @param group the claims that the pod mounts
+ * @param unreadable those of the claims that cannot be mounted now. The backup has empty folders for them
+ * @param transfers the moves whose repositories are used
+ * @param snapshot what to restore; null = nothing
+ * @param last whether the component is stopped, so that the copy must be exact
+ * @param pullsImages whether the pod also pulls the workload's images, so that the component starts sooner
+ * @param user null = root
+ */
+@Value.Builder
+@RecordStyle
+public record MoverJob(
+        Action action,
+        String attempt,
+        ClaimLayout.Group group,
+        Set<String> unreadable,
+        List<String> transfers,
+        @Nullable Snapshot snapshot,
+        boolean last,
+        boolean pullsImages,
+        @Nullable PodUser user)
+        implements WithMoverJob {
+
+    /** The kinds of work. */
+    public enum Action {
+        /** Reports the size of the claims. */
+        Measure,
+        /** Reports the checksums of the claims. */
+        Check,
+        /** Creates the repository of a move, which proves the store's address and keys. */
+        Open,
+        Backup,
+        Restore,
+        /** Deletes the snapshots of earlier moves. */
+        Forget;
+
+        public boolean usesStore() {
+            return this != Measure && this != Check;
+        }
+    }
+
+    /** Returns a Job for the present task of a record. */
+    static MoverJob of(Action action, DataRecord record, ClaimLayout.Group group) {
+        return new MoverJob(
+                action,
+                record.task() + "@" + record.taskSince(),
+                group,
+                Set.of(),
+                List.of(),
+                null,
+                false,
+                false,
+                record.user());
+    }
+
+    /** Returns a Job that works on repositories and mounts no claim. */
+    static MoverJob inStore(Action action, DataRecord record, List<String> transfers) {
+        return of(action, record, new ClaimLayout.Group(List.of(), null)).withTransfers(transfers);
+    }
+
+    /** Returns a text that differs for all Jobs of a component. */
+    public String id() {
+        return action + " " + attempt + " " + group.claims();
+    }
+}

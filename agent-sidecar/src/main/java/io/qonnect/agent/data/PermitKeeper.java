@@ -1,0 +1,169 @@
+package io.qonnect.agent.data;
+
+import io.qonnect.agent.reconcile.api.ApiFailure;
+import io.qonnect.kb.command.Command;
+import io.qonnect.kb.data.DataPermit;
+import io.qonnect.kb.data.DataState;
+import io.qonnect.kb.data.DataTask;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gives and withdraws the permit of a component, before a command touches its other objects. A permit needs both the
+ * lead's word and claims that have the current data. Every command to stop withdraws it.
+ */
+public final class PermitKeeper {
+    /** How long after the start of a stay the data is first measured. */
+    static final Duration FIRST_MEASUREMENT = Duration.ofSeconds(20);
+
+    private static final String WAY_OUT = "To start on the claims as they are, publish a version without data";
+
+    private final DataCluster cluster;
+    private final Command command;
+    private final ClaimLayout layout;
+    private final Instant now;
+
+    /**
+     * What a command has left.
+     *
+     * @param hasData whether the agent must go on looking after the component's data
+     * @param refusal why no pod may start although the command asks for that; null = nothing was refused
+     */
+    public record Outcome(boolean hasData, @Nullable String refusal) {}
+
+    public PermitKeeper(DataCluster cluster, Command command, Instant now) {
+        this.cluster = cluster;
+        this.command = command;
+        this.layout = new ClaimLayout(command);
+        this.now = now;
+    }
+
+    /** Brings the permit into line with the command. Doing that again changes nothing. The inventory has rejected older commands. */
+    public Outcome apply() throws ApiFailure {
+        DataTask task = command.data();
+        DataRecord stored = cluster.read().orElse(null);
+        if (stored == null && (task == null || task.kind().cleansUp())) {
+            return new Outcome(task != null, null);
+        }
+        DataRecord record = (stored == null ? DataRecord.none(now) : stored).following(command, now);
+        if (!layout.workloads().isEmpty()) {
+            record = record.withUser(PodUser.of(layout.workloads()).orElse(null));
+        }
+        if (task == null && isObsolete(record)) {
+            forget(record);
+            return new Outcome(false, null);
+        }
+        Optional<String> refusal = Optional.empty();
+        DataRecord next = record;
+        if (command.action() == Command.Action.Stop) {
+            next = record.withPermitted(false);
+        } else if (task != null && task.kind().permitsPods()) {
+            DataRecord known = stored == null ? recover(record, task.stay()) : record;
+            refusal = refusal(known, task.stay());
+            next = refusal.isEmpty() ? grant(known) : record.withPermitted(false);
+        }
+        if (!next.equals(stored)) {
+            cluster.write(next);
+        }
+        return new Outcome(true, refusal.orElse(null));
+    }
+
+    /** Whether a command without a task ends all care for the data in this cluster. */
+    private boolean isObsolete(DataRecord record) {
+        return switch (command.action()) {
+            case Run -> layout.workloads().stream().noneMatch(DataPermit::isRequiredBy);
+            case Stop -> command.permanent() || record.state() == DataState.None;
+            case Release, Sealed, UNKNOWN -> false;
+        };
+    }
+
+    /** Deletes the record. Copies become ordinary claims if the component runs without {@code data}, and go if it is deleted. */
+    private void forget(DataRecord record) throws ApiFailure {
+        if (!cluster.stopJobs()) {
+            throw ApiFailure.stillTerminating("a Job for the data of " + command.component());
+        }
+        for (Claim claim : cluster.claims()) {
+            if (claim.mark() != null && record.claims().containsKey(claim.name())) {
+                if (command.action() == Command.Action.Run) {
+                    cluster.mark(claim, null);
+                } else if (!claim.deleting()) {
+                    // an outdated copy must not be retained, or a later application could start on it
+                    cluster.delete(claim);
+                }
+            }
+        }
+        cluster.closeStore();
+        cluster.remove();
+    }
+
+    /** Replaces a record that somebody has deleted in the home. That is safe if the claims are still there, and are no copies. */
+    private DataRecord recover(DataRecord none, long stay) throws ApiFailure {
+        return stay > 0 && ownClaims().stream().anyMatch(Claim::bound)
+                ? none.withState(DataState.Current).withStay(stay)
+                : none;
+    }
+
+    private Optional<String> refusal(DataRecord record, long stay) throws ApiFailure {
+        if (stay > 0 && !(record.state().isComplete() && record.stay() == stay)) {
+            return Optional.of(
+                    "this cluster should have the data, and has " + describe(record.state()) + ". " + WAY_OUT);
+        }
+        if (record.permitted()) {
+            return Optional.empty();
+        }
+        List<Claim> claims = ownClaims();
+        boolean restored = stay > 0 && record.state() == DataState.Restored;
+        boolean mayBeOutdated = stay == 0 && record.state() != DataState.None && record.state() != DataState.Current;
+        Optional<String> copy = claims.stream()
+                .filter(claim -> claim.mark() == null
+                        ? mayBeOutdated && claim.bound()
+                        : !(restored && record.claims().containsKey(claim.name())))
+                .map(claim -> "the claim " + claim.name()
+                        + " is an old or incomplete copy of the data. To start empty, delete the claim. " + WAY_OUT)
+                .findFirst();
+        return copy.or(() -> record.claims().entrySet().stream()
+                .filter(known -> stay > 0
+                        && claims.stream()
+                                .noneMatch(claim -> claim.uid().equals(known.getValue()) && !claim.deleting()))
+                .map(known -> "the claim " + known.getKey() + " was deleted during a move. " + WAY_OUT)
+                .findFirst());
+    }
+
+    private static String describe(DataState state) {
+        return switch (state) {
+            case None -> "no record of it";
+            case Restoring -> "an incomplete copy";
+            case Current, Saved, Restored, Released, UNKNOWN -> "a copy from another time";
+        };
+    }
+
+    private DataRecord grant(DataRecord record) throws ApiFailure {
+        if (record.permitted()) {
+            return record;
+        }
+        for (Claim claim : ownClaims()) {
+            if (claim.mark() != null) {
+                cluster.mark(claim, null);
+            }
+        }
+        DataRecord current = record.state().isComplete()
+                ? record
+                : record.withStay(record.stay() + 1).withBytes(null);
+        return current.withState(DataState.Current)
+                .withPermitted(true)
+                .withClaims(Map.of())
+                .withChecksums(Map.of())
+                .withSince(now)
+                .withMeasureAt(now.plus(FIRST_MEASUREMENT));
+    }
+
+    private List<Claim> ownClaims() throws ApiFailure {
+        return cluster.claims().stream()
+                .filter(claim -> layout.owns(claim.name()))
+                .toList();
+    }
+}

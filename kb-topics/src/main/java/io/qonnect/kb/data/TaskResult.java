@@ -1,0 +1,37 @@
+package io.qonnect.kb.data;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How a {@link DataTask} has ended.
+ *
+ * @param task see {@link DataTask#id()}
+ * @param failure what went wrong, in one sentence; null = the task has succeeded
+ * @param snapshots the snapshots that a backup has made
+ * @param seconds how long the task's Jobs took, without pulling images
+ * @param unseededBytes the capacity of the claims that a seed could not read, because only one pod may mount them
+ */
+public record TaskResult(
+        String task,
+        @Nullable String failure,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Snapshot> snapshots,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) long seconds,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) long unseededBytes) {
+    public TaskResult {
+        snapshots = snapshots == null ? List.of() : List.copyOf(snapshots);
+    }
+
+    public static TaskResult done(DataTask task, long seconds) {
+        return new TaskResult(task.id(), null, List.of(), seconds, 0);
+    }
+
+    public static TaskResult failed(DataTask task, String failure) {
+        return new TaskResult(task.id(), failure, List.of(), 0, 0);
+    }
+
+    public boolean isOf(DataTask other) {
+        return task.equals(other.id());
+    }
+}

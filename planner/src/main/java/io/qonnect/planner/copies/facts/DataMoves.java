@@ -1,0 +1,89 @@
+package io.qonnect.planner.copies.facts;
+
+import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.DataSpec;
+import io.qonnect.kb.data.DataReport;
+import io.qonnect.kb.data.DataTask;
+import io.qonnect.kb.data.TaskResult;
+import io.qonnect.kb.data.Transfer;
+import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.decision.Failure;
+import io.qonnect.planner.copies.draft.CopyDraft;
+import io.qonnect.planner.copies.draft.DecisionDraft;
+import io.qonnect.planner.copies.input.ObservedCopy;
+import io.qonnect.planner.selection.ClusterSelector;
+import io.qonnect.planner.selection.LeaveReason;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Answers about the components whose data moves with them. */
+public final class DataMoves {
+    private DataMoves() {}
+
+    /** Returns the components of the newest wish that have {@code data}. */
+    public static List<ComponentSpec> components(DecisionDraft draft) {
+        return draft.input.spec().components().stream()
+                .filter(component -> component.data() != null)
+                .toList();
+    }
+
+    /** Returns a component's {@code data} in the newest wish; empty = it has none, or is not wanted any more. */
+    public static Optional<DataSpec> settings(DecisionDraft draft, String component) {
+        return draft.input
+                .wish()
+                .wanted()
+                .flatMap(spec -> spec.component(component))
+                .map(ComponentSpec::data);
+    }
+
+    /** Whether a component must run nowhere, because the last changes of its data are being copied. */
+    public static boolean isStopped(DecisionDraft draft, String component) {
+        return draft.data
+                .status(component)
+                .openTransfer()
+                .filter(Transfer::stopsComponent)
+                .isPresent();
+    }
+
+    /** Returns what a cluster last reported of a component's data, for whichever command. */
+    public static Optional<DataReport> report(DecisionDraft draft, String component, String cluster) {
+        return Optional.ofNullable(draft.input
+                        .facts()
+                        .observed(cluster, draft.input.application().component(component)))
+                .map(ObservedCopy::data);
+    }
+
+    /** Returns the report on a copy's data for the copy's latest command; empty = none yet, or the copy gets a new command now. */
+    public static Optional<DataReport> confirmedReport(DecisionDraft draft, @Nullable CopyDraft copy) {
+        return copy == null || copy.before == null || copy.changed()
+                ? Optional.empty()
+                : Optional.ofNullable(draft.input.seen(copy.before)).map(ObservedCopy::data);
+    }
+
+    /** Returns how the task of a copy has ended; empty = it has none, or the task has not ended. */
+    public static Optional<TaskResult> result(DecisionDraft draft, @Nullable CopyDraft copy) {
+        DataTask task = copy == null ? null : copy.dataTask();
+        return task == null ? Optional.empty() : confirmedReport(draft, copy).flatMap(report -> report.resultOf(task));
+    }
+
+    /** Returns why a component cannot stay in its home, as a clause. A home that is lost is no such reason, since its data cannot be read. */
+    public static Optional<String> reasonToLeave(DecisionDraft draft, String component, String home) {
+        return draft.input
+                .facts()
+                .leaving(home)
+                .or(() -> exclusion(draft, component, home))
+                .map(LeaveReason::text)
+                .or(() -> draft.failures
+                        .in(component, home)
+                        .filter(failure -> draft.hasCopy(component, home, CopyState.Preparing))
+                        .map(Failure::message));
+    }
+
+    /** Returns why the scores rule a cluster out even for a component that runs there. */
+    public static Optional<LeaveReason> exclusion(DecisionDraft draft, String component, String cluster) {
+        return Optional.ofNullable(draft.input.usableSheet())
+                .flatMap(sheet -> sheet.component(component))
+                .flatMap(scores -> ClusterSelector.exclusion(scores, cluster));
+    }
+}

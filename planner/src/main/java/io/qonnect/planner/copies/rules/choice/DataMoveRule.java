@@ -1,0 +1,214 @@
+package io.qonnect.planner.copies.rules.choice;
+
+import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.DataSpec;
+import io.qonnect.kb.data.DataReport;
+import io.qonnect.kb.data.DataState;
+import io.qonnect.kb.data.DataStatus;
+import io.qonnect.kb.data.DataTask;
+import io.qonnect.kb.data.PauseEstimator;
+import io.qonnect.kb.data.Transfer;
+import io.qonnect.kb.data.TransferBuilder;
+import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.decision.Slot;
+import io.qonnect.planner.copies.draft.CopyDraft;
+import io.qonnect.planner.copies.draft.DecisionCause;
+import io.qonnect.planner.copies.draft.DecisionDraft;
+import io.qonnect.planner.copies.facts.DataMoves;
+import io.qonnect.planner.copies.facts.MoveHold;
+import io.qonnect.planner.copies.input.AwaitedChange;
+import io.qonnect.planner.selection.SelectionResult;
+import io.qonnect.qos.explain.RejectionKind;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Begins a move with data for a component that cannot stay in its home, or that may move for a gain. If such a move cannot
+ * begin, the rule says why. To all other rules the component is tied to its home.
+ */
+public final class DataMoveRule {
+    private static final DateTimeFormatter ID_TIME =
+            DateTimeFormatter.ofPattern("uuuuMMdd-HHmmss-SSS", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+    private final DecisionDraft draft;
+    private final ComponentSpec component;
+    private final DataSpec settings;
+    private final CopyDraft home;
+    private final String name;
+    private final Slot slot;
+    private final DataStatus status;
+
+    /** Why the component cannot stay; null = it can. */
+    private final @Nullable String need;
+
+    private DataMoveRule(DecisionDraft draft, ComponentSpec component, CopyDraft home) {
+        this.draft = draft;
+        this.component = component;
+        this.settings = Objects.requireNonNull(component.data());
+        this.home = home;
+        this.name = component.name();
+        this.slot = Slot.first(name);
+        this.status = draft.data.status(name);
+        this.need = DataMoves.reasonToLeave(draft, name, home.cluster).orElse(null);
+    }
+
+    public static void apply(DecisionDraft draft) {
+        for (ComponentSpec component : DataMoves.components(draft)) {
+            String name = component.name();
+            if (draft.data.hasStatus(name) && (draft.input.newGeneration() || draft.input.resumed())) {
+                draft.data.updateStatus(
+                        name,
+                        status -> status.withFailures(List.of())
+                                .withRetryAt(null)
+                                .withLastMove(draft.input.resumed() ? null : status.lastMove()));
+            }
+            CopyDraft home = draft.targetCopy(Slot.first(name));
+            if (home != null
+                    && home.cluster.equals(draft.data.home(name))
+                    && (home.is(CopyState.Serving) || home.is(CopyState.Preparing))
+                    && draft.hasHeartbeats(home)) {
+                new DataMoveRule(draft, component, home).consider();
+            }
+        }
+    }
+
+    private void consider() {
+        draft.triggers.await(AwaitedChange.of(home.cluster));
+        if (!draft.input.movesData(home.cluster)) {
+            draft.markPending(
+                    slot,
+                    RejectionKind.NO_DATA_MOVER.code(),
+                    name + " has data, and the agent of " + home.cluster
+                            + " has not said that it can move data. What runs there stays as it is until that agent is upgraded");
+            return;
+        }
+        boolean keepsOldVersion = draft.isOutdated(home) && draft.isPending(slot) && !draft.staysForNow(slot);
+        if (keepsOldVersion || draft.failures.isExhausted(name)) {
+            return;
+        }
+        draft.clearPending(slot);
+        if (status.transfer() != null || (need == null && !mayMoveFreely())) {
+            return;
+        }
+        Optional<MoveHold> hold = MoveHold.regardlessOfData(draft, home);
+        if (hold.isPresent()) {
+            explain(
+                    hold.get().code(),
+                    name + " stays in " + home.cluster + " " + hold.get().duration());
+        } else if (!waitsAfterFailure()) {
+            choose();
+        }
+    }
+
+    private boolean mayMoveFreely() {
+        return (component.movedTo() != null && !home.cluster.equals(component.movedTo())) || mayMoveForGain();
+    }
+
+    private boolean mayMoveForGain() {
+        long cooldown = draft.input.spec().cooldownSeconds() > 0
+                ? draft.input.spec().cooldownSeconds()
+                : DataSpec.DEFAULT_COOLDOWN_SECONDS;
+        return settings.moveFor() == DataSpec.MoveFor.Gain
+                && home.is(CopyState.Serving)
+                && draft.triggers.hasPassed(
+                        draft.input.clocks().placedSince(slot) + TimeUnit.SECONDS.toNanos(cooldown));
+    }
+
+    private boolean waitsAfterFailure() {
+        Instant retryAt = status.retryAt();
+        if (status.failures().isEmpty() || (retryAt != null && draft.triggers.hasPassed(retryAt))) {
+            return false;
+        }
+        explain(PendingComponent.DATA_MOVE_FAILED, status.describeFailure(name, home.cluster));
+        return true;
+    }
+
+    private void choose() {
+        DataDestinationChooser chooser = new DataDestinationChooser(draft, component, home);
+        Optional<SelectionResult> pick = chooser.choose(need, this::mayMoveForGain);
+        Long bytes = DataMoves.report(draft, name, home.cluster)
+                .map(DataReport::bytes)
+                .orElse(null);
+        long pause = new PauseEstimator(status.lastMove()).pauseSeconds(bytes == null ? 0 : bytes);
+        if (pick.isEmpty()) {
+            explain(
+                    PendingComponent.DATA_KEPT,
+                    "the data of " + name + " stays in " + home.cluster + ", because no other cluster can take it now"
+                            + chooser.describeRefusals());
+        } else if (pause > settings.maxPauseSeconds()) {
+            explain(
+                    PendingComponent.DATA_KEPT,
+                    "the data of " + name + " stays in " + home.cluster + ", because a move would stop " + name
+                            + " for longer than its maxPause of " + settings.maxPauseSeconds() + " s");
+        } else if (isHomeReady() && (need != null || bytes != null || !isForGain(pick.get()))) {
+            begin(pick.get(), chooser.reasons(pick.get(), need), bytes, pause);
+        }
+    }
+
+    /** Whether the home has confirmed its data under the newest version, and sends no other data. */
+    private boolean isHomeReady() {
+        return status.stay() > 0
+                && !draft.isOutdated(home)
+                && !draft.input.newGeneration()
+                && DataMoves.confirmedReport(draft, home)
+                        .filter(report -> report.state() == DataState.Current && report.stay() == status.stay())
+                        .isPresent()
+                && draft.input.secrets().allows(component, home.cluster)
+                && !draft.input.facts().sendsDataOfOthers(home.cluster, draft.input.application())
+                && draft.data.statuses().values().stream()
+                        .flatMap(other -> other.openTransfer().stream())
+                        .noneMatch(other -> other.source().equals(home.cluster));
+    }
+
+    private boolean isForGain(SelectionResult pick) {
+        return need == null && !Objects.equals(pick.cluster(), component.movedTo());
+    }
+
+    private void begin(SelectionResult pick, List<String> why, @Nullable Long bytes, long pause) {
+        String destination = Objects.requireNonNull(pick.cluster());
+        Instant now = draft.input.wallClock();
+        Transfer move = new TransferBuilder()
+                .id(ID_TIME.format(now) + "-" + status.stay())
+                .source(home.cluster)
+                .destination(destination)
+                .step(Transfer.Step.Seed)
+                .round(1)
+                .cause(pick.text())
+                .forGain(isForGain(pick))
+                .total(pick.total())
+                .why(why)
+                .startedAt(now)
+                .bytes(bytes)
+                .predictedPauseSeconds(pause)
+                .copySeconds(0)
+                .build();
+        draft.data.updateStatus(name, earlier -> earlier.withTransfer(move));
+        home.setDataTask(new DataTask(
+                DataTask.Kind.Seed, status.stay(), settings.store(), move.id(), move.round(), List.of(), List.of()));
+        draft.remainingCapacity.take(destination, component.totalRequest());
+        DecisionCause cause = need == null
+                ? DecisionCause.BetterOffer
+                : draft.input.facts().leaving(home.cluster).isPresent()
+                        ? DecisionCause.ClusterDrained
+                        : DecisionCause.ConstraintBroken;
+        draft.addCause(
+                cause,
+                name + " begins to move with its data from " + home.cluster + " to " + destination + ": "
+                        + pick.text());
+    }
+
+    /** Marks the component as Pending if it should have left. A gain that is missed is no trouble. */
+    private void explain(String code, String message) {
+        if (need != null) {
+            draft.markPending(slot, code, need + "; " + message);
+        }
+    }
+}

@@ -1,0 +1,69 @@
+package io.qonnect.planner.copies.rules.transfer;
+
+import io.qonnect.kb.data.DataTask;
+import io.qonnect.kb.data.Leftover;
+import io.qonnect.kb.data.TaskResult;
+import io.qonnect.kb.decision.Slot;
+import io.qonnect.planner.copies.draft.CopyDraft;
+import io.qonnect.planner.copies.draft.DecisionCause;
+import io.qonnect.planner.copies.draft.DecisionDraft;
+import io.qonnect.planner.copies.facts.DataMoves;
+import java.util.Objects;
+
+/** Has the old claims of a move deleted when their time is over and the new home serves, and forgets what was deleted. */
+public final class LeftoverRule {
+    private LeftoverRule() {}
+
+    public static void apply(DecisionDraft draft) {
+        for (CopyDraft copy : draft.all()) {
+            DataMoves.result(draft, copy).ifPresent(result -> recordCleanUp(draft, copy, result));
+        }
+        if (draft.input.wish().deleted() || draft.input.usableSheet() != null) {
+            draft.data.statuses().forEach((name, status) -> {
+                if (DataMoves.settings(draft, name).isEmpty()) {
+                    draft.data.forgetStatus(name);
+                } else {
+                    status.leftovers().forEach(left -> discardIfDue(draft, name, left));
+                }
+            });
+        }
+    }
+
+    private static void recordCleanUp(DecisionDraft draft, CopyDraft copy, TaskResult result) {
+        DataTask task = Objects.requireNonNull(copy.dataTask());
+        if (task.kind().cleansUp()) {
+            copy.setDataTask(null);
+            String done = task.kind() == DataTask.Kind.Release ? " are kept as an old copy" : " are deleted";
+            draft.addCause(
+                    DecisionCause.CopyReported,
+                    "the claims of " + copy.component + " in " + copy.cluster
+                            + (result.failure() == null ? done : " stay: " + result.failure()));
+        } else if (result.failure() == null && !task.expired().isEmpty() && draft.data.hasStatus(copy.component)) {
+            draft.data.updateStatus(
+                    copy.component,
+                    status -> status.without(
+                            left -> left.transfer() != null && task.expired().contains(left.transfer())));
+            draft.addCause(DecisionCause.CopyReported, "the old snapshots of " + copy.component + " are deleted");
+        }
+    }
+
+    private static void discardIfDue(DecisionDraft draft, String name, Leftover left) {
+        String cluster = left.cluster();
+        if (cluster == null) {
+            return;
+        }
+        if (draft.input.facts().forgotten(cluster)) {
+            draft.data.updateStatus(name, status -> status.without(left::equals));
+        } else if (draft.data.status(name).transfer() == null
+                && draft.serves(Slot.first(name))
+                && draft.copy(name, cluster) == null
+                && draft.triggers.hasPassed(left.until())) {
+            draft.assignDataTask(
+                    name, cluster, DataTask.cleanUp(DataTask.Kind.Discard), "its old claims here are deleted");
+            draft.data.updateStatus(name, status -> status.without(left::equals));
+            draft.addCause(
+                    DecisionCause.Deadline,
+                    "the old claims of " + name + " in " + cluster + " have been kept for long enough");
+        }
+    }
+}

@@ -1,0 +1,63 @@
+package io.qonnect.planner.copies.rules.transfer;
+
+import io.qonnect.kb.application.DataSpec;
+import io.qonnect.kb.data.DataStatus;
+import io.qonnect.kb.data.DataTask;
+import io.qonnect.kb.data.Leftover;
+import io.qonnect.planner.copies.draft.CopyDraft;
+import io.qonnect.planner.copies.draft.DecisionDraft;
+import io.qonnect.planner.copies.facts.DataMoves;
+import java.util.List;
+
+/**
+ * Asks for a permit in the home of each component with {@code data}, and nowhere else. The first cluster that gets a permit
+ * becomes the home at once, because its pods may take writes before any report says that they run.
+ */
+public final class PermitRule {
+    private PermitRule() {}
+
+    public static void apply(DecisionDraft draft) {
+        for (CopyDraft copy : draft.all()) {
+            if (!copy.state().runs()) {
+                withdrawPermit(copy);
+            } else if (draft.input.usableSheet() != null && !draft.isOutdated(copy)) {
+                // the command of an outdated copy cannot be made again, so such a copy keeps its task
+                assignTask(draft, copy);
+            }
+        }
+    }
+
+    private static void withdrawPermit(CopyDraft copy) {
+        DataTask task = copy.dataTask();
+        if (task != null && task.kind().permitsPods()) {
+            copy.setDataTask(null);
+        }
+    }
+
+    private static void assignTask(DecisionDraft draft, CopyDraft copy) {
+        String name = copy.component;
+        DataSpec settings =
+                draft.data.hasStatus(name) ? DataMoves.settings(draft, name).orElse(null) : null;
+        if (settings != null && !draft.data.hasHome(name) && draft.isTarget(copy)) {
+            draft.data.setHome(name, copy.cluster);
+        }
+        DataStatus status = draft.data.status(name);
+        if (settings == null || !copy.cluster.equals(draft.data.home(name))) {
+            copy.setDataTask(null);
+        } else if (status.openTransfer().isEmpty()) {
+            copy.setDataTask(DataTask.keep(status.stay(), settings.store(), expiredSnapshots(draft, copy, status)));
+        }
+    }
+
+    /** Returns the moves whose snapshots the home is to delete. New ones are added only while the component serves. */
+    private static List<String> expiredSnapshots(DecisionDraft draft, CopyDraft home, DataStatus status) {
+        DataTask task = home.dataTask();
+        List<String> asked = task == null ? List.of() : task.expired();
+        boolean serves = draft.serves(home.slot());
+        return status.leftovers().stream()
+                .filter(left -> left.transfer() != null
+                        && (asked.contains(left.transfer()) || (serves && draft.triggers.hasPassed(left.until()))))
+                .map(Leftover::transfer)
+                .toList();
+    }
+}

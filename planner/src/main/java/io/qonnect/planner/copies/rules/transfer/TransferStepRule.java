@@ -1,0 +1,243 @@
+package io.qonnect.planner.copies.rules.transfer;
+
+import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.DataSpec;
+import io.qonnect.kb.application.ObjectIds;
+import io.qonnect.kb.data.DataObjects;
+import io.qonnect.kb.data.DataStatus;
+import io.qonnect.kb.data.DataTask;
+import io.qonnect.kb.data.PauseEstimator;
+import io.qonnect.kb.data.Snapshot;
+import io.qonnect.kb.data.TaskResult;
+import io.qonnect.kb.data.Transfer;
+import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.decision.CopyObjects;
+import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.decision.Slot;
+import io.qonnect.kb.report.CopyCondition;
+import io.qonnect.planner.copies.draft.CopyDraft;
+import io.qonnect.planner.copies.draft.DecisionCause;
+import io.qonnect.planner.copies.draft.DecisionDraft;
+import io.qonnect.planner.copies.facts.DataMoves;
+import io.qonnect.planner.copies.facts.MoveHold;
+import io.qonnect.planner.copies.input.ObservedCopy;
+import io.qonnect.planner.copies.input.PlanningContext;
+import io.qonnect.planner.selection.ExclusionReason;
+import io.qonnect.planner.selection.LeaveReason;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Takes each move with data to its next step when the present one has ended, or gives the move up. The home and the
+ * choice stay at the source until the destination has verified the data, so a move that ends earlier needs no undoing.
+ */
+public final class TransferStepRule {
+    /** The first round uploads everything. Only the second shows how long the copy of a few changes takes. */
+    private static final int MIN_ROUNDS = 2;
+
+    private static final int MAX_ROUNDS = 3;
+
+    private final DecisionDraft draft;
+    private final String name;
+    private final DataStatus status;
+    private final Transfer move;
+    private final DataSpec settings;
+    private final TransferEnder ender;
+
+    private TransferStepRule(DecisionDraft draft, String name, Transfer move, DataSpec settings) {
+        this.draft = draft;
+        this.name = name;
+        this.status = draft.data.status(name);
+        this.move = move;
+        this.settings = settings;
+        this.ender = new TransferEnder(draft, name, move);
+    }
+
+    public static void apply(DecisionDraft draft) {
+        draft.data.statuses().forEach((name, status) -> {
+            Transfer move = status.transfer();
+            Optional<DataSpec> settings = DataMoves.settings(draft, name);
+            if (move == null
+                    || (draft.input.usableSheet() == null && !draft.input.wish().deleted())) {
+                return;
+            }
+            if (move.hasCommitted()) {
+                new TransferEnder(draft, name, move).completeIfStarted();
+            } else if (settings.isEmpty() || draft.input.newGeneration()) {
+                new TransferEnder(draft, name, move).withdraw("the application has changed");
+            } else {
+                new TransferStepRule(draft, name, move, settings.get()).advance();
+            }
+        });
+    }
+
+    private void advance() {
+        Optional<TaskResult> result = DataMoves.result(draft, draft.copy(name, move.activeCluster()));
+        Optional<String> failure = obstacle().or(() -> result.map(TaskResult::failure));
+        Optional<String> withdrawal = move.stopsComponent() ? Optional.empty() : reasonToWithdraw();
+        if (failure.isPresent()) {
+            ender.fail(failure.get());
+        } else if (withdrawal.isPresent()) {
+            ender.withdraw(withdrawal.get());
+        } else if (result.isPresent() && move.step() == Transfer.Step.Restore) {
+            ender.commit(result.get(), settings);
+        } else if (isOverdue()) {
+            ender.fail("the pause has reached its maxPause of " + settings.maxPauseSeconds() + " s");
+        } else if (result.isPresent() && move.step() == Transfer.Step.Prefill) {
+            endRound(result.get());
+        } else {
+            result.ifPresent(this::restore);
+        }
+        draft.data.status(name).openTransfer().ifPresent(this::holdSlot);
+    }
+
+    private boolean isOverdue() {
+        Instant stoppedAt = move.stoppedAt();
+        return stoppedAt != null && draft.triggers.hasPassed(stoppedAt.plusSeconds(settings.maxPauseSeconds()));
+    }
+
+    /** Returns why the move cannot go on. Once the data is saved, the move does not need its source any more. */
+    private Optional<String> obstacle() {
+        ComponentSpec component = draft.slots.spec(Slot.first(name));
+        CopyDraft source = draft.copy(name, move.source());
+        return obstacleIn(move.destination())
+                .or(() -> move.step() == Transfer.Step.Restore ? Optional.empty() : obstacleIn(move.source()))
+                .or(this::refusalOfTask)
+                .or(() -> draft.input.facts().leaving(move.destination()).map(LeaveReason::text))
+                .or(() -> draft.input
+                        .secrets()
+                        .refusal(component, move.destination())
+                        .map(ExclusionReason::text))
+                .or(() -> Optional.of("it no longer runs in " + move.source())
+                        .filter(gone -> !move.stopsComponent()
+                                && (source == null || !source.state().runs())))
+                .or(() -> Optional.of("a lead of a newer release has begun the move")
+                        .filter(newer -> move.step() == Transfer.Step.UNKNOWN));
+    }
+
+    /** Returns why the destination cannot begin its task, as in a namespace that is closed to applications. */
+    private Optional<String> refusalOfTask() {
+        CopyDraft destination = draft.copy(name, move.destination());
+        Copy before = destination == null ? null : destination.before;
+        if (before == null || (DataMoves.confirmedReport(draft, destination).isPresent() && !isBlocked(before))) {
+            return Optional.empty();
+        }
+        ObservedCopy seen = draft.input.seen(before);
+        boolean refused = isBlocked(before)
+                || draft.triggers.hasPassed(draft.input.clocks().since(before)
+                        + draft.input.limits().progressDeadline());
+        return refused
+                ? Optional.of(move.destination() + " has not begun to fetch the data"
+                        + (seen == null || seen.text() == null ? "" : ": " + seen.text()))
+                : Optional.empty();
+    }
+
+    private boolean isBlocked(Copy copy) {
+        ObservedCopy seen = draft.input.seen(copy);
+        return seen != null && (seen.condition() == CopyCondition.Blocked || seen.condition() == CopyCondition.Failed);
+    }
+
+    private Optional<String> obstacleIn(String cluster) {
+        PlanningContext facts = draft.input.facts();
+        if (facts.forgotten(cluster) || draft.input.lostFor(cluster, 0)) {
+            return Optional.of(cluster + " is lost");
+        }
+        return facts.servedApi(cluster) == null || draft.input.movesData(cluster)
+                ? Optional.empty()
+                : Optional.of("the agent of " + cluster + " cannot move data any more");
+    }
+
+    private Optional<String> reasonToWithdraw() {
+        boolean chosenFreely = move.forGain()
+                || move.destination().equals(draft.slots.spec(Slot.first(name)).movedTo());
+        return Optional.ofNullable(draft.copy(name, move.source()))
+                .flatMap(source -> MoveHold.regardlessOfData(draft, source))
+                .map(MoveHold::cause)
+                .or(() -> DataMoves.exclusion(draft, name, move.destination()).map(LeaveReason::text))
+                .or(() -> Optional.of("it may stay in " + move.source())
+                        .filter(stays -> !chosenFreely
+                                && DataMoves.reasonToLeave(draft, name, move.source())
+                                        .isEmpty()));
+    }
+
+    /** Lets the destination restore the backup that the source has just made. */
+    private void restore(TaskResult backup) {
+        boolean last = move.step() == Transfer.Step.Save;
+        DataTask task = task(
+                last ? DataTask.Kind.Restore : DataTask.Kind.Prefill,
+                status.stay() + 1,
+                move.round(),
+                backup.snapshots());
+        draft.assignDataTask(name, move.destination(), task, "its data is being copied here from " + move.source());
+        recordSecrets();
+        enter(move.withStep(last ? Transfer.Step.Restore : Transfer.Step.Prefill)
+                .withBackup(backup)
+                .withBytes(Snapshot.totalBytes(backup.snapshots()) + backup.unseededBytes()));
+    }
+
+    /** Records the Secrets that the destination's task carries, so that they are named if that cluster is revoked. */
+    private void recordSecrets() {
+        ComponentSpec component = draft.slots.spec(Slot.first(name));
+        List<String> secrets = DataObjects.of(draft.input.spec(), component).stream()
+                .filter(object -> DataObjects.secretOf(object).isPresent())
+                .map(ObjectIds::of)
+                .toList();
+        CopyObjects known = draft.objects.of(name, move.destination());
+        draft.objects.put(known.with(
+                Stream.concat(known.listed().stream(), secrets.stream())
+                        .distinct()
+                        .toList(),
+                known.held(),
+                List.of()));
+    }
+
+    private void endRound(TaskResult restore) {
+        TaskResult backup = Objects.requireNonNull(move.backup());
+        long pause = new PauseEstimator(status.lastMove()).pauseAfterRound(backup, restore);
+        CopyDraft source = Objects.requireNonNull(draft.copy(name, move.source()));
+        if (move.round() >= MIN_ROUNDS && pause <= settings.maxPauseSeconds()) {
+            draft.assignDataTask(
+                    name,
+                    move.source(),
+                    task(DataTask.Kind.Save, status.stay(), move.round(), List.of()),
+                    "it stops, so that its data can move to " + move.destination());
+            enter(move.withStep(Transfer.Step.Save)
+                    .withStoppedAt(draft.input.wallClock())
+                    .withPredictedPauseSeconds(pause));
+        } else if (move.round() < MAX_ROUNDS) {
+            source.setDataTask(task(DataTask.Kind.Seed, status.stay(), move.round() + 1, List.of()));
+            enter(move.withStep(Transfer.Step.Seed)
+                    .withRound(move.round() + 1)
+                    .withPredictedPauseSeconds(move.round() < MIN_ROUNDS ? move.predictedPauseSeconds() : pause));
+        } else {
+            ender.fail("after " + MAX_ROUNDS + " rounds of copying, the pause would take " + pause
+                    + " s, and maxPause is " + settings.maxPauseSeconds() + " s");
+        }
+    }
+
+    private DataTask task(DataTask.Kind kind, long stay, int round, List<Snapshot> snapshots) {
+        return new DataTask(kind, stay, settings.store(), move.id(), round, snapshots, List.of());
+    }
+
+    private void enter(Transfer next) {
+        draft.data.updateStatus(name, now -> now.withTransfer(next));
+        draft.addCause(DecisionCause.CopyReported, name + " moves with its data: " + next.describeStep());
+    }
+
+    /** Keeps the other rules from choosing a cluster for the component while the move is open. */
+    private void holdSlot(Transfer open) {
+        Slot slot = Slot.first(name);
+        draft.settle(slot);
+        draft.clearPending(slot);
+        if (open.stopsComponent()) {
+            draft.markPending(
+                    slot,
+                    PendingComponent.DATA_MOVING,
+                    name + " is stopped for about " + open.predictedPauseSeconds() + " s while its data moves from "
+                            + open.source() + " to " + open.destination());
+        }
+    }
+}
