@@ -50,8 +50,14 @@ public final class DataHomeRule {
     private void determine() {
         Decision current = draft.input.current();
         if (!draft.data.hasStatus(name)) {
-            if ((current == null || !draft.data.hasHome(name)) && !findHome()) {
-                return;
+            if (current == null || !draft.data.hasHome(name)) {
+                Map<String, DataReport> reports = reports();
+                List<String> silent = isInterrupted(reports) ? silentClusters() : List.of();
+                if (!silent.isEmpty()) {
+                    awaitReports(silent);
+                    return;
+                }
+                reportedHome(reports).ifPresent(home -> draft.data.setHome(name, home));
             }
             draft.data.updateStatus(name, none -> DataStatus.NONE.withFresh(!draft.data.hasHome(name)));
         } else if (current != null
@@ -67,26 +73,27 @@ public final class DataHomeRule {
         }
     }
 
-    /** Takes the home from the reports, and returns whether they are sufficient for that. */
-    private boolean findHome() {
-        Map<String, DataReport> reports = reports();
-        Optional<Map.Entry<String, DataReport>> newest = reports.entrySet().stream()
+    /** Whether the data was on its way, so that a silent cluster may have newer data than any that reports. */
+    private static boolean isInterrupted(Map<String, DataReport> reports) {
+        return !reports.isEmpty()
+                && newestStay(reports)
+                        .filter(report -> report.getValue().state() == DataState.Current)
+                        .isEmpty();
+    }
+
+    private static Optional<String> reportedHome(Map<String, DataReport> reports) {
+        return newestStay(reports)
+                .flatMap(report -> report.getValue().state().isComplete()
+                        ? Optional.of(report.getKey())
+                        : successor(reports, report.getValue()));
+    }
+
+    /** Returns the report of the last stay in which pods were permitted. */
+    private static Optional<Map.Entry<String, DataReport>> newestStay(Map<String, DataReport> reports) {
+        return reports.entrySet().stream()
                 .filter(report -> report.getValue().state() != DataState.Restoring
                         && report.getValue().state() != DataState.Restored)
                 .max(Comparator.comparingLong(report -> report.getValue().stay()));
-        boolean interrupted = !reports.isEmpty()
-                && newest.filter(report -> report.getValue().state() == DataState.Current)
-                        .isEmpty();
-        List<String> silent = interrupted ? silentClusters() : List.of();
-        if (!silent.isEmpty()) {
-            awaitReports(silent);
-            return false;
-        }
-        newest.flatMap(report -> report.getValue().state().isComplete()
-                        ? Optional.of(report.getKey())
-                        : successor(reports, report.getValue()))
-                .ifPresent(home -> draft.data.setHome(name, home));
-        return true;
     }
 
     /** Returns the cluster that got the data which another one has released. */
