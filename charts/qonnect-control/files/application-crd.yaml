@@ -301,6 +301,27 @@ spec:
                     entry:
                       description: What the component's Ingresses, routes and load balancers do when it moves.
                       x-kubernetes-preserve-unknown-fields: true
+                    data:
+                      description: Lets the data in the component's claims move with it, through an object store. Adding it
+                        restarts the pods once.
+                      type: object
+                      x-kubernetes-preserve-unknown-fields: true
+                      properties:
+                        store:
+                          description: The name of a Secret with the keys RESTIC_REPOSITORY, RESTIC_PASSWORD, AWS_ACCESS_KEY_ID
+                            and AWS_SECRET_ACCESS_KEY.
+                          type: string
+                        maxPause:
+                          description: The longest time for which a move may stop the component, with its unit; at least 1s.
+                          type: string
+                        keepOld:
+                          description: 'How long the old claims and the snapshots stay after a move: a span of time with its
+                            unit.'
+                          x-kubernetes-preserve-unknown-fields: true
+                        moveFor:
+                          description: 'Need: only a drain, a constraint or an affinity moves the data. Gain: a better score
+                            does too, if it pays for the move. One of Need, Gain.'
+                          type: string
                     serviceLevel:
                       description: What the users of the component must get. When its readings miss a limit for a whole window,
                         it tries the next best cluster, once.

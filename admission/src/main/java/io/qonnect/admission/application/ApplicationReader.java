@@ -1,5 +1,6 @@
 package io.qonnect.admission.application;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.admission.kubernetes.ManifestValueConverter;
 import io.qonnect.admission.manifest.HookFilter;
 import io.qonnect.admission.manifest.Manifest;
@@ -16,6 +17,7 @@ import io.qonnect.kb.application.QosSpec;
 import io.qonnect.kb.application.SharedObjectFinder;
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.DnsLabel;
 import io.qonnect.kb.reader.DocumentParseResult;
 import io.qonnect.kb.reader.ErrorCodes;
@@ -242,7 +244,7 @@ public final class ApplicationReader {
         FailoverSettingsReader failover = new FailoverSettingsReader(checks, at.field("failover"));
         Fencing fencing = failover.fencing(drafts);
         List<ComponentSpec> components =
-                components(drafts, placement.orElse(ClusterAffinity.ANY), startDeadline, adopt, fencing);
+                components(drafts, key, placement.orElse(ClusterAffinity.ANY), startDeadline, adopt, fencing);
         QosSpec qos = at.field("qos").map(q -> new QosReader(checks).read(q)).orElse(QosReader.DEFAULT);
         Optional<LocatedValue> rescheduling = at.field("rescheduling").filter(checks::isObject);
         rescheduling.ifPresent(
@@ -289,6 +291,7 @@ public final class ApplicationReader {
 
     private List<ComponentSpec> components(
             List<UnresolvedComponent> drafts,
+            Optional<AppKey> key,
             ClusterAffinity placement,
             @Nullable Integer startDeadline,
             boolean adopt,
@@ -309,19 +312,31 @@ public final class ApplicationReader {
                             draft.requested().once(),
                             affinity,
                             dependencies,
-                            draft.manifests().stream()
-                                    .sorted(Comparator.comparing(Manifest::kind))
-                                    .map(m -> (com.fasterxml.jackson.databind.JsonNode) m.object())
-                                    .toList(),
+                            manifests(draft, key),
                             draft.startDeadline().orElse(startDeadline),
                             draft.adopt().orElse(adopt))
                     .withIgnoreDifferences(new IgnoredFieldsReader(checks, draft, fencing == Fencing.Strict).read())
                     .withServiceLevel(draft.serviceLevel().orElse(null))
                     .withSpread(draft.spread().orElse(null))
+                    .withData(draft.data().orElse(null))
                     .withForeignServices(connectivity.foreignServices(draft))
                     .withAddresses(connectivity.addresses(draft)));
         }
         return SharedObjectFinder.resolve(new EntryReader(checks).split(drafts, components));
+    }
+
+    /** Returns a component's objects in the order in which they are applied. */
+    private List<JsonNode> manifests(UnresolvedComponent draft, Optional<AppKey> key) {
+        // a refused document may have containers of any form
+        Optional<ComponentKey> permitted = key.filter(
+                        any -> draft.data().isPresent() && checks.problems().isEmpty())
+                .flatMap(application -> draft.name().map(name -> new ComponentKey(application, name)));
+        return draft.manifests().stream()
+                .sorted(Comparator.comparing(Manifest::kind))
+                .map(object -> permitted
+                        .map(component -> DataReader.withPermit(object, component))
+                        .orElse(object.object()))
+                .toList();
     }
 
     private void checkUnique(List<UnresolvedComponent> drafts) {

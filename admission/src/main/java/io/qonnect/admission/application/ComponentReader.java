@@ -31,6 +31,7 @@ final class ComponentReader {
             "tier",
             "replicas",
             "spread",
+            "data",
             "manifests",
             "manifestFiles",
             "connectivity",
@@ -81,6 +82,7 @@ final class ComponentReader {
                 adopt(at, checks),
                 new ServiceLevelReader(checks).read(at),
                 new SpreadReader(checks).read(at),
+                new DataReader(checks).read(at),
                 objects);
     }
 

@@ -3,6 +3,7 @@ package io.qonnect.admission.application;
 import io.qonnect.admission.manifest.ComponentResourceRequest;
 import io.qonnect.admission.manifest.Manifest;
 import io.qonnect.kb.application.ClusterAffinity;
+import io.qonnect.kb.application.DataSpec;
 import io.qonnect.kb.application.ServiceLevel;
 import io.qonnect.kb.application.Spread;
 import io.qonnect.kb.cluster.Tier;
@@ -30,9 +31,21 @@ record UnresolvedComponent(
         Optional<Boolean> adopt,
         Optional<ServiceLevel> serviceLevel,
         Optional<Spread> spread,
+        Optional<DataSpec> data,
         List<Manifest> manifests) {
     UnresolvedComponent withManifests(List<Manifest> others) {
         return new UnresolvedComponent(
-                at, name, tiers, replicas, requested, affinity, startDeadline, adopt, serviceLevel, spread, others);
+                at,
+                name,
+                tiers,
+                replicas,
+                requested,
+                affinity,
+                startDeadline,
+                adopt,
+                serviceLevel,
+                spread,
+                data,
+                others);
     }
 }

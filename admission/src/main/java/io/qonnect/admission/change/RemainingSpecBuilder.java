@@ -139,6 +139,7 @@ final class RemainingSpecBuilder {
                 .withServiceLevel(component.serviceLevel())
                 .withMovedTo(component.movedTo())
                 .withSpread(component.spread())
+                .withData(component.data())
                 .withIgnoreDifferences(component.ignoreDifferences().stream()
                         .filter(fields -> mayMatch(fields, component))
                         .toList());

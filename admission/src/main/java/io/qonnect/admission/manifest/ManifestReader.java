@@ -269,7 +269,8 @@ public final class ManifestReader {
         return text.getBytes(StandardCharsets.UTF_8).length;
     }
 
-    private static boolean isSubdomain(String name) {
+    /** Whether a text can be the name of a Secret, a ConfigMap or a workload. */
+    public static boolean isSubdomain(String name) {
         return name.length() <= MAX_NAME_LENGTH && SUBDOMAIN.matcher(name).matches();
     }
 

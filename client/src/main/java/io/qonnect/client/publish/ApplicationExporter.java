@@ -3,6 +3,7 @@ package io.qonnect.client.publish;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.admission.application.ApplicationReader;
+import io.qonnect.admission.application.DataFieldWriter;
 import io.qonnect.admission.application.EntryFieldWriter;
 import io.qonnect.admission.application.MoveAnnotations;
 import io.qonnect.admission.application.SpreadFieldWriter;
@@ -107,6 +108,7 @@ public final class ApplicationExporter {
             writeTexts(at, "tier", component.tiers().stream().map(Tier::name).toList());
         }
         SpreadFieldWriter.writeSpread(at, component.spread());
+        DataFieldWriter.write(at, component);
         if (!component.connectivity().isEmpty()
                 || !component.foreignServices().isEmpty()
                 || !component.addresses().isEmpty()) {
@@ -139,7 +141,7 @@ public final class ApplicationExporter {
                 .ignoreDifferences()
                 .forEach(fields ->
                         writeIgnoredFields(at.withArray("ignoreDifferences").addObject(), fields));
-        at.putArray("manifests").addAll(GeneratedServiceRemover.remove(component.manifests()));
+        at.putArray("manifests").addAll(GeneratedServiceRemover.remove(DataFieldWriter.manifestsAsWritten(component)));
     }
 
     private static void writeIgnoredFields(ObjectNode at, IgnoredFields fields) {

@@ -2,6 +2,7 @@ package io.qonnect.client.publish;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.admission.application.ApplicationReader;
 import io.qonnect.client.change.ApplicationChange;
 import io.qonnect.client.text.DisplayFormatter;
@@ -9,7 +10,10 @@ import io.qonnect.client.whatif.PlacementChange;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ApplicationSpecHasher;
+import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.Objective;
+import io.qonnect.kb.data.DataPermit;
+import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.record.ChangeHeaders;
 import io.qonnect.kb.record.Json;
 import java.nio.charset.StandardCharsets;
@@ -136,5 +140,44 @@ class ApplicationExporterTest {
         assertThat(read(DisplayFormatter.yaml(ApplicationExporter.document(before.key(), before.spec()))
                         .getBytes(StandardCharsets.UTF_8)))
                 .isEqualTo(before);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{store: keys}", "{store: keys, maxPause: 90s, keepOld: 0, moveFor: Gain}"})
+    void keepsDataAndWritesNoPermit(String data) {
+        Application before = read("""
+                {apiVersion: qonnect.io/v1alpha1, kind: Application, metadata: {name: shop}, spec: {components: [
+                  {name: db, data: %s, entry: Stays, manifests: [
+                    {apiVersion: v1, kind: Service, metadata: {name: db}, spec: {type: NodePort, selector: {app: db}, ports: [{port: 80}]}},
+                    {apiVersion: apps/v1, kind: StatefulSet, metadata: {name: db}, spec: {selector: {matchLabels: {app: db}},
+                      volumeClaimTemplates: [{metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}],
+                      template: {metadata: {labels: {app: db}}, spec: {
+                        initContainers: [{name: i, env: [], image: i}], containers: [{name: c, image: c, env: [{name: A, value: b}]}]}}}}]}]}}
+                """.formatted(data).getBytes(StandardCharsets.UTF_8));
+        ObjectNode document = ApplicationExporter.document(before.key(), before.spec());
+
+        assertThat(before.spec().components().get(0).data()).isNotNull();
+        assertThat(document.toString()).doesNotContain(DataPermit.VARIABLE);
+        assertThat(again(before)).isEqualTo(before);
+        assertThat(ApplicationSpecHasher.of(again(before).spec())).isEqualTo(ApplicationSpecHasher.of(before.spec()));
+        assertThat(ApplicationChange.republishing(
+                                before.key(),
+                                PlacementChange.ofTiers(before.key(), List.of("db"), List.of("edge"))
+                                        .applyTo(before.spec()),
+                                Map.of(Objective.cost, 1.0),
+                                ChangeHeaders.NONE)
+                        .orElseThrow()
+                        .request()
+                        .spec()
+                        .components()
+                        .get(0))
+                .as("after set placement and set qos")
+                .returns(before.spec().components().get(0).data(), ComponentSpec::data)
+                .returns(before.spec().components().get(0).manifests(), ComponentSpec::manifests);
+        Application renamed =
+                read(Json.bytes(ApplicationExporter.document(new AppKey("shop", "store"), before.spec())));
+        assertThat(renamed.spec().components().get(0).manifests().toString())
+                .contains("qonnect-data.store.db")
+                .doesNotContain("qonnect-data.shop");
     }
 }

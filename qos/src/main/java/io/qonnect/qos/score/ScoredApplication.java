@@ -84,7 +84,8 @@ final class ScoredApplication {
                                 c.connectivity(),
                                 List.of())
                         .withMovedTo(c.movedTo())
-                        .withSpread(c.spread()))
+                        .withSpread(c.spread())
+                        .withData(c.data()))
                 .toList();
         ApplicationSpec bare = new ApplicationSpec(
                 components,

@@ -35,18 +35,23 @@ final class EarlierExportCheck {
      * them: earlier releases accept a document with labels, and their commands must go on working for it.
      */
     private static final Map<String, Predicate<ApplicationSpec>> NEWER_FIELDS = new TreeMap<>(Map.of(
-            "spread", ApplicationSpec::hasSpread,
-            "rollout", spec -> spec.rollout() != null,
-            "claims", spec -> !spec.claims().isEmpty(),
+            "spread",
+            ApplicationSpec::hasSpread,
+            "data",
+            spec -> spec.components().stream().anyMatch(component -> component.data() != null),
+            "rollout",
+            spec -> spec.rollout() != null,
+            "claims",
+            spec -> !spec.claims().isEmpty(),
             "traffic",
-                    spec -> spec.components().stream()
-                            .flatMap(component -> component.connectivity().stream())
-                            .anyMatch(call -> call.traffic() != null),
+            spec -> spec.components().stream()
+                    .flatMap(component -> component.connectivity().stream())
+                    .anyMatch(call -> call.traffic() != null),
             "ignoreDifferences",
-                    spec -> spec.components().stream()
-                            .anyMatch(
-                                    component -> !component.ignoreDifferences().isEmpty()),
-            "a move by hand", spec -> !spec.movesByHand().isEmpty()));
+            spec -> spec.components().stream()
+                    .anyMatch(component -> !component.ignoreDifferences().isEmpty()),
+            "a move by hand",
+            spec -> !spec.movesByHand().isEmpty()));
 
     private EarlierExportCheck() {}
 
