@@ -168,10 +168,9 @@ class ApplicationExporterTest {
                                 ChangeHeaders.NONE)
                         .orElseThrow()
                         .request()
-                        .spec()
-                        .components()
-                        .get(0))
+                        .spec())
                 .as("after set placement and set qos")
+                .extracting(spec -> spec.components().get(0))
                 .returns(before.spec().components().get(0).data(), ComponentSpec::data)
                 .returns(before.spec().components().get(0).manifests(), ComponentSpec::manifests);
         Application renamed =
