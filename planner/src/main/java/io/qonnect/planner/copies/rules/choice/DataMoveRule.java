@@ -103,7 +103,9 @@ public final class DataMoveRule {
             explain(
                     hold.get().code(),
                     name + " stays in " + home.cluster + " " + hold.get().duration());
-        } else if (!waitsAfterFailure()) {
+        } else if (waitsAfterFailure()) {
+            explain(PendingComponent.DATA_MOVE_FAILED, status.describeFailure(name, home.cluster));
+        } else {
             choose();
         }
     }
@@ -124,11 +126,7 @@ public final class DataMoveRule {
 
     private boolean waitsAfterFailure() {
         Instant retryAt = status.retryAt();
-        if (status.failures().isEmpty() || (retryAt != null && draft.triggers.hasPassed(retryAt))) {
-            return false;
-        }
-        explain(PendingComponent.DATA_MOVE_FAILED, status.describeFailure(name, home.cluster));
-        return true;
+        return !status.failures().isEmpty() && (retryAt == null || !draft.triggers.hasPassed(retryAt));
     }
 
     private void choose() {
