@@ -269,6 +269,7 @@ public final class ApplicationReader {
                         true)
                 .withRollout(new RolloutReader(checks).read(at).orElse(null));
         new SpreadCheck(checks, drafts, spec).check(at);
+        new DataCheck(checks, drafts, spec).check();
         return Optional.of(spec);
     }
 

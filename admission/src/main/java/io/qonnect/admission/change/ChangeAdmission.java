@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -191,11 +192,8 @@ public final class ChangeAdmission {
                         .map(written -> MaskedSecretCheck.problems(written, current))
                         .orElse(List.of());
             case ObjectOwners -> handover.problems();
-            case SpreadHandovers ->
-                spec.flatMap(after -> current.flatMap(
-                                        version -> version.wish().get().wanted())
-                                .map(before -> SpreadHandoverCheck.problems(before, after)))
-                        .orElse(List.of());
+            case SpreadHandovers -> compare(SpreadHandoverCheck::problems);
+            case DataHandovers -> compare(DataHandoverCheck::problems);
             // content that is in force, or whose hand-over has begun, has passed the limits before
             case TenantLimits ->
                 limits.filter(any -> !sameContent && !handover.hasBegun())
@@ -213,6 +211,15 @@ public final class ChangeAdmission {
                         : GenerationCheck.problem(headers.expected(), key, current.orElse(null)).stream()
                                 .toList();
         };
+    }
+
+    /** Runs a check on the version in force and the new one, if there are both. */
+    private List<Problem> compare(BiFunction<ApplicationSpec, ApplicationSpec, List<Problem>> check) {
+        return Optional.ofNullable(request.spec())
+                .flatMap(
+                        after -> current.flatMap(version -> version.wish().get().wanted())
+                                .map(before -> check.apply(before, after)))
+                .orElse(List.of());
     }
 
     /**

@@ -11,6 +11,7 @@ public enum ChangeCheck {
     MaskedSecrets(ErrorCodes.MASKED_SECRET),
     ObjectOwners(ErrorCodes.OBJECT_OWNED),
     SpreadHandovers(ErrorCodes.CANNOT_BE_SPREAD),
+    DataHandovers(ErrorCodes.CANNOT_MOVE_DATA),
     TenantLimits(ErrorCodes.TENANT_CLUSTER, ErrorCodes.TENANT_QUOTA, ErrorCodes.TENANT_HOST, ErrorCodes.TENANT_OBJECT),
     ApplicationOwner(ErrorCodes.APPLICATION_OWNED),
     Generation(ErrorCodes.GENERATION_CONFLICT);

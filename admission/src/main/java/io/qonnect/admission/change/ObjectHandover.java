@@ -89,14 +89,13 @@ final class ObjectHandover {
 
     /** Returns what the writer must do to get an object; empty = the change may take the object. */
     private Optional<String> whyNot(String object, ComponentSpec component, CurrentVersion holder) {
-        Optional<String> spread = SpreadHandoverCheck.whyNotTaken(
-                object,
-                component,
-                giverSpecs.computeIfAbsent(
-                        holder.key().name(), any -> holder.wish().get().wanted().orElseThrow()));
-        if (spread.isPresent()
+        ApplicationSpec giver = giverSpecs.computeIfAbsent(
+                holder.key().name(), any -> holder.wish().get().wanted().orElseThrow());
+        Optional<String> obstacle = SpreadHandoverCheck.whyNotTaken(object, component, giver)
+                .or(() -> DataHandoverCheck.whyNotTaken(object, giver));
+        if (obstacle.isPresent()
                 || isOffered(holder.key().name(), headers.offers().givers())) {
-            return spread;
+            return obstacle;
         }
         if (headers.restoredTo() != null) {
             return Optional.of("A restore takes no objects: publish the application with adopt");

@@ -35,9 +35,11 @@ final class ClaimWarnings {
 
     /** Whether a claim keeps the component in its cluster: one that it uses, or that a component beside it uses. */
     boolean isPinned(String component) {
-        return Stream.concat(Stream.of(component), usage.groupOf(component).stream())
-                .flatMap(member -> Stream.concat(usage.listed(member).stream(), usage.borrowed(member).stream()))
-                .anyMatch(spec::pins);
+        return spec.component(component).map(ComponentSpec::data).isEmpty()
+                && Stream.concat(Stream.of(component), usage.groupOf(component).stream())
+                        .flatMap(
+                                member -> Stream.concat(usage.listed(member).stream(), usage.borrowed(member).stream()))
+                        .anyMatch(spec::pins);
     }
 
     private List<String> unlistedClaims() {
@@ -49,10 +51,13 @@ final class ClaimWarnings {
                             .add(component.name()));
         }
         return users.entrySet().stream()
-                .map(use -> "No component lists the claim " + use.getKey() + ", so it must exist where "
-                        + String.join(" and ", use.getValue()) + " will run, and its pods then stay in that cluster."
-                        + " Say what the claim holds under spec.claims: `" + use.getKey() + ": Pinned` (data of one"
-                        + " cluster), `SameEverywhere` or `Disposable` (the pods may move).")
+                .map(
+                        use -> "No component lists the claim " + use.getKey() + ", so it must exist where "
+                                + String.join(" and ", use.getValue())
+                                + " will run, and its pods then stay in that cluster."
+                                + " Say what the claim holds under spec.claims: `" + use.getKey()
+                                + ": Pinned` (data of one"
+                                + " cluster), `SameEverywhere` or `Disposable` (the pods may move). To move the data with the pods, list the claim and give the component `data`.")
                 .toList();
     }
 

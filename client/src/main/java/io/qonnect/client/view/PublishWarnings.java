@@ -29,6 +29,7 @@ public final class PublishWarnings {
                 .toList();
         List<String> remarks = new ArrayList<>(IngressAddressWarnings.of(spec.withComponents(unpinned)));
         remarks.addAll(claims.ofDocument());
+        remarks.addAll(DataWarnings.ofDocument(spec));
         remarks.addAll(SpreadWarnings.ofDocument(spec));
         remarks.addAll(ToolMarkRemarks.of(spec));
         missingTimeZones(unpinned).ifPresent(remarks::add);
@@ -99,6 +100,7 @@ public final class PublishWarnings {
             ObjectDeletion.dataWarning(ObjectDeletion.of(before, spec)).ifPresent(remarks::add);
             remarks.addAll(UnroutedCallDetector.ended(before, spec));
             remarks.addAll(SpreadWarnings.ofChange(before, spec));
+            remarks.addAll(DataWarnings.ofChange(before, spec));
             before.movesByHand().forEach((component, cluster) -> {
                 if (spec.component(component)
                         .filter(next -> next.movedTo() == null)

@@ -59,6 +59,10 @@ class ChangeDoorsIT {
 
     private static final String SERVICE =
             "{apiVersion: v1, kind: Service, metadata: {name: web}, spec: {ports: [{port: 80}]}}";
+    private static final String DATABASE = """
+            {apiVersion: apps/v1, kind: StatefulSet, metadata: {name: db}, spec: {selector: {matchLabels: {app: db}},
+             template: {metadata: {labels: {app: db}}, spec: {containers: [{name: db, image: 'db:1'}]}},
+             volumeClaimTemplates: [{metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Mi}}}}]}}""";
 
     private static TestHub hub;
     private static ApiClient api;
@@ -212,6 +216,16 @@ class ChangeDoorsIT {
                         "spread: {clusters: 2}, " + manifests(SERVICE),
                         namespace -> send(
                                 document(namespace, "web", "components: [{name: former, " + manifests(SERVICE) + "}]"),
+                                ChangeHeaders.NONE)),
+                inNamespace(
+                        ErrorCodes.CANNOT_MOVE_DATA,
+                        manifests(DATABASE),
+                        namespace -> send(
+                                document(
+                                        namespace,
+                                        "web",
+                                        "components: [{name: former, data: {store: keys}, " + manifests(DATABASE)
+                                                + "}]"),
                                 ChangeHeaders.NONE)),
                 inNamespace(
                         ErrorCodes.TENANT_CLUSTER,

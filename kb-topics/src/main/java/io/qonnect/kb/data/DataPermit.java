@@ -19,6 +19,9 @@ public final class DataPermit {
     /** The beginning of the names of all permits. */
     public static final String PREFIX = "qonnect-data.";
 
+    /** The beginning of the names of the Jobs that copy data, and of their NetworkPolicies and Secrets. */
+    public static final String MOVER_PREFIX = "qonnect-mover-";
+
     private DataPermit() {}
 
     /** Returns the name of a component's ConfigMap. Dots separate the parts, because their names may contain dashes. */

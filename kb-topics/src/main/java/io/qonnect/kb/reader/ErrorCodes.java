@@ -192,6 +192,12 @@ public final class ErrorCodes {
             remedy = "Change what the message names, or remove `spread` from the component.")
     public static final String CANNOT_BE_SPREAD = "CANNOT_BE_SPREAD";
 
+    @Doc(
+            meaning =
+                    "A component with `data` has a claim, a workload or a store with which its data could not move safely, or a version takes its claims or workloads.",
+            remedy = "Change what the message names, or remove `data`, so that the component stays with its claims.")
+    public static final String CANNOT_MOVE_DATA = "CANNOT_MOVE_DATA";
+
     // Codes for errors in sealed values
 
     @Doc(

@@ -3,6 +3,7 @@ package io.qonnect.agent.data.kubernetes;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.qonnect.agent.data.MoverJob;
+import io.qonnect.kb.data.DataPermit;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.record.JsonHash;
@@ -18,7 +19,8 @@ final class MoverLabels {
     /** Returns the value of {@link #MOVER}, which is also the beginning of all names. */
     static String mover(ComponentKey component) {
         String name = component.component();
-        return "qonnect-mover-" + name.substring(0, Math.min(name.length(), 16)) + "-" + hash(component.toString());
+        return DataPermit.MOVER_PREFIX + name.substring(0, Math.min(name.length(), 16)) + "-"
+                + hash(component.toString());
     }
 
     static String jobName(ComponentKey component, MoverJob job) {

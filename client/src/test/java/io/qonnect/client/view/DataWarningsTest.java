@@ -1,0 +1,64 @@
+package io.qonnect.client.view;
+
+import static io.qonnect.admission.fixture.Documents.component;
+import static io.qonnect.admission.fixture.Documents.deployment;
+import static io.qonnect.admission.fixture.Documents.spec;
+import static io.qonnect.admission.fixture.Documents.statefulSet;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.qonnect.kb.application.Application;
+import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.name.AppKey;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class DataWarningsTest {
+    private static final AppKey SHOP = new AppKey("shop", "shop");
+    private static final String DATA = "data: {store: keys}";
+    private static final String DB = statefulSet("db");
+    private static final String STORE =
+            "{apiVersion: external-secrets.io/v1, kind: ExternalSecret, metadata: {name: keys}}";
+
+    private static List<String> ofChange(String before, String after) {
+        ApplicationSpec current = spec("", component("db", before, DB));
+        return PublishWarnings.ofChange(
+                SHOP, spec("", component("db", after, DB)), Map.of(SHOP, new Application(SHOP, current).wish(1)));
+    }
+
+    @Test
+    void namesAStoreThatTheClustersMustHave() {
+        assertThat(PublishWarnings.ofDocument(spec("", component("db", DATA, DB))))
+                .singleElement()
+                .asString()
+                .contains("No component lists the Secret keys", "each cluster", "RESTIC_PASSWORD");
+        assertThat(PublishWarnings.ofDocument(spec("", component("db", DATA, DB, STORE))))
+                .isEmpty();
+    }
+
+    @Test
+    void saysThatOptingInOrOutRestartsThePods() {
+        assertThat(ofChange("", DATA)).singleElement().asString().contains("Adding data restarts the pods of db once");
+        assertThat(ofChange(DATA, ""))
+                .singleElement()
+                .asString()
+                .contains("Removing data restarts the pods of db once");
+        assertThat(ofChange(DATA, "data: {store: keys, maxPause: 5m}")).isEmpty();
+    }
+
+    @Test
+    void countsAComponentWithDataAsOneThatMoves() {
+        assertThat(new ClaimWarnings(spec("", component("db", DATA, DB))).isPinned("db"))
+                .isFalse();
+        assertThat(new ClaimWarnings(spec("", component("db", "", DB))).isPinned("db"))
+                .isTrue();
+    }
+
+    @Test
+    void offersDataForAClaimThatPins() {
+        assertThat(PublishWarnings.ofDocument(spec("", component("web", "", deployment("web", "files")))))
+                .singleElement()
+                .asString()
+                .contains("give the component `data`");
+    }
+}
