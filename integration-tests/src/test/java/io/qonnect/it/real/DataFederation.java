@@ -5,11 +5,17 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.qonnect.testbed.federation.DataMoveInstaller;
 import io.qonnect.testbed.federation.Distribution;
 import io.qonnect.testbed.federation.ObjectStore;
+import io.qonnect.testbed.kubernetes.ApiResource;
 import java.io.IOException;
 import java.util.Optional;
 
 /** A federation with real nodes in which components can move with their data. */
 record DataFederation(RealFederation real, ObjectStore store) implements AutoCloseable {
+    static final String CLOUD = "cloud-performance";
+    static final String FOG = "fog-energy";
+    static final String EDGE = "edge-cost";
+    static final ApiResource VOLUMES = new ApiResource("v1", "persistentvolumes");
+
     /** Starts the federation. A missing program skips the test, except when {@code CI} is set. */
     static DataFederation start(int leads) throws IOException {
         Optional<String> missing = DataMoveInstaller.missing();

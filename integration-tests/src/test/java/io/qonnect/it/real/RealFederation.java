@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.function.UnaryOperator;
 import org.awaitility.Awaitility;
+import org.awaitility.core.ThrowingRunnable;
 
 /** A federation of three clusters with real nodes, and its command line. */
 final class RealFederation implements AutoCloseable {
@@ -69,6 +70,10 @@ final class RealFederation implements AutoCloseable {
                 .atMost(PATIENCE)
                 .pollInterval(Duration.ofMillis(500))
                 .until(condition);
+    }
+
+    void awaitAsserted(ThrowingRunnable assertion) {
+        Awaitility.await().atMost(PATIENCE).pollInterval(Duration.ofMillis(500)).untilAsserted(assertion);
     }
 
     @Override

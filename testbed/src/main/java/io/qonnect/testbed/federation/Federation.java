@@ -415,6 +415,13 @@ public final class Federation implements AutoCloseable {
         return product("signals");
     }
 
+    /** Starts a further lead on this machine, even if the clusters have real nodes; returns when the lead is ready. */
+    public ProductProcess startLead(String name, Distribution version) {
+        add(new ProductLauncher(version, options, kafka(), etcdEndpoints()).lead(name));
+        product(name).awaitReady();
+        return product(name);
+    }
+
     /** Starts the gateway on this machine, even if the clusters have real nodes; returns when the gateway is ready. */
     public LocalGateway startGateway(Distribution distribution) {
         return startGateway(distribution, Map.of());

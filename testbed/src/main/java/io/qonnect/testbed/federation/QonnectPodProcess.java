@@ -1,6 +1,8 @@
 package io.qonnect.testbed.federation;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.kb.record.Json;
 import io.qonnect.testbed.ManagedProcess;
 import io.qonnect.testbed.TestbedException;
 import io.qonnect.testbed.kubernetes.ApiResource;
@@ -138,6 +140,20 @@ public final class QonnectPodProcess implements ManagedProcess {
         long pid = pid();
         cluster.delete(ApiResource.PODS, namespace, old.at("/metadata/name").asText());
         ProcessHandle.of(pid).ifPresent(process -> process.onExit().join());
+    }
+
+    /** Scales the pod's Deployment to zero, and returns when the pod is gone. */
+    public void scaleToZero() {
+        ObjectNode change = Json.mapper().createObjectNode();
+        change.putObject("spec").put("replicas", 0);
+        for (JsonNode deployment : cluster.list(ApiResource.DEPLOYMENTS, namespace, selector)) {
+            cluster.patch(
+                    ApiResource.DEPLOYMENTS,
+                    namespace,
+                    deployment.at("/metadata/name").asText(),
+                    change);
+        }
+        await(() -> cluster.list(ApiResource.PODS, namespace, selector).isEmpty());
     }
 
     /** Waits until the pod is ready. */

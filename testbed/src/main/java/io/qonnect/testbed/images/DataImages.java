@@ -24,8 +24,10 @@ public final class DataImages {
     /** Image of an HTTP server that keeps notes in SQLite, in the folder {@code /data}. */
     public static final String NOTES = "localhost/notes:1";
 
+    /** Folder of PostgreSQL's programs and libraries, on this machine and in the image. */
+    public static final Path POSTGRES_HOME = Path.of("/usr/lib/postgresql/15");
+
     private static final String RESTIC = "localhost/restic:1";
-    private static final Path POSTGRES_HOME = Path.of("/usr/lib/postgresql/15");
     private static final Path SQLITE = Path.of("/usr/bin/sqlite3");
     private static final List<Path> POSTGRES_PROGRAMS = Stream.of(
                     "bin/postgres",

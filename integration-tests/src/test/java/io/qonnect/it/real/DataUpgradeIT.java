@@ -1,0 +1,123 @@
+package io.qonnect.it.real;
+
+import static io.qonnect.it.real.DataFederation.EDGE;
+import static io.qonnect.it.real.DataFederation.FOG;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.qonnect.it.operations.Release;
+import io.qonnect.kb.data.Transfer.Step;
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.event.EventReasons;
+import io.qonnect.kb.record.Json;
+import io.qonnect.testbed.federation.Distribution;
+import io.qonnect.testbed.federation.Federation;
+import io.qonnect.testbed.federation.ProductProcess;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * Lets the lead of a release that knows no {@code data} take over during a move. The component may wait under that lead,
+ * but no pod may start on other than the current data. Both leads run beside the clusters.
+ */
+@NeedsRealNodes
+@Tag("slow")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class DataUpgradeIT {
+    /** How long the earlier lead stays in charge, which is several times what it needs to start a pod somewhere. */
+    private static final Duration TERM = Duration.ofSeconds(45);
+
+    private final Distribution earlier = new Release(Path.of("../cli/src/test/released/dc45c84b")).build();
+    private final DataFederation data = DataFederation.start(1);
+    private final RealFederation real = data.real();
+    private final Federation federation = real.federation();
+
+    DataUpgradeIT() throws IOException {}
+
+    @BeforeAll
+    void removeLeadPod() {
+        federation.real().pod("lead-1").scaleToZero();
+    }
+
+    @AfterAll
+    void end() {
+        data.close();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Prefill, false", "Save, false", "Save, true", "Restore, false", "Start, false"})
+    void noPodStartsOnOtherData(Step step, boolean byDrain) throws IOException {
+        String name = step.name().toLowerCase(Locale.ROOT) + (byDrain ? "-drained" : "-excluded");
+        try (DataApplication app = new DataApplication(data, name, new SqliteDatabase());
+                ProductProcess first = startLeading("first-" + name);
+                ProductProcess old = federation.startLead("earlier-" + name, earlier)) {
+            app.startIn(FOG, 5);
+            if (byDrain) {
+                app.drain(FOG, EDGE);
+            } else {
+                app.allowOnly(EDGE);
+            }
+            app.awaitStep(step);
+            first.kill();
+            boolean met = app.step().equals(Optional.of(step));
+
+            awaitLeading(old);
+            long end = System.nanoTime() + TERM.toNanos();
+            app.await("the earlier lead has had its term", decision -> System.nanoTime() - end > 0);
+            String serving =
+                    app.pods().ready().map(run -> "serves in " + run.cluster()).orElse("waits");
+            old.terminate();
+
+            try (ProductProcess last = startLeading("last-" + name)) {
+                Duration toService = app.client().awaitWrite();
+                app.assertIntact();
+                Decision settled =
+                        app.await("the data is in the edge", decision -> DataApplication.isSettledIn(decision, EDGE));
+                app.assertIntact();
+                app.assertSound();
+                System.out.printf(
+                        "[upgrade] %s: under the earlier lead the component %s; service %d s after %s took over; stay %d%n",
+                        name,
+                        serving,
+                        toService.toSeconds(),
+                        last.name(),
+                        DataApplication.statusIn(settled).stay());
+                assertThat(app.client().checkedContainers())
+                        .as("the containers whose rows were compared")
+                        .containsAll(app.pods().containers());
+                app.delete();
+            }
+            assumeTrue(met, "the step had ended before the lead was killed");
+        } finally {
+            if (byDrain) {
+                real.run("uncordon", FOG);
+            }
+        }
+    }
+
+    private ProductProcess startLeading(String name) {
+        ProductProcess lead = federation.startLead(name, Distribution.find());
+        awaitLeading(lead);
+        return lead;
+    }
+
+    private void awaitLeading(ProductProcess lead) {
+        real.await(
+                lead.name() + " leads",
+                () -> Json.mapper()
+                        .readTree(real.run("get", "events", "-o", "json"))
+                        .path("items")
+                        .valueStream()
+                        .anyMatch(event -> event.path("reason").asText().equals(EventReasons.LEADER_CHANGED)
+                                && event.path("message").asText().startsWith(lead.name())));
+    }
+}
