@@ -48,18 +48,25 @@ link_runtime() {
   chmod -R u+w "$runtime"
 }
 
-make_base() {
-  local base=$work/debian/$1/base program
-  rm -rf "$base"/usr/lib/*/gconv "$base"/usr/share/{gcc,gdb,initramfs-tools,lintian,man}
+# Adds what every image has to a folder of unpacked packages, and removes their documents except for the licenses.
+finish_base() {
+  local base=$1 program
   find "$base/usr/share/doc" \( -type l -o -type f ! -name copyright \) -delete
   for program in $("$work/debian/$(dpkg --print-architecture)/busybox" --list); do
     [[ -e $base/bin/$program ]] || ln -s busybox "$base/bin/$program"
   done
-  mkdir -p "$base"/{etc,opt/qonnect}
+  mkdir -p "$base/etc"
   install -d -m 1777 "$base/tmp"
   printf 'root:x:0:0::/:/bin/false\nqonnect:x:10001:10001::/nonexistent:/bin/sh\n' >"$base/etc/passwd"
   printf 'root:x:0:\nqonnect:x:10001:\n' >"$base/etc/group"
   printf 'passwd: files\ngroup: files\nhosts: files dns\n' >"$base/etc/nsswitch.conf"
+}
+
+make_base() {
+  local base=$work/debian/$1/base
+  rm -rf "$base"/usr/lib/*/gconv "$base"/usr/share/{gcc,gdb,initramfs-tools,lintian,man}
+  finish_base "$base"
+  mkdir -p "$base/opt/qonnect"
   cp -r "$work/debian/$1/runtime" "$base/opt/qonnect/"
 }
 

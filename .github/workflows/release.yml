@@ -15,7 +15,7 @@ jobs:
     # buildah needs to create namespaces; without an init process, ended processes stay as zombies and `down` waits for them
     container: {image: 'debian:12', options: --privileged --init}
     steps:
-      - run: apt-get update && apt-get install -y --no-install-recommends buildah ca-certificates curl git jq maven openjdk-17-jdk-headless
+      - run: apt-get update && apt-get install -y --no-install-recommends buildah ca-certificates curl git golang-go jq maven openjdk-17-jdk-headless
       - uses: actions/checkout@v5.0.0
         with: {persist-credentials: false}
       - shell: bash
@@ -43,7 +43,7 @@ jobs:
           registry=ghcr.io/${GITHUB_REPOSITORY_OWNER,,}
           skopeo login ghcr.io --username "$GITHUB_ACTOR" --password-stdin <<<"$GH_TOKEN"
           helm registry login ghcr.io --username "$GITHUB_ACTOR" --password-stdin <<<"$GH_TOKEN"
-          for image in qonnect-agent qonnect-control; do
+          for image in qonnect-agent qonnect-control qonnect-mover; do
             skopeo copy --all --preserve-digests "oci-archive:$image-$version.oci.tar" "docker://$registry/$image:$version"
           done
           for chart in ./*.tgz; do
