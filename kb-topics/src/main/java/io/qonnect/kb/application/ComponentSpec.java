@@ -174,6 +174,11 @@ public record ComponentSpec(
         return requestOnce == null ? all : all.plus(requestOnce);
     }
 
+    /** Whether a better score may move the component together with its data. */
+    public boolean movesDataForGain() {
+        return data != null && data.moveFor() == DataSpec.MoveFor.Gain;
+    }
+
     /** Whether the component runs in every cluster that its tiers and affinity allow. */
     public boolean runsAtAllSites() {
         return spread != null && spread.isAll();

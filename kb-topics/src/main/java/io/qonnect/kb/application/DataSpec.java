@@ -32,6 +32,11 @@ public record DataSpec(String store, long maxPauseSeconds, long keepOldSeconds, 
         Gain
     }
 
+    /** Returns the least time between two moves of an application's data for a gain. */
+    public static long cooldownSeconds(ApplicationSpec spec) {
+        return spec.cooldownSeconds() > 0 ? spec.cooldownSeconds() : DEFAULT_COOLDOWN_SECONDS;
+    }
+
     /** Returns the default settings for a store. */
     public static DataSpec of(String store) {
         return new DataSpec(store, DEFAULT_MAX_PAUSE_SECONDS, DEFAULT_KEEP_OLD_SECONDS, MoveFor.Need);

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param retryAt when the next move may begin after the last failure; null = at once, or never if it has {@link #hasGivenUp given up}
  * @param leftovers what is to be deleted, the oldest first
  * @param lastMove null = the data has not moved
+ * @param bytes the size of the data, within a fifth or 50 MB; null = it is not measured yet, or does not move for a gain
  */
 @Value.Builder
 @RecordStyle
@@ -32,9 +33,10 @@ public record DataStatus(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<FailedTransfer> failures,
         @Nullable Instant retryAt,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Leftover> leftovers,
-        @Nullable CompletedTransfer lastMove)
+        @Nullable CompletedTransfer lastMove,
+        @Nullable Long bytes)
         implements WithDataStatus {
-    public static final DataStatus NONE = new DataStatus(0, false, null, List.of(), null, List.of(), null);
+    public static final DataStatus NONE = new DataStatus(0, false, null, List.of(), null, List.of(), null, null);
 
     /** Number of failed moves that may stop a component before a person has to ask for another one. */
     public static final int MAX_FAILED_PAUSES = 3;
@@ -78,6 +80,14 @@ public record DataStatus(
     /** Returns this status without the leftovers for which a test holds. */
     public DataStatus without(Predicate<Leftover> gone) {
         return withLeftovers(leftovers.stream().filter(gone.negate()).toList());
+    }
+
+    /** Returns what the next move would take; null = the size is not recorded. */
+    public @Nullable TransferForecast forecast() {
+        PauseEstimator estimator = new PauseEstimator(lastMove);
+        return bytes == null
+                ? null
+                : new TransferForecast(bytes, estimator.moveSeconds(bytes), estimator.pauseSeconds(bytes));
     }
 
     /** Returns the move that has yet to change the home. */

@@ -2,6 +2,7 @@ package io.qonnect.kb.placement;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.qonnect.kb.cluster.Resources;
+import io.qonnect.kb.data.TransferForecast;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.MeasuredTraffic;
 import io.qonnect.kb.decision.MoveCause;
@@ -22,10 +23,12 @@ import org.jspecify.annotations.Nullable;
  * @param copies its copies, ordered by cluster
  * @param pending why it fits nowhere; null when it is placed
  * @param at wall clock of the decision; for display only
- * @param moveSeconds for how long it ran in both clusters in its last planned move; null = none was measured
+ * @param moveSeconds for how long it ran in both clusters in its last planned move; null = none was measured. With
+ *     {@code dataMove}, the predicted duration of its next move
  * @param moveCause why it last changed its cluster; null = it never did, or an earlier release moved it
  * @param traffic what is measured of its calls to other components
  * @param scaled what its pods request together, if an autoscaler has changed their number; null = as in its manifests
+ * @param dataMove what a move of its data would take; null = it does not move with data for a gain, or is not measured yet
  */
 public record Placement(
         ComponentKey component,
@@ -38,7 +41,8 @@ public record Placement(
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long moveSeconds,
         @Nullable MoveCause moveCause,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<MeasuredTraffic> traffic,
-        @Nullable Resources scaled) {
+        @Nullable Resources scaled,
+        @Nullable TransferForecast dataMove) {
     public Placement {
         copies = copies == null ? List.of() : List.copyOf(copies);
         traffic = traffic == null ? List.of() : List.copyOf(traffic);
@@ -53,7 +57,7 @@ public record Placement(
             List<PlacedCopy> copies,
             @Nullable String pending,
             Instant at) {
-        this(component, stamp, generation, deleted, copies, pending, at, null, null, List.of(), null);
+        this(component, stamp, generation, deleted, copies, pending, at, null, null, List.of(), null, null);
     }
 
     /**

@@ -18,8 +18,17 @@ public record MoveProposals(
 
     public static final MoveProposals NONE = new MoveProposals("", List.of(), null);
 
-    /** A proposed target cluster, and by how many per cent it is better than the component's current cluster. */
-    public record Offer(String cluster, double percent) {}
+    /**
+     * A proposed target cluster, and by how many per cent it is better than the component's current cluster.
+     *
+     * @param price what the gain pays for, as a phrase; null = no data moves with the component
+     */
+    public record Offer(
+            String cluster, double percent, @Nullable String price) {
+        public Offer(String cluster, double percent) {
+            this(cluster, percent, null);
+        }
+    }
 
     public MoveProposals {
         worthwhile = List.copyOf(worthwhile);

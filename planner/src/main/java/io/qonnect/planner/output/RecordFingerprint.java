@@ -35,6 +35,7 @@ record RecordFingerprint(Stamp stamp, String hash) {
                 placement.moveSeconds(),
                 placement.moveCause(),
                 placement.traffic(),
-                placement.scaled())));
+                placement.scaled(),
+                placement.dataMove())));
     }
 }

@@ -1,5 +1,7 @@
 package io.qonnect.planner.render;
 
+import io.qonnect.kb.data.DataStatus;
+import io.qonnect.kb.data.TransferForecast;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.PendingComponent;
@@ -25,6 +27,8 @@ public final class PlacementRenderer {
             return null;
         }
         boolean spread = copies.stream().anyMatch(copy -> !copy.slot().isFirst());
+        TransferForecast dataMove =
+                decision.data().getOrDefault(component, DataStatus.NONE).forecast();
         return new Placement(
                 key,
                 decision.stamp(),
@@ -33,12 +37,13 @@ public final class PlacementRenderer {
                 copies.stream().map(copy -> placed(copy, spread)).toList(),
                 pending == null ? null : pending.message(),
                 decision.at(),
-                decision.newestMove(component).seconds(),
+                dataMove == null ? decision.newestMove(component).seconds() : Long.valueOf(dataMove.seconds()),
                 decision.newestMove(component).cause(),
                 decision.traffic().stream()
                         .filter(call -> call.component().equals(component))
                         .toList(),
-                decision.scaled(component));
+                decision.scaled(component),
+                dataMove);
     }
 
     private static Placement.PlacedCopy placed(Copy copy, boolean spread) {

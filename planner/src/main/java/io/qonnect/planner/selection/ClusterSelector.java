@@ -126,7 +126,8 @@ public final class ClusterSelector {
                 return chosen(
                         Kind.Offer,
                         candidate,
-                        comparison(candidate, present) + ", for " + RelativeGainCalculator.text(offer.percent()));
+                        comparison(candidate, present) + ", for " + RelativeGainCalculator.text(offer.percent())
+                                + (offer.price() == null ? "" : ", which pays for " + offer.price()));
             }
         }
         return null;

@@ -133,7 +133,7 @@ public final class ProfileChange {
 
     private boolean affectsTraffic(ApplicationSpec spec) {
         return (staticAttributesDiffer || metrics.stream().anyMatch(EgressPrices::isPrice))
-                && TrafficFlow.mayCount(spec);
+                && (TrafficFlow.mayCount(spec) || spec.components().stream().anyMatch(ComponentSpec::movesDataForGain));
     }
 
     private boolean affectsRanking(QosSpec qos) {

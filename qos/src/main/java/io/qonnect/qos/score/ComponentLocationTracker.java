@@ -1,6 +1,7 @@
 package io.qonnect.qos.score;
 
 import io.qonnect.kb.cluster.Resources;
+import io.qonnect.kb.data.TransferForecast;
 import io.qonnect.kb.decision.Slot;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
@@ -24,6 +25,7 @@ final class ComponentLocationTracker {
     private final Map<AppKey, Map<String, Set<String>>> clusters = new HashMap<>();
 
     private final Map<AppKey, Map<String, Duration>> moveTimes = new HashMap<>();
+    private final Map<ComponentKey, TransferForecast> dataMoves = new HashMap<>();
     private final Map<ComponentKey, Resources> scaled = new HashMap<>();
 
     /** The copies of the components that fill any slot other than the first. */
@@ -37,7 +39,10 @@ final class ComponentLocationTracker {
         List<SlotCopy> copies = SlotCopy.of(placement);
         Long seconds = placement.moveSeconds();
         boolean resized = scale(placement.component(), copies.isEmpty() ? null : placement.scaled());
-        return put(placement.component(), copies, seconds == null ? null : Duration.ofSeconds(seconds)) || resized;
+        boolean repriced = forecast(placement.component(), copies.isEmpty() ? null : placement.dataMove());
+        return put(placement.component(), copies, seconds == null ? null : Duration.ofSeconds(seconds))
+                || resized
+                || repriced;
     }
 
     boolean put(ComponentKey component, List<SlotCopy> copies, @Nullable Duration moveTime) {
@@ -92,6 +97,7 @@ final class ComponentLocationTracker {
     /** Removes a component. Returns whether it was known. */
     boolean remove(ComponentKey component) {
         scaled.remove(component);
+        dataMoves.remove(component);
         spread.remove(component);
         Map<String, Set<String>> components = clusters.get(component.application());
         if (components == null || components.remove(component.component()) == null) {
@@ -117,6 +123,22 @@ final class ComponentLocationTracker {
     /** Records what the pods of an autoscaled component request; null = what its manifests ask. Returns whether that has changed. */
     boolean scale(ComponentKey component, @Nullable Resources pods) {
         return !Objects.equals(pods, pods == null ? scaled.remove(component) : scaled.put(component, pods));
+    }
+
+    /** Records what a move of a component's data would take; null = not known. Returns whether that has changed. */
+    boolean forecast(ComponentKey component, @Nullable TransferForecast move) {
+        return !Objects.equals(move, move == null ? dataMoves.remove(component) : dataMoves.put(component, move));
+    }
+
+    /** Returns what a move of their data would take, for the components of which that is known. */
+    Map<String, TransferForecast> dataMoves(AppKey application) {
+        Map<String, TransferForecast> known = new TreeMap<>();
+        if (!dataMoves.isEmpty()) {
+            for (String component : of(application).keySet()) {
+                known.compute(component, (name, none) -> dataMoves.get(application.component(name)));
+            }
+        }
+        return known;
     }
 
     /** Returns a component's demand with the pods that it really runs. */

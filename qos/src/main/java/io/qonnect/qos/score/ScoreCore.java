@@ -4,6 +4,7 @@ import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.cluster.ClusterProfile;
+import io.qonnect.kb.data.DataStatus;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.Slot;
@@ -250,6 +251,10 @@ public final class ScoreCore {
             if (copyLocations.scale(application.component(component), decision.scaled(component))) {
                 mark(application);
             }
+            DataStatus data = decision.data().getOrDefault(component, DataStatus.NONE);
+            if (copyLocations.forecast(application.component(component), copies.isEmpty() ? null : data.forecast())) {
+                mark(application);
+            }
             Long seconds = decision.newestMove(component).seconds();
             placeCopies(application.component(component), copies, seconds == null ? null : Duration.ofSeconds(seconds));
         });
@@ -377,7 +382,8 @@ public final class ScoreCore {
                 profileOffset,
                 copyLocations.of(application),
                 scored.full(),
-                new ScoringTimeContext(now, copyLocations.moveTimes(application), changes.all()),
+                new ScoringTimeContext(
+                        now, copyLocations.moveTimes(application), changes.all(), copyLocations.dataMoves(application)),
                 demands(application),
                 copyLocations.numberedSlots(application));
     }

@@ -1,23 +1,27 @@
 package io.qonnect.qos.sheet;
 
+import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.cluster.ValueTrend;
 import io.qonnect.qos.objective.RawObjectiveValue;
 import io.qonnect.qos.reading.ReadingSeries;
 import io.qonnect.qos.sheet.ScoredCluster.ObjectiveScore;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeSet;
+import java.util.function.ToDoubleBiFunction;
+import java.util.stream.IntStream;
 
 /**
  * Determines whether moving now pays off, by dynamic programming backwards over the coming hours. A cluster's cost in
  * each period is the weighted sum of its values, each divided by the typical magnitude of its objective. The cost of a
- * move is what the component consumes in its old cluster while it runs in both. That cost is never negative, even at a
- * negative price.
+ * move is what the component consumes in its old cluster while it runs in both. That cost is never negative, even at a negative price.
+ * A move with data also costs its pause and its traffic; see {@link Charge}.
  */
 final class MoveSavingsEstimator {
 
@@ -26,28 +30,65 @@ final class MoveSavingsEstimator {
     /** Savings below this size are rounding errors. */
     private static final double ROUNDING_TOLERANCE = 1e-9;
 
+    /**
+     * What a move costs, and when it must have paid.
+     *
+     * @param twice for how long the component takes room in both clusters
+     * @param pause for how long the component is stopped
+     * @param stay for how long the component cannot move again
+     * @param payback the time over which savings are summed. Beyond the forecast, each value is its mean in the forecast
+     * @param traffic the price of the traffic from one cluster to another, in the unit of the objective {@code cost} times hours
+     */
+    record Charge(
+            Duration twice,
+            Duration pause,
+            Duration stay,
+            Duration payback,
+            ToDoubleBiFunction<String, String> traffic) {
+        /** Returns the charge for a component that takes no data along. */
+        static Charge withoutData(Duration moveTime) {
+            return new Charge(moveTime, Duration.ZERO, Duration.ZERO, ReadingSeries.HORIZON, (from, to) -> 0);
+        }
+    }
+
+    private final List<ScoredCluster> clusters;
+    private final int present;
+    private final Charge charge;
     private final List<Instant> starts;
+
+    /** The number of periods for which values are forecast. At most one more follows. */
+    private final int forecast;
+
+    /** What one unit of money adds to the cost. */
+    private double weightOfMoney;
 
     /** Cost per hour, by period and cluster. */
     private final double[][] hourlyCost;
 
-    /** The part of the hourly cost that is incurred twice while a moving component runs in two clusters. */
-    private final double[][] consumed;
+    /** What leaving a cluster costs apart from traffic, by period and cluster. */
+    private final double[][] leavingCost;
 
-    private MoveSavingsEstimator(List<ScoredCluster> clusters, ScoredCluster present, Instant now) {
+    private MoveSavingsEstimator(List<ScoredCluster> clusters, ScoredCluster present, Instant now, Charge charge) {
+        this.clusters = clusters;
+        this.present = clusters.indexOf(present);
+        this.charge = charge;
         TreeSet<Instant> changes = new TreeSet<>(List.of(now));
         clusters.stream()
                 .flatMap(cluster -> cluster.parts().stream())
                 .map(part -> part.raw().live())
                 .filter(Objects::nonNull)
                 .forEach(live -> changes.addAll(live.changes()));
-        starts = changes.subSet(now, now.plus(ReadingSeries.HORIZON)).stream()
+        starts = new ArrayList<>(changes.subSet(now, now.plus(ReadingSeries.HORIZON)).stream()
                 .limit(MAX_PERIODS)
-                .toList();
+                .toList());
+        forecast = starts.size();
+        if (charge.payback().compareTo(ReadingSeries.HORIZON) > 0) {
+            starts.add(now.plus(ReadingSeries.HORIZON));
+        }
         hourlyCost = new double[starts.size()][clusters.size()];
-        consumed = new double[starts.size()][clusters.size()];
+        leavingCost = new double[starts.size()][clusters.size()];
         for (int objective = 0; objective < present.parts().size(); objective++) {
-            add(clusters, clusters.indexOf(present), objective);
+            add(objective);
         }
     }
 
@@ -56,14 +97,13 @@ final class MoveSavingsEstimator {
      * alternatives assume the cheapest sequence of later moves.
      */
     static Map<String, Double> savings(
-            List<ScoredCluster> clusters, ScoredCluster present, Instant now, Duration moveTime) {
-        MoveSavingsEstimator estimator = new MoveSavingsEstimator(clusters, present, now);
-        double moveHours = hours(moveTime);
-        double[] cost = estimator.costs(now.plus(ReadingSeries.HORIZON), moveHours);
-        int currentIndex = clusters.indexOf(present);
+            List<ScoredCluster> clusters, ScoredCluster present, Instant now, Charge charge) {
+        MoveSavingsEstimator estimator = new MoveSavingsEstimator(clusters, present, now, charge);
+        double[] cost = estimator.costs(now.plus(charge.stay()));
+        int from = estimator.present;
         Map<String, Double> savings = new HashMap<>();
         for (int c = 0; c < cost.length; c++) {
-            double saving = cost[currentIndex] - cost[c] - moveHours * estimator.consumed[0][currentIndex];
+            double saving = cost[from] - cost[c] - estimator.leavingCost[0][from] - estimator.traffic(from, c);
             savings.put(clusters.get(c).cluster(), saving > ROUNDING_TOLERANCE ? saving : 0);
         }
         return savings;
@@ -73,21 +113,54 @@ final class MoveSavingsEstimator {
      * Returns, for each cluster, the cost of the best plan in which the component runs in that cluster during the first
      * period.
      */
-    private double[] costs(Instant end, double moveHours) {
-        double[] cost = new double[hourlyCost[0].length];
+    private double[] costs(Instant mayMoveAgain) {
+        double[] cost = new double[clusters.size()];
+        double[] traffic =
+                IntStream.range(0, cost.length).mapToDouble(this::laterTraffic).toArray();
         for (int period = starts.size() - 1; period >= 0; period--) {
             boolean last = period == starts.size() - 1;
-            double length = hours(Duration.between(starts.get(period), last ? end : starts.get(period + 1)));
             double least = Arrays.stream(cost).min().orElse(0);
             for (int c = 0; c < cost.length; c++) {
-                double afterwards = last ? 0 : Math.min(cost[c], least + moveHours * consumed[period + 1][c]);
-                cost[c] = length * hourlyCost[period][c] + afterwards;
+                boolean stays = last || (c != present && starts.get(period + 1).isBefore(mayMoveAgain));
+                double afterwards =
+                        stays ? cost[c] : Math.min(cost[c], least + leavingCost[period + 1][c] + traffic[c]);
+                cost[c] = hoursOf(period) * hourlyCost[period][c] + afterwards;
             }
         }
         return cost;
     }
 
-    private void add(List<ScoredCluster> clusters, int present, int objective) {
+    /** Returns the cost of the traffic of a move; infinite = it is not known. */
+    private double traffic(int from, int to) {
+        double money = from == to
+                ? 0
+                : charge.traffic()
+                        .applyAsDouble(
+                                clusters.get(from).cluster(), clusters.get(to).cluster());
+        return Double.isNaN(money) ? Double.POSITIVE_INFINITY : weightOfMoney * money;
+    }
+
+    /**
+     * Returns the cost of the traffic of a later move: back to the present cluster, or from there to the dearest
+     * destination. A lower figure could make waiting look better for ever.
+     */
+    private double laterTraffic(int from) {
+        return from != present
+                ? traffic(from, present)
+                : IntStream.range(0, clusters.size())
+                        .mapToDouble(to -> traffic(from, to))
+                        .max()
+                        .orElse(0);
+    }
+
+    private double hoursOf(int period) {
+        Instant end = period + 1 < starts.size()
+                ? starts.get(period + 1)
+                : starts.get(0).plus(charge.payback());
+        return hours(Duration.between(starts.get(period), end));
+    }
+
+    private void add(int objective) {
         ObjectiveScore own = clusters.get(present).parts().get(objective);
         if (Double.isNaN(own.raw().comparable())) {
             return;
@@ -95,9 +168,12 @@ final class MoveSavingsEstimator {
         double[][] values = new double[starts.size()][clusters.size()];
         for (int c = 0; c < clusters.size(); c++) {
             RawObjectiveValue raw = clusters.get(c).parts().get(objective).raw();
-            for (int period = 0; period < starts.size(); period++) {
+            for (int period = 0; period < forecast; period++) {
                 // a cluster without a value is assumed to have the same value as the current cluster
                 values[period][c] = valueAt(Double.isNaN(raw.comparable()) ? own.raw() : raw, starts.get(period));
+                if (forecast < starts.size()) {
+                    values[forecast][c] += values[period][c] * hoursOf(period) / hours(ReadingSeries.HORIZON);
+                }
             }
         }
         double size = Math.max(
@@ -114,10 +190,16 @@ final class MoveSavingsEstimator {
                         .max()
                         .orElse(0);
         double factor = size == 0 ? 0 : own.weight() / size;
+        if (own.objective().equals(Objective.cost)) {
+            weightOfMoney = factor;
+        }
         for (int period = 0; period < starts.size(); period++) {
             for (int c = 0; c < clusters.size(); c++) {
                 hourlyCost[period][c] += (own.model().higherIsBetter() ? -factor : factor) * values[period][c];
-                consumed[period][c] += own.model().isConsumed() ? factor * Math.max(0, values[period][c]) : 0;
+                double consumed = own.model().isConsumed() ? Math.max(0, values[period][c]) : 0;
+                // during a pause, the component costs as much as ever and delivers nothing
+                leavingCost[period][c] += factor
+                        * (hours(charge.twice()) * consumed + hours(charge.pause()) * Math.abs(values[period][c]));
             }
         }
     }

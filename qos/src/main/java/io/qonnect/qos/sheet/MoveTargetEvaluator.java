@@ -1,7 +1,9 @@
 package io.qonnect.qos.sheet;
 
+import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.cluster.FactState;
 import io.qonnect.kb.cluster.ValueTrend;
+import io.qonnect.kb.data.TransferForecast;
 import io.qonnect.kb.score.MoveProposals;
 import io.qonnect.kb.score.MoveProposals.Offer;
 import io.qonnect.qos.charge.ChargeFormula;
@@ -29,7 +31,8 @@ import org.jspecify.annotations.Nullable;
  * may also qualify with values that are announced for the next hour, because leaving before a price jump is cheaper
  * than leaving afterwards.
  *
- * <p>If values vary over time, the move must also {@link MoveSavingsEstimator save more than it costs}.
+ * <p>If values vary over time, or data moves with the component, the move must also
+ * {@link MoveSavingsEstimator save more than it costs}.
  */
 final class MoveTargetEvaluator {
 
@@ -41,7 +44,16 @@ final class MoveTargetEvaluator {
     private final ScoredCluster present;
     private final boolean live;
 
-    private MoveTargetEvaluator(ScoreRequest request, String component, ScoredCluster present, boolean live) {
+    /** The price of a move with data; null = the component takes none along. */
+    private final @Nullable DataMovePrice dataPrice;
+
+    private MoveTargetEvaluator(
+            ScoreRequest request,
+            String component,
+            ScoredCluster present,
+            boolean live,
+            @Nullable DataMovePrice dataPrice) {
+        this.dataPrice = dataPrice;
         this.request = request;
         this.moveTime = request.timing().moveTime(component);
         this.present = present;
@@ -50,11 +62,12 @@ final class MoveTargetEvaluator {
 
     /**
      * Returns the clusters to which moving the component is worthwhile, best first. Returns null if no value varies
-     * over time and no tie needs breaking; the lead then decides from the scores alone.
+     * over time, no data would move and no tie needs breaking; the lead then decides from the scores alone.
      *
      * @param ranked the clusters that can take the component, best first
      */
-    static @Nullable MoveProposals offers(ScoreRequest request, String component, List<ScoredCluster> ranked) {
+    static @Nullable MoveProposals offers(ScoreRequest request, ComponentSpec spec, List<ScoredCluster> ranked) {
+        String component = spec.name();
         boolean live = anyIsLive(ranked);
         Set<String> places = request.presentOf(component);
         ScoredCluster present = ranked.stream()
@@ -62,14 +75,35 @@ final class MoveTargetEvaluator {
                 .findFirst()
                 .orElse(null);
         if (present == null) {
-            return live ? MoveProposals.NONE : null;
+            return live || spec.movesDataForGain() ? MoveProposals.NONE : null;
         }
-        MoveTargetEvaluator evaluator = new MoveTargetEvaluator(request, component, present, live);
+        if (spec.movesDataForGain()) {
+            return offersWithData(request, spec, present, ranked);
+        }
+        MoveTargetEvaluator evaluator = new MoveTargetEvaluator(request, component, present, live, null);
         List<ScoredCluster> alternatives = evaluator.alternatives(ranked, request.fullOf(component));
         List<ScoredCluster> better = evaluator.better(alternatives);
         return live || better.stream().anyMatch(cluster -> cluster.total() == present.total())
                 ? evaluator.evaluate(better, alternatives)
                 : null;
+    }
+
+    private static MoveProposals offersWithData(
+            ScoreRequest request, ComponentSpec spec, ScoredCluster present, List<ScoredCluster> ranked) {
+        TransferForecast forecast = request.timing().dataMoves().get(spec.name());
+        long maxPause = Objects.requireNonNull(spec.data()).maxPauseSeconds();
+        if (forecast == null || forecast.pauseSeconds() > maxPause) {
+            String why = forecast == null
+                    ? "The size of its data is not measured yet, so no move for a gain has a price."
+                    : "A move would stop it for about " + forecast.pauseSeconds()
+                            + " s, which is longer than its maxPause of " + maxPause + " s.";
+            return new MoveProposals(present.cluster(), List.of(), present.equals(ranked.get(0)) ? null : why);
+        }
+        DataMovePrice price = new DataMovePrice(request, spec, present, forecast);
+        MoveTargetEvaluator evaluator =
+                new MoveTargetEvaluator(request, spec.name(), present, anyIsLive(ranked), price);
+        List<ScoredCluster> alternatives = evaluator.alternatives(ranked, request.fullOf(spec.name()));
+        return evaluator.evaluate(evaluator.better(alternatives), alternatives);
     }
 
     /**
@@ -79,7 +113,7 @@ final class MoveTargetEvaluator {
      */
     static MoveProposals offersForSlot(
             ScoreRequest request, String component, ScoredCluster present, List<ScoredCluster> open) {
-        MoveTargetEvaluator evaluator = new MoveTargetEvaluator(request, component, present, anyIsLive(open));
+        MoveTargetEvaluator evaluator = new MoveTargetEvaluator(request, component, present, anyIsLive(open), null);
         List<ScoredCluster> alternatives = evaluator.alternatives(open, request.fullOf(component));
         return evaluator.evaluate(evaluator.better(alternatives), alternatives);
     }
@@ -127,9 +161,13 @@ final class MoveTargetEvaluator {
                 .filter(cluster -> gains.containsKey(cluster.cluster()))
                 .toList();
         List<ScoredCluster> paying = gaining;
-        if (live && !gaining.isEmpty()) {
+        boolean mustPay = live || dataPrice != null;
+        if (mustPay && !gaining.isEmpty()) {
             Map<String, Double> savings = MoveSavingsEstimator.savings(
-                    alternatives, present, request.timing().now(), moveTime);
+                    alternatives,
+                    present,
+                    request.timing().now(),
+                    dataPrice == null ? MoveSavingsEstimator.Charge.withoutData(moveTime) : dataPrice.charge());
             paying = gaining.stream()
                     .filter(cluster -> savings.getOrDefault(cluster.cluster(), 0.0) > 0)
                     .sorted(Comparator.comparing(cluster -> -savings.getOrDefault(cluster.cluster(), 0.0)))
@@ -137,20 +175,25 @@ final class MoveTargetEvaluator {
         }
         List<Offer> offers = paying.stream()
                 .limit(MAX_OFFERS)
-                .map(cluster ->
-                        new Offer(cluster.cluster(), Math.rint(gains.getOrDefault(cluster.cluster(), 0.0) * 10) / 10))
+                .map(cluster -> new Offer(
+                        cluster.cluster(),
+                        Math.rint(gains.getOrDefault(cluster.cluster(), 0.0) * 10) / 10,
+                        dataPrice == null ? null : dataPrice.describe(cluster.cluster())))
                 .toList();
         return new MoveProposals(
                 present.cluster(),
                 offers,
-                offers.isEmpty() && live && !better.isEmpty() ? heldBack(better.get(0)) : null);
+                offers.isEmpty() && mustPay && !better.isEmpty() ? heldBack(better.get(0)) : null);
     }
 
     private @Nullable String heldBack(ScoredCluster best) {
         String head = best.cluster() + " scores better, but ";
         MinimumGain minimum = MinimumGain.of(request.spec());
         if (minimum.isReachedBy(gain(best, null))) {
-            return head + "a move of " + moveTime.toSeconds() + " s would not pay before the values turn.";
+            return head
+                    + (dataPrice == null
+                            ? "a move of " + moveTime.toSeconds() + " s would not pay before the values turn."
+                            : dataPrice.whyNotPaid(best.cluster()));
         }
         if (!minimum.isReachedBy(best.candidate(true), present.candidate(true))) {
             return null;

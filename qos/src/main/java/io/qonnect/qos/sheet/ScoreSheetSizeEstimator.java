@@ -93,7 +93,9 @@ final class ScoreSheetSizeEstimator {
         for (MoveProposals from : offers) {
             size += CANDIDATE + from.from().length() + text(Objects.requireNonNullElse(from.heldBack(), ""));
             size += from.worthwhile().stream()
-                    .mapToInt(offer -> 2 * ENTRY + offer.cluster().length())
+                    .mapToInt(offer -> 2 * ENTRY
+                            + offer.cluster().length()
+                            + (offer.price() == null ? 0 : ENTRY + text(offer.price())))
                     .sum();
         }
         return size;

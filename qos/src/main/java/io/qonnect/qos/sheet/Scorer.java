@@ -62,7 +62,7 @@ public final class Scorer {
                 ranked.size(),
                 rejections.stream().collect(Collectors.toMap(ClusterRejection::code, one -> 1, Integer::sum)),
                 rejections,
-                MoveTargetEvaluator.offers(request, component.name(), ranked),
+                MoveTargetEvaluator.offers(request, component, ranked),
                 SpreadScorer.appliesTo(request, component) && !component.runsAtAllSites()
                         ? new SpreadScorer(request, component, ranked).offers()
                         : List.of());
@@ -96,7 +96,7 @@ public final class Scorer {
         }
         ComponentScores scores = ScoreSheetTruncator.of(
                         name, ranked, selection.rejected(), listing, request.fullOf(name))
-                .with(MoveTargetEvaluator.offers(request, name, ranked))
+                .with(MoveTargetEvaluator.offers(request, component, ranked))
                 .withSlotOffers(slotOffers);
         costs.add(component, selection, ranked, scores);
         return scores;

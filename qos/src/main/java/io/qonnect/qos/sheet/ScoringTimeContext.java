@@ -1,5 +1,6 @@
 package io.qonnect.qos.sheet;
 
+import io.qonnect.kb.data.TransferForecast;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -14,11 +15,21 @@ import java.util.Set;
  * @param changed the ids of the metrics whose value has changed, by cluster. A component moves between clusters with
  *     equal total scores only after such a change. Earlier releases broke ties by cluster name, so an upgrade alone
  *     would otherwise move components
+ * @param dataMoves what a move of its data would take, by component name
  */
-public record ScoringTimeContext(Instant now, Map<String, Duration> moveTimes, Map<String, Set<String>> changed) {
+public record ScoringTimeContext(
+        Instant now,
+        Map<String, Duration> moveTimes,
+        Map<String, Set<String>> changed,
+        Map<String, TransferForecast> dataMoves) {
 
     /** Duration that is assumed for the first move of a component. */
     private static final Duration FIRST_MOVE = Duration.ofMinutes(1);
+
+    /** Creates a context for an application whose data does not move for a gain. */
+    public ScoringTimeContext(Instant now, Map<String, Duration> moveTimes, Map<String, Set<String>> changed) {
+        this(now, moveTimes, changed, Map.of());
+    }
 
     public static ScoringTimeContext at(Instant now) {
         return new ScoringTimeContext(now, Map.of(), Map.of());

@@ -55,7 +55,18 @@ class SpreadUsageTest extends UsageEstimatorFixture {
 
     private void put(String component, @Nullable MoveCause cause, List<Placement.PlacedCopy> copies) {
         Placement placement = new Placement(
-                APP.component(component), new Stamp(1, 1), 1, false, copies, null, now, null, cause, List.of(), null);
+                APP.component(component),
+                new Stamp(1, 1),
+                1,
+                false,
+                copies,
+                null,
+                now,
+                null,
+                cause,
+                List.of(),
+                null,
+                null);
         score.onPlacement(placement);
         run(estimator.changed(APP, placement, now));
     }

@@ -125,7 +125,7 @@ abstract class UsageEstimatorFixture {
                 .map(cluster -> new Placement.PlacedCopy(cluster, CopyState.Serving, stamp, 1, 1, "test"))
                 .toList();
         Placement placement =
-                new Placement(component, stamp, 1, false, copies, null, now, null, cause, traffic, scaled);
+                new Placement(component, stamp, 1, false, copies, null, now, null, cause, traffic, scaled, null);
         score.onPlacement(placement);
         run(estimator.changed(component.application(), placement, now));
     }

@@ -5,12 +5,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.qonnect.admission.application.ApplicationReader;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ApplicationSpecHasher;
+import io.qonnect.kb.application.DataSpec;
 import io.qonnect.kb.application.Spread;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.cluster.Billing;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.Fact;
 import io.qonnect.kb.cluster.Resources;
+import io.qonnect.kb.data.TransferForecast;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Slot;
 import io.qonnect.kb.name.AppKey;
@@ -66,6 +68,14 @@ final class SignalFixture {
     /** The {@code spread} that the next wish gives the component. */
     @Nullable
     Spread spread;
+
+    /** The {@code data} that the next wish gives the component. */
+    @Nullable
+    DataSpec data;
+
+    /** What the next placement says of a move of that data. */
+    @Nullable
+    TransferForecast dataMove;
 
     private final Map<String, byte[]> scoreState = new TreeMap<>();
     private final ReadingValidator gate = new ReadingValidator();
@@ -151,7 +161,8 @@ final class SignalFixture {
                 """.formatted(qos, componentField, resources);
         ApplicationSpec spec =
                 ApplicationReader.read(yaml.getBytes(UTF_8)).orElseThrow().spec();
-        spec = spec.withComponents(List.of(spec.components().get(0).withSpread(spread)));
+        spec = spec.withComponents(
+                List.of(spec.components().get(0).withSpread(spread).withData(data)));
         scored(score.onWish(
                 roundTrip(new Wish(APP, ++offset, ApplicationSpecHasher.of(spec), false, spec), Wish.class)));
     }
@@ -166,7 +177,18 @@ final class SignalFixture {
         List<Placement.PlacedCopy> copies =
                 List.of(new Placement.PlacedCopy(cluster, CopyState.Serving, stamp, 1, 1, ""));
         scored(score.onPlacement(new Placement(
-                APP.component("web"), stamp, 1, false, copies, null, decidedAt, moveSeconds, null, List.of(), scaled)));
+                APP.component("web"),
+                stamp,
+                1,
+                false,
+                copies,
+                null,
+                decidedAt,
+                moveSeconds,
+                null,
+                List.of(),
+                scaled,
+                dataMove)));
         tick();
     }
 

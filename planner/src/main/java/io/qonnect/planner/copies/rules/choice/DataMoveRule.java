@@ -115,9 +115,7 @@ public final class DataMoveRule {
     }
 
     private boolean mayMoveForGain() {
-        long cooldown = draft.input.spec().cooldownSeconds() > 0
-                ? draft.input.spec().cooldownSeconds()
-                : DataSpec.DEFAULT_COOLDOWN_SECONDS;
+        long cooldown = DataSpec.cooldownSeconds(draft.input.spec());
         return settings.moveFor() == DataSpec.MoveFor.Gain
                 && home.is(CopyState.Serving)
                 && draft.triggers.hasPassed(
