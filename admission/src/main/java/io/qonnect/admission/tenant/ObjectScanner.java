@@ -17,6 +17,7 @@ import io.qonnect.admission.allow.VolumeScanner;
 import io.qonnect.admission.camel.CamelScanner;
 import io.qonnect.admission.istio.IstioRouteScanner;
 import io.qonnect.kb.application.manifest.ManifestKind;
+import io.qonnect.kb.data.DataPermit;
 import io.qonnect.kb.reader.LocatedValue;
 import java.util.List;
 
@@ -57,6 +58,13 @@ final class ObjectScanner {
 
     private static void scanCustom(String kind, JsonNode object, NeedCollector needs) {
         needs.add(Need.kind(kind).inEveryRelease(true));
+        // an operator may take the labels of its pods from any field, where the reader does not look for reserved ones
+        if (object.toString().contains(DataPermit.MOVER_LABEL)) {
+            needs.add(Need.refused(
+                    "moverLabel",
+                    "mentions the label " + DataPermit.MOVER_LABEL,
+                    "pods with that label would pass for the Jobs that move data, and get their NetworkPolicy"));
+        }
         switch (kind) {
             case "HTTPRoute.gateway.networking.k8s.io",
                     "GRPCRoute.gateway.networking.k8s.io",

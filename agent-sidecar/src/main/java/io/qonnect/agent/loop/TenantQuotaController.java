@@ -232,6 +232,7 @@ public final class TenantQuotaController {
 
     private NamespaceSnapshot snapshot(String namespace, NamespaceState state) {
         List<Command> commands = new ArrayList<>();
+        List<Command> stops = new ArrayList<>();
         Set<ComponentKey> unapplied = new HashSet<>();
         KeyRanges.componentsIn(namespace, components).forEach((key, component) -> {
             Command command = component.command;
@@ -241,11 +242,17 @@ public final class TenantQuotaController {
                         || (component.outcome != null && component.outcome.phase() == Phase.Retry)) {
                     unapplied.add(key);
                 }
+            } else if (command != null && command.data() != null) {
+                stops.add(command);
             }
         });
         QuotaPolicy policy = commands.isEmpty() && !runsIn(namespace) ? null : state.policy;
         return new NamespaceSnapshot(
-                policy, commands, NamespaceUsageFinder.of(observed, namespace, commands, unapplied), nodes.getAsInt());
+                policy,
+                commands,
+                stops,
+                NamespaceUsageFinder.of(observed, namespace, commands, unapplied),
+                nodes.getAsInt());
     }
 
     private boolean runsIn(String namespace) {

@@ -15,15 +15,27 @@ import org.jspecify.annotations.Nullable;
  *
  * @param policy null = the namespace is to have no quota
  * @param commands the newest commands that run components, whether or not they were applied
+ * @param stops the newest commands that run no component, and have a task for its data
  * @param usage by {@link WorkloadUsage#nameOf name} of the workload
  * @param nodes the number of the cluster's nodes
  */
 public record NamespaceSnapshot(
-        @Nullable QuotaPolicy policy, List<Command> commands, Map<String, WorkloadUsage> usage, int nodes) {
+        @Nullable QuotaPolicy policy,
+        List<Command> commands,
+        List<Command> stops,
+        Map<String, WorkloadUsage> usage,
+        int nodes) {
     List<JsonNode> manifests() {
-        return commands.stream()
-                .flatMap(command -> Stream.concat(command.objects().stream(), command.shared().stream()))
+        return Stream.concat(
+                        commands.stream()
+                                .flatMap(command ->
+                                        Stream.concat(command.objects().stream(), command.shared().stream())),
+                        dataTasks().flatMap(DataMoveRoom::claims))
                 .toList();
+    }
+
+    Stream<DataMoveRoom> dataTasks() {
+        return DataMoveRoom.allOf(Stream.concat(commands.stream(), stops.stream()));
     }
 
     WorkloadUsage usageOf(String workload) {

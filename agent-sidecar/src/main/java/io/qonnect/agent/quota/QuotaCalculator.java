@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li>what is placed, with room for roll-outs. An earlier version counts until its pods are gone;
+ *   <li>the pods and claims that work on data needs (see {@link DataMoveRoom});
  *   <li>what is kept: pods that ran when the enforcement began, and claims that exist although they are not placed;
  *   <li>the tenant's totals, while an object is placed whose pods cannot be counted (see {@link UncountedPodFinder}).
  * </ul>
@@ -94,6 +95,9 @@ final class QuotaCalculator {
         QuotaAmount keptNow = Objects.requireNonNull(kept);
         QuotaAmount sum = placed.values().stream()
                 .reduce(keptNow.plus(PlacedClaims.independentOfPods(manifests)), QuotaAmount::plus);
+        sum = snapshot.dataTasks()
+                .map(task -> task.pods(facts.claims(), facts.defaultRequest()))
+                .reduce(sum, QuotaAmount::plus);
         QuotaAmount lacking = QuotaAmount.NONE;
         List<ObjectRef> entitled = new ArrayList<>();
         Map<String, Long> shares = new TreeMap<>();

@@ -214,6 +214,10 @@ public final class ComponentReconciler {
             if (namespaceMissing && !(command.paused() && details.due().isEmpty())) {
                 namespaces.create(namespace);
             }
+            if (fillsClaims(command)) {
+                // the task begins with the permit's record, and would fail if the quota refused its claims
+                context.preparation().run();
+            }
             Optional<String> refusal = details.data() ? updatePermit(command, editor) : Optional.empty();
             if (refusal.isPresent()) {
                 return new CommandOutcome(

@@ -22,6 +22,9 @@ public final class DataPermit {
     /** The beginning of the names of the Jobs that copy data, and of their NetworkPolicies and Secrets. */
     public static final String MOVER_PREFIX = "qonnect-mover-";
 
+    /** The label of those objects, and of the Jobs' pods. */
+    public static final String MOVER_LABEL = "qonnect.io/mover";
+
     private DataPermit() {}
 
     /** Returns the name of a component's ConfigMap. Dots separate the parts, because their names may contain dashes. */

@@ -32,6 +32,10 @@ final class MoverJobRenderer {
     /** The script, with each dollar sign doubled, because Kubernetes expands variables in commands. */
     private static final String SCRIPT = readScript().replace("$", "$$");
 
+    /** The taints of a node that is cordoned or short of resources. Such a node may hold the data that is to leave. */
+    private static final List<String> NODE_TROUBLES =
+            List.of("unschedulable", "disk-pressure", "memory-pressure", "pid-pressure");
+
     private final ComponentKey component;
     private final MoverJob job;
     private final ObjectNode manifest;
@@ -61,11 +65,6 @@ final class MoverJobRenderer {
         if (job.action() == MoverJob.Action.Restore) {
             Optional.ofNullable(job.group().workload())
                     .ifPresent(workload -> scheduleLike(workload.at("/spec/template")));
-        } else if (!job.group().claims().isEmpty()) {
-            // the volumes decide the node
-            pod.putArray("tolerations").addObject().put("operator", "Exists");
-        } else {
-            pod.putArray("tolerations").addObject().put("operator", "Exists").put("effect", "NoSchedule");
         }
     }
 
@@ -111,6 +110,28 @@ final class MoverJobRenderer {
                 .put("operator", "In")
                 .putArray("values")
                 .add(node);
+    }
+
+    /**
+     * Lets the Job onto the nodes that may hold the workloads' volumes, but onto none that is reserved for others.
+     *
+     * @param workloads empty = the command has no manifests, so the Job only reads the claims of an old copy
+     */
+    void tolerateLike(List<JsonNode> workloads) {
+        ArrayNode tolerations = pod.putArray("tolerations");
+        if (workloads.isEmpty() && !job.action().usesStore()) {
+            tolerations.addObject().put("operator", "Exists");
+            return;
+        }
+        workloads.stream()
+                .flatMap(workload ->
+                        workload.at("/spec/template/spec/tolerations").valueStream())
+                .distinct()
+                .forEach(tolerations::add);
+        NODE_TROUBLES.forEach(taint -> tolerations
+                .addObject()
+                .put("key", "node.kubernetes.io/" + taint)
+                .put("operator", "Exists"));
     }
 
     /** Adds a container for each image of the workload. Whether such a container can run its command does not matter. */

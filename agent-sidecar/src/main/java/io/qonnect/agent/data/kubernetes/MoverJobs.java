@@ -116,6 +116,9 @@ final class MoverJobs {
 
     private ObjectNode render(MoverJob job) throws ApiFailure {
         MoverJobRenderer renderer = new MoverJobRenderer(component, image, job);
+        if (job.action() != MoverJob.Action.Restore) {
+            renderer.tolerateLike(layout.workloads());
+        }
         if (job.action().usesStore()) {
             renderer.useStore(store.secret(Objects.requireNonNull(
                     Objects.requireNonNull(command.data()).store())));
@@ -138,6 +141,7 @@ final class MoverJobs {
                     .findFirst()
                     .ifPresent(renderer::runOn);
         }
+        NamespaceLimits.read(api, namespace).applyTo(renderer.manifest());
         return renderer.manifest();
     }
 }

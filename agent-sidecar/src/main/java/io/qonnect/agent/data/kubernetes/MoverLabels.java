@@ -12,7 +12,7 @@ import java.util.Locale;
 /** Names and labels of the objects that move a component's data. They lack the component's labels, so that no Service selects them. */
 final class MoverLabels {
     /** Label of the Jobs, their pods and their NetworkPolicy. */
-    static final String MOVER = "qonnect.io/mover";
+    static final String MOVER = DataPermit.MOVER_LABEL;
 
     private MoverLabels() {}
 

@@ -1,0 +1,82 @@
+package io.qonnect.agent.quota;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.agent.data.ClaimLayout;
+import io.qonnect.agent.kubernetes.views.PodResourceCalculator;
+import io.qonnect.kb.cluster.Resources;
+import io.qonnect.kb.command.Command;
+import io.qonnect.kb.data.DataTask;
+import io.qonnect.kb.data.Snapshot;
+import io.qonnect.kb.demand.QuotaAmount;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The room in a quota for the task of one command: the pods that work on data, and the claims that they fill. */
+final class DataMoveRoom {
+    private final DataTask task;
+    private final ClaimLayout layout;
+
+    private DataMoveRoom(DataTask task, ClaimLayout layout) {
+        this.task = task;
+        this.layout = layout;
+    }
+
+    /** Returns the room of each command that has a task with Jobs. */
+    static Stream<DataMoveRoom> allOf(Stream<Command> commands) {
+        return commands.flatMap(command -> Stream.ofNullable(command.data())
+                .filter(task -> task.kind() != DataTask.Kind.Release)
+                .map(task -> new DataMoveRoom(task, new ClaimLayout(command))));
+    }
+
+    /** Returns the manifests of the claims that the task fills. They count as placed for as long as the task lasts. */
+    Stream<JsonNode> claims() {
+        return filled().flatMap(List::stream).map(layout::manifest);
+    }
+
+    /**
+     * Returns the most that the task's pods request at one time.
+     *
+     * @param existing the claims of the namespace
+     * @param defaultRequest the most that a LimitRange makes a container request
+     */
+    QuotaAmount pods(List<JsonNode> existing, QuotaAmount defaultRequest) {
+        List<String> own = existing.stream()
+                .map(claim -> claim.at("/metadata/name").asText())
+                // the command to delete an old copy has no manifests, so any claim may be one of its own
+                .filter(claim -> task.kind() == DataTask.Kind.Discard || layout.owns(claim))
+                .toList();
+        // claims are backed up and measured in groups, and checked one by one before they are overwritten or deleted
+        boolean checks = task.kind().fillsClaims() || task.kind() == DataTask.Kind.Discard;
+        long readers = checks ? own.size() : layout.groups(own).size();
+        QuotaAmount reading = podOf(1, defaultRequest).times(Math.max(1, readers));
+        return filled().map(claims -> restoringPod(layout.group(claims), defaultRequest))
+                .reduce(QuotaAmount.NONE, QuotaAmount::plus)
+                .maxWith(reading);
+    }
+
+    /** Returns the claims of each snapshot to restore. The source has named them, so foreign ones are left out. */
+    private Stream<List<String>> filled() {
+        return task.snapshots().stream()
+                .map(Snapshot::claims)
+                .map(claims -> claims.keySet().stream().filter(layout::owns).toList())
+                .filter(claims -> !claims.isEmpty());
+    }
+
+    /** Returns the request of a pod that is scheduled like the workload's, and has a container for each of its images. */
+    private static QuotaAmount restoringPod(ClaimLayout.Group group, QuotaAmount defaultRequest) {
+        JsonNode workload = group.workload();
+        if (workload == null) {
+            return podOf(1, defaultRequest);
+        }
+        JsonNode template = workload.at("/spec/template");
+        Resources request = PodResourceCalculator.of(template);
+        int images = template.at("/spec/containers").size()
+                + template.at("/spec/initContainers").size();
+        return podOf(1 + images, defaultRequest)
+                .plus(new QuotaAmount(0, request.cpuMillis(), request.memoryBytes(), 0, 0));
+    }
+
+    private static QuotaAmount podOf(int containers, QuotaAmount defaultRequest) {
+        return defaultRequest.times(containers).plus(new QuotaAmount(1, 0, 0, 0, 0));
+    }
+}
