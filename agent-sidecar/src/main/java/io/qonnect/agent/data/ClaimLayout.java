@@ -2,10 +2,10 @@ package io.qonnect.agent.data;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.kb.application.DataObjects;
 import io.qonnect.kb.application.ObjectIds;
 import io.qonnect.kb.application.manifest.ClaimMountFinder;
 import io.qonnect.kb.command.Command;
-import io.qonnect.kb.data.DataObjects;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;

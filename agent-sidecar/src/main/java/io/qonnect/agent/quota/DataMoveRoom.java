@@ -2,7 +2,7 @@ package io.qonnect.agent.quota;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.agent.data.ClaimLayout;
-import io.qonnect.agent.kubernetes.views.PodResourceCalculator;
+import io.qonnect.agent.observe.PodResourceCalculator;
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.data.DataTask;

@@ -2,8 +2,8 @@ package io.qonnect.client.view;
 
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.DataObjects;
 import io.qonnect.kb.application.DataSpec;
-import io.qonnect.kb.data.DataObjects;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -2,10 +2,10 @@ package io.qonnect.planner.output;
 
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.DataObjects;
 import io.qonnect.kb.application.SealedSpecs;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.command.Command;
-import io.qonnect.kb.data.DataObjects;
 import io.qonnect.kb.data.DataTask;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyObjects;

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.agent.data.MoverJob;
 import io.qonnect.agent.data.PodUser;
-import io.qonnect.agent.kubernetes.views.PodResourceCalculator;
+import io.qonnect.agent.observe.PodResourceCalculator;
 import io.qonnect.kb.application.DataSpec;
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.data.Snapshot;

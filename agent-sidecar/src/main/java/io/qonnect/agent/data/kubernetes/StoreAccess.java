@@ -6,7 +6,7 @@ import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.agent.reconcile.api.MemberClusterApi;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
-import io.qonnect.kb.data.DataObjects;
+import io.qonnect.kb.application.DataObjects;
 import io.qonnect.kb.name.ComponentKey;
 import java.util.HashMap;
 import java.util.List;

@@ -6,6 +6,7 @@ import io.qonnect.agent.kinds.OperatorManagedKinds;
 import io.qonnect.agent.observe.HealthIssue;
 import io.qonnect.agent.observe.NodeView;
 import io.qonnect.agent.observe.ObjectOwner;
+import io.qonnect.agent.observe.PodResourceCalculator;
 import io.qonnect.agent.observe.PodView;
 import io.qonnect.agent.observe.ReplicaSetView;
 import io.qonnect.agent.observe.WorkloadView;

@@ -1,9 +1,9 @@
 package io.qonnect.planner.copies.rules.transfer;
 
 import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.DataObjects;
 import io.qonnect.kb.application.DataSpec;
 import io.qonnect.kb.application.ObjectIds;
-import io.qonnect.kb.data.DataObjects;
 import io.qonnect.kb.data.DataStatus;
 import io.qonnect.kb.data.DataTask;
 import io.qonnect.kb.data.PauseEstimator;

@@ -1,4 +1,4 @@
-package io.qonnect.agent.kubernetes.views;
+package io.qonnect.agent.observe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.qonnect.agent.kubernetes.views;
+package io.qonnect.agent.observe;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
@@ -91,7 +91,7 @@ public final class PodResourceCalculator {
     /**
      * Returns CPU, memory, ephemeral storage and pods of a map of quantities. Missing or invalid quantities count as 0.
      */
-    static Resources amounts(JsonNode map) {
+    public static Resources amounts(JsonNode map) {
         return new Resources(
                 KubernetesQuantityParser.millis(map.path("cpu").asText())
                         .value()

@@ -1,9 +1,6 @@
-package io.qonnect.kb.data;
+package io.qonnect.kb.application;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.qonnect.kb.application.ApplicationSpec;
-import io.qonnect.kb.application.ComponentSpec;
-import io.qonnect.kb.application.ObjectIds;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
