@@ -40,7 +40,7 @@ groups:
           description: Placements rest on old values. See whether an instance of Streams runs, and read its log.
       - alert: QonnectComponentDown
         # a component that never ran takes nothing from its users, and is left to QonnectComponentNotAsWished
-        expr: max by (application, component) (qonnect_component_unhealthy{health="Down", cause!~"NeverRan|NotUpYet"})
+        expr: max by (application, component) (qonnect_component_unhealthy{health="Down", cause!~"NeverRan|NotUpYet|DataMoving"})
         for: 2m
         labels: {severity: critical}
         annotations:
@@ -75,9 +75,9 @@ groups:
           summary: "The newest version of {{ $labels.application }} failed in wave {{ $value }}."
           description: "Run qonnect describe app {{ $labels.application }}. See docs/runbook.md#a-roll-out-has-stopped."
       - alert: QonnectComponentNotAsWished
-        # waves may take hours, and the other exceptions have alerts of their own
+        # waves and moves with data may take hours, and the other exceptions have alerts of their own
         expr: >-
-          max by (application, component) (qonnect_component_not_as_wished)
+          max by (application, component) (qonnect_component_not_as_wished{state!="MovingData"})
           unless on (application, component) qonnect_component_unhealthy{cause="CopiesMissing"}
           unless on (application, component) (qonnect_component_copies and on (application) qonnect_rollout_wave{state!="Waiting"})
         for: 10m

@@ -16,4 +16,12 @@ public record CompletedTransfer(
         long seconds,
         long pauseSeconds,
         long copySeconds,
-        long predictedPauseSeconds) {}
+        long predictedPauseSeconds) {
+
+    /** Returns the figures as the predicate of a sentence about the component. */
+    public String describe() {
+        return "has moved with " + MoveEstimate.size(bytes) + " from " + source + " to " + destination + " in "
+                + seconds + " s, and was stopped for " + pauseSeconds + " s (predicted: " + predictedPauseSeconds
+                + " s)";
+    }
+}

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.qonnect.kb.builder.RecordStyle;
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.data.DataStatus;
+import io.qonnect.kb.data.Transfer;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.Stamp;
 import java.time.Instant;
@@ -371,5 +372,21 @@ public record Decision(
                 .findFirst()
                 .map(Copy::scaled)
                 .orElse(null);
+    }
+
+    /** Returns the move with data that a component is in; null = none. */
+    public @Nullable Transfer transfer(String component) {
+        return data.getOrDefault(component, DataStatus.NONE).transfer();
+    }
+
+    /** Whether claims that stay behind belong to a move with data, which fills or deletes them. They are not the only copy. */
+    public boolean isOldCopy(RetainedVolumeClaims claims) {
+        DataStatus status = data.get(claims.component());
+        Copy copy = copy(claims.component(), claims.cluster());
+        return status != null
+                && !claims.cluster().equals(homes.get(claims.component()))
+                && ((copy != null && copy.data() != null)
+                        || status.leftovers().stream()
+                                .anyMatch(left -> claims.cluster().equals(left.cluster())));
     }
 }

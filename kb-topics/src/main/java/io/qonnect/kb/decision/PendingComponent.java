@@ -42,10 +42,10 @@ public record PendingComponent(
     public static final String DATA_KEPT = EventReasons.DATA_KEPT;
 
     /** Reason code: the component is stopped while its data moves. */
-    public static final String DATA_MOVING = "DataMoving";
+    public static final String DATA_MOVING = EventReasons.DATA_MOVING;
 
     /** Reason code: the component should move with its data, and the last attempt has failed. */
-    public static final String DATA_MOVE_FAILED = "DataMoveFailed";
+    public static final String DATA_MOVE_FAILED = EventReasons.DATA_MOVE_FAILED;
 
     /** Reason code: the component has Secrets, and what is declared of the cluster that has or claims it does not allow them there. */
     public static final String SECRETS_WITHHELD = EventReasons.SECRETS_WITHHELD;

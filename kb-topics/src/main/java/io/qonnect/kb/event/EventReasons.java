@@ -30,6 +30,12 @@ public final class EventReasons {
     public static final String DATA_KEPT = "DataKept";
     public static final String DATA_LEFT = "DataLeft";
     public static final String DATA_FOUND = "DataFound";
+    public static final String DATA_MOVE_STARTED = "DataMoveStarted";
+    public static final String DATA_MOVING = "DataMoving";
+    public static final String DATA_MOVE_COMPLETED = "DataMoveCompleted";
+    public static final String DATA_MOVE_WITHDRAWN = "DataMoveWithdrawn";
+    public static final String DATA_MOVE_FAILED = "DataMoveFailed";
+    public static final String OLD_CLAIMS_EXPIRED = "OldClaimsExpired";
     public static final String FENCE_AWAITED = "FenceAwaited";
     public static final String SECRETS_WITHHELD = "SecretsWithheld";
     public static final String KEY_MISSING = "KeyMissing";

@@ -37,6 +37,8 @@ public final class LeadView {
         Undecided,
         /** No cluster can take the component. */
         Pending,
+        /** The component moves with its data, as planned. */
+        MovingData,
         /** The chosen copy does not serve yet, or its cluster is lost. */
         NotServing,
         /** The chosen copy serves, but is not Available with the newest application version. */
@@ -49,6 +51,7 @@ public final class LeadView {
             return switch (progress.phase()) {
                 case Serving, Retiring, Draining, Deleting, Deleted -> AsWished;
                 case Pending, Partial -> Pending;
+                case MovingData -> progress.stalled() ? NotServing : MovingData;
                 case Absent, Starting, Replacing, FailingOver -> NotServing;
                 case RollingOut, Halted, Down -> NotAvailable;
             };

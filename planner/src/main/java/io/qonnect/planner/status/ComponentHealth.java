@@ -1,5 +1,6 @@
 package io.qonnect.planner.status;
 
+import io.qonnect.kb.data.Transfer;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.Outage;
@@ -111,6 +112,13 @@ public record ComponentHealth(HealthCause cause, @Nullable ReportedCopy copy) {
         Outage outage = decision.openOutage(component);
         if (stranded.isPresent()) {
             return new ComponentHealth(HealthCause.ClusterLost, stranded.get());
+        }
+        Transfer move = decision.transfer(component);
+        if (move != null
+                && move.stoppedAt() != null
+                && (outage == null || !outage.lost())
+                && copies.stream().noneMatch(ReportedCopy::isStalled)) {
+            return new ComponentHealth(HealthCause.DataMoving, null);
         }
         if (outage != null) {
             return new ComponentHealth(outage.lost() ? HealthCause.ClusterLost : HealthCause.Stopped, null);

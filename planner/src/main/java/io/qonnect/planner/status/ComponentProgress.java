@@ -46,6 +46,8 @@ public record ComponentProgress(
         Down,
         /** One copy serves while its successor starts. */
         Replacing,
+        /** The component moves with its data, and is stopped for a part of that time. */
+        MovingData,
         /** A copy starts, and none serves. */
         Starting,
         /**
@@ -111,6 +113,8 @@ public record ComponentProgress(
             phase = Phase.Absent;
         } else if (spread != null) {
             phase = ofSpread(spread, decided ? decision.rollout() : null, component);
+        } else if (decision.transfer(component) != null && !has(copies, CopyState.Stranded)) {
+            phase = Phase.MovingData;
         } else if (isFinished(decision.choice(component), copies)) {
             phase = has(copies, CopyState.Retired) ? Phase.Retiring : Phase.Serving;
         } else {

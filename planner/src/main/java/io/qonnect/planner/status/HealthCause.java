@@ -26,6 +26,8 @@ public enum HealthCause {
     Incomplete(HealthStatus.Degraded),
     /** The component has never served, and no cluster fits or its start fails. */
     NeverRan(HealthStatus.Down),
+    /** The component is stopped as planned while its data moves, or starts after that, and nothing is wrong. */
+    DataMoving(HealthStatus.Down),
     /** The component starts for the first time, and nothing is wrong. */
     NotUpYet(HealthStatus.Down),
     Serves(HealthStatus.Up),
@@ -46,8 +48,13 @@ public enum HealthCause {
         return status;
     }
 
-    /** Whether users have lost a service that they had. */
+    /** Whether users have lost a service that they had. A pause that the application allows does not count. */
     public boolean isOutage() {
-        return status == HealthStatus.Down && this != NeverRan && this != NotUpYet;
+        return status == HealthStatus.Down && this != NeverRan && !isExpected();
+    }
+
+    /** Whether the component does not serve for a reason that needs nobody to act. */
+    public boolean isExpected() {
+        return this == NotUpYet || this == DataMoving;
     }
 }

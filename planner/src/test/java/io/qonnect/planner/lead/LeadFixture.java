@@ -295,7 +295,7 @@ public final class LeadFixture {
         return beats.getOrDefault(cluster, 0L);
     }
 
-    long nanos() {
+    public long nanos() {
         return now;
     }
 
@@ -330,7 +330,7 @@ public final class LeadFixture {
         give(new LeadInput.ReportRead(cluster, report));
     }
 
-    String incarnation(String cluster) {
+    public String incarnation(String cluster) {
         return "inc-" + cluster + agents.getOrDefault(cluster, 0);
     }
 
@@ -339,7 +339,7 @@ public final class LeadFixture {
         agents.merge(cluster, 1, Integer::sum);
     }
 
-    long next(String cluster) {
+    public long next(String cluster) {
         return sequences.merge(cluster, 1L, Long::sum);
     }
 

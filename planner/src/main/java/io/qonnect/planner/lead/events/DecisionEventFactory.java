@@ -48,9 +48,12 @@ public final class DecisionEventFactory {
         pause(events, key, old == null ? null : old.pause(), next);
         next.trials().forEach((component, trial) -> addTrialEvents(events, key, component, old, trial, next));
         RolloutEventFactory.between(this, key, old, next).ifPresent(events::add);
+        events.addAll(DataEventFactory.between(this, old, next));
         SlotMove.between(old, next).forEach(move -> addMoveEvents(events, key, move, next));
         next.pending().stream()
-                .filter(p -> !p.has(PendingComponent.SPREAD_AWAITED) && isNews(p, pendingBefore.get(p.slot())))
+                .filter(p -> !p.has(PendingComponent.SPREAD_AWAITED)
+                        && !DataEventFactory.covers(p)
+                        && isNews(p, pendingBefore.get(p.slot())))
                 .forEach(p -> events.add(event(
                         next.at(),
                         Severity.Warning,
@@ -150,7 +153,7 @@ public final class DecisionEventFactory {
                 : now.why().get(0);
         events.add(event(
                 next.at(), Severity.Normal, EventReasons.PLACEMENT_DECIDED, key, now.component(), now.cluster(), why));
-        if (move.from() == null) {
+        if (move.from() == null || next.transfer(now.component()) != null) {
             return;
         }
         boolean stranded = next.copiesOf(now.slot()).stream().anyMatch(c -> c.state() == CopyState.Stranded);
@@ -177,7 +180,8 @@ public final class DecisionEventFactory {
 
     private void copy(List<Event> events, AppKey key, @Nullable Copy old, Copy now, Decision next) {
         CopyState before = old == null ? null : old.state();
-        if (before == now.state()) {
+        // a Retired copy with a task takes part in a move, and is not being removed
+        if (before == now.state() || (now.state() == CopyState.Retired && now.data() != null)) {
             return;
         }
         String code = switch (now.state()) {
@@ -201,7 +205,7 @@ public final class DecisionEventFactory {
     private void addClaimEvents(List<Event> events, AppKey key, List<RetainedVolumeClaims> before, Decision next) {
         Set<RetainedVolumeClaims> known = Set.copyOf(before);
         for (RetainedVolumeClaims left : next.kept()) {
-            if (!known.contains(left)) {
+            if (!known.contains(left) && !next.isOldCopy(left) && next.transfer(left.component()) == null) {
                 String text = left.component() + " left its data in " + left.cluster() + ", in its claims "
                         + left.claims() + ": they stay until it is deleted";
                 events.add(event(
@@ -221,7 +225,8 @@ public final class DecisionEventFactory {
                         .map(DecisionEventFactory::placeOf)
                         .collect(Collectors.toSet());
         for (RetainedVolumeClaims left : before) {
-            if (running.contains(Slot.site(left.component(), left.cluster()))) {
+            if (running.contains(Slot.site(left.component(), left.cluster()))
+                    && !next.data().containsKey(left.component())) {
                 String text = left.component() + " starts in " + left.cluster()
                         + " with the data that it left there, in its" + " claims " + left.claims();
                 events.add(event(
