@@ -1445,6 +1445,53 @@ components:
         clusters: {type: array, items: {type: string}, description: "the clusters in which a spread component serves, of which `cluster` is the first. A list of components names at most 10"}
         spread: {$ref: "#/components/schemas/SpreadStatus", description: "absent = it is not spread"}
         slots: {type: array, items: {$ref: "#/components/schemas/SlotStatus"}, description: "the slots of a spread component, those that need attention first. A list of components has the first 10, and only their `copies`"}
+        data: {$ref: "#/components/schemas/ComponentDataStatus", description: "absent = its data does not move with it"}
+    ComponentDataStatus:
+      description: "The data of a component with `data`: where it is, what a move costs, and how far a move has come."
+      type: object
+      required: [home, predictedPauseSeconds, summary]
+      properties:
+        home: {type: string, description: the cluster that has the current data}
+        bytes: {type: integer, description: "the size of the data; absent = not measured yet"}
+        predictedPauseSeconds: {type: integer, description: "the pause of the move that is under way, or else of one that would begin now"}
+        maxPauseSeconds: {type: integer, description: the longest pause that the component allows}
+        move: {$ref: "#/components/schemas/DataMove", description: "absent = none is under way"}
+        failure: {type: string, description: "why the last move has failed, where the data is, and what happens next; absent once a further move has begun"}
+        snapshotFailure: {type: string, description: why expired snapshots could not be deleted}
+        oldClaims: {type: array, items: {$ref: "#/components/schemas/OldClaims"}}
+        lastMove: {$ref: "#/components/schemas/CompletedDataMove", description: "absent = the data has not moved"}
+        summary: {type: string, description: "the move, or else the home and the cost of a move, as a clause that follows the component's name"}
+    DataMove:
+      description: A move with data that is under way.
+      type: object
+      required: [source, destination, step, round, startedAt]
+      properties:
+        source: {type: string}
+        destination: {type: string}
+        step: {enum: [Seed, Prefill, Save, Restore, Start, UNKNOWN], description: "the component runs during Seed and Prefill, which are repeated"}
+        round: {type: integer, description: "counts the repetitions of Seed and Prefill, from 1"}
+        percent: {type: integer, description: "how much of the step is done; absent = not known"}
+        startedAt: {type: string, format: date-time}
+        stoppedAt: {type: string, format: date-time, description: "when the component was stopped; absent = it still runs"}
+    CompletedDataMove:
+      description: The figures of a component's last move with data.
+      type: object
+      required: [source, destination, bytes, seconds, pauseSeconds, copySeconds, predictedPauseSeconds]
+      properties:
+        source: {type: string}
+        destination: {type: string}
+        bytes: {type: integer}
+        seconds: {type: integer, description: how long the whole move took}
+        pauseSeconds: {type: integer, description: how long the component was stopped}
+        copySeconds: {type: integer, description: the part of the pause in which data was copied}
+        predictedPauseSeconds: {type: integer, description: the prediction just before the stop}
+    OldClaims:
+      description: The claims that a move with data has left in a cluster.
+      type: object
+      required: [cluster, until]
+      properties:
+        cluster: {type: string}
+        until: {type: string, format: date-time, description: the time before which they are not deleted}
     ComponentStatusPage:
       type: object
       required: [items, total]
@@ -1491,6 +1538,7 @@ components:
         idle: {type: boolean, description: whether its autoscaler has put it to sleep}
         notes: {type: array, items: {$ref: "#/components/schemas/ObjectNote"}, description: "lasting states of single objects, which its condition does not show"}
         slot: {type: string, description: "the slot that it fills, as in `SlotStatus`; absent = the component is not spread"}
+        role: {enum: [Sending, Receiving, Releasing, Discarding], description: "what a Retired copy does in a move with data. Show it in place of `state`"}
     Course:
       description: "How a fact that comes from readings has run lately, and how it goes on."
       type: object
@@ -1865,7 +1913,7 @@ components:
       properties:
         status: {enum: [Up, Degraded, Down]}
         cause: {type: string, description: "such as `ClusterLost`, `ClusterSilent`, `NoReadyPod` or `NeverRan`. Later releases may add causes"}
-        label: {type: string, description: "the word to show: the status, or `NeverRan`, `NotUpYet` or `Removed`"}
+        label: {type: string, description: "the word to show: the status, or `NeverRan`, `NotUpYet`, `DataMoving` or `Removed`"}
         since: {type: string, format: date-time, description: "since when users are affected; absent = the status is Up, or the time is not known"}
         reason: {type: string, description: "why, in words"}
     Incident:

@@ -448,7 +448,15 @@ interface RolloutStatus {
   onFailure?: string;
   copiesAfter: number[];
 }
+interface ComponentDataStatus {
+  summary: string;
+  move?: { percent?: number; stoppedAt?: string };
+  failure?: string;
+  snapshotFailure?: string;
+  oldClaims?: { cluster: string; until: string }[];
+}
 interface CopyStatus {
+  role?: string;
   slot?: string;
   cluster: string;
   state: string;
@@ -464,6 +472,7 @@ interface ComponentStatus {
   state: string;
   cluster?: string;
   copies: CopyStatus[];
+  data?: ComponentDataStatus;
   pending?: string;
   clusters?: string[];
   spread?: SpreadStatus;

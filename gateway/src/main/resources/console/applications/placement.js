@@ -2,6 +2,7 @@
 import { componentPath, whyPath, withQuery } from '../lib/address.js';
 import { count, words } from '../lib/format.js';
 import { html } from '../lib/html.js';
+import { DataFacts } from '../parts/data.js';
 import { Card } from '../parts/layout.js';
 import { ClusterLink, NONE, Route } from '../parts/links.js';
 import { ApplicationState, SpreadCount, Status } from '../parts/status.js';
@@ -12,14 +13,15 @@ import { Timeline } from './timeline.js';
  * Returns what is known of the pods of a copy. The last count of a cluster that does not report is left out.
  * @type {(copy: CopyStatus, health: Health) => string}
  */
-function podsOf({ state, ready, idle }, { cause }) {
-  if (state === 'Stranded' || cause === 'ClusterSilent' || ready === '-') return '';
+function podsOf({ state, ready, idle, role }, { cause }) {
+  if (role || state === 'Stranded' || cause === 'ClusterSilent' || ready === '-') return '';
   return idle ? ' · idle' : ` · ${ready} pods`;
 }
 
 /** @param {ComponentStatus} status */
-function copiesOf({ copies, pending, health, spread }) {
-  const reason = health.status === 'Up' ? undefined : health.reason;
+function copiesOf(status) {
+  const { copies, pending, health, spread } = status;
+  const reason = health.status === 'Up' || health.cause === 'DataMoving' ? undefined : health.reason;
   if (spread) {
     return html`
       <p><${SpreadCount} spread=${spread} /></p>
@@ -30,11 +32,12 @@ function copiesOf({ copies, pending, health, spread }) {
       (copy) => html`
         <p>
           <${ClusterLink} name=${copy.cluster} />
-          <span class="muted">${copies.length > 1 && ` · ${words(copy.state)}`}${podsOf(copy, health)}</span>
+          <span class="muted">${copies.length > 1 && ` · ${words(copy.role ?? copy.state)}`}${podsOf(copy, health)}</span>
         </p>
         ${!reason && copy.message && html`<p class="muted small prose">${copy.message}</p>`}`,
     )}
-    ${(reason ?? pending) && html`<p class="muted small prose">${reason ?? pending}</p>`}`;
+    ${(reason ?? pending) && html`<p class="muted small prose">${reason ?? pending}</p>`}
+    <${DataFacts} status=${status} />`;
 }
 
 /** @type {import('../parts/table.js').Columns<ComponentStatus>} */

@@ -22,8 +22,8 @@ const TONES = {
   Failed: 'bad',
 };
 
-/** @param {{copy: CopyContents}} props */
-export function Copy({ copy: { cluster, state, knowledge, lastHeard, addresses, objects, pods, notes } }) {
+/** @param {{copy: CopyContents, role?: string}} props */
+export function Copy({ copy: { cluster, state, knowledge, lastHeard, addresses, objects, pods, notes }, role }) {
   const outdated = knowledge === 'Outdated';
   const sentences = notes.map((note) => html`<p><${Sentence} text=${note} /></p>`);
   const current = knowledge === 'Current';
@@ -31,7 +31,7 @@ export function Copy({ copy: { cluster, state, knowledge, lastHeard, addresses, 
     <section class="card copy" aria-label="In ${cluster}">
       <header>
         <h2>In <${ClusterLink} name=${cluster} /></h2>
-        ${state !== 'Serving' && !outdated && html`<span class="muted">${words(state)}</span>`}
+        ${state !== 'Serving' && !outdated && html`<span class="muted">${words(role ?? state)}</span>`}
       </header>
       ${
         !current &&

@@ -4,6 +4,7 @@ import { applicationName } from '../lib/format.js';
 import { html } from '../lib/html.js';
 import { ofApplication, useResource } from '../lib/resource.js';
 import { Sentence } from '../parts/code.js';
+import { DataFacts } from '../parts/data.js';
 import { Empty, Loaded, Notice, PageHead } from '../parts/layout.js';
 import { Age } from '../parts/links.js';
 import { PathChart } from '../parts/path-chart.js';
@@ -28,6 +29,7 @@ export function ComponentPage({ application, component }) {
     <${Loaded} resource=${resource}>
       ${(/** @type {ComponentDetail} */ { status, copies }) => html`
         <${HealthReason} health=${status.health} />
+        ${status.data && html`<${Notice} tone=${status.data.failure ? 'warning' : 'info'}><${DataFacts} status=${status} /><//>`}
         ${runsAtSites(status) ? html`<${Sites} components=${[status]} />` : html`<${Copies} status=${status} copies=${copies} />`}`}
     <//>`;
 }
@@ -35,7 +37,7 @@ export function ComponentPage({ application, component }) {
 /** @param {ComponentDetail} props */
 const Copies = ({ status, copies }) => html`
   <${Slots} status=${status} />
-  ${copies.map((copy) => html`<${Copy} key=${copy.cluster} copy=${copy} />`)}
+  ${copies.map((copy) => html`<${Copy} key=${copy.cluster} copy=${copy} role=${status.copies.find(({ cluster }) => cluster === copy.cluster)?.role} />`)}
   ${!copies.length && html`<div class="card"><${Empty} icon="component" title="In no cluster">It has no objects and no pods.<//></div>`}
   <${PathChart} application=${status.application} component=${status.component} />`;
 

@@ -14,6 +14,7 @@ const TONES = {
     'Preparing',
     'Draining',
     'NotUpYet',
+    'DataMoving',
     'Starting',
     'RollingOut',
   ],
@@ -82,9 +83,9 @@ export const SpreadCount = ({ spread: { serving, wanted, sites } }) =>
 /** @param {{tier: string}} props */
 export const Tier = ({ tier }) => html`<span class="tier ${tier}"><${Icon} name=${tier} />${words(tier)}</span>`;
 
-/** @param {{label?: string, share: number}} props */
-export const Meter = ({ label, share }) => html`
-  <span class="meter ${share >= 0.9 ? 'full' : ''}">
+/** @param {{label?: string, share: number, calm?: boolean}} props a calm meter does not warn when it is nearly full */
+export const Meter = ({ label, share, calm }) => html`
+  <span class="meter ${share >= 0.9 && !calm ? 'full' : ''}">
     <span>${label}</span>
     <span class="track"><span style=${{ width: `${Math.min(100, share * 100)}%` }} /></span>
     <span>${Math.round(share * 100)} %</span>

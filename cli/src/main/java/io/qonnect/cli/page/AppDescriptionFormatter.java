@@ -7,6 +7,7 @@ import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.AppExplanation;
 import io.qonnect.client.view.AppStatus;
 import io.qonnect.client.view.ClaimStatus;
+import io.qonnect.client.view.ComponentDataStatus;
 import io.qonnect.client.view.ComponentStatus;
 import io.qonnect.client.view.ComponentStatus.CopyStatus;
 import io.qonnect.client.view.FederationView;
@@ -83,6 +84,11 @@ public final class AppDescriptionFormatter {
                 .section("Pods", contents.pods(view))
                 .section("Calls", ServiceCallsFormatter.lines(view, key))
                 .section("Claims", ResourceListings.claimLines(description.claims()))
+                .section(
+                        "Data",
+                        description.components.stream()
+                                .flatMap(one -> ComponentDataStatus.sentences(view, one).stream())
+                                .toList())
                 .section("Noted", description.remarks())
                 .section(
                         "At risk",
@@ -243,7 +249,7 @@ public final class AppDescriptionFormatter {
 
     private List<String> dataLeftBehind() {
         List<String> all = view.decisionState().decision(key).stream()
-                .flatMap(d -> d.kept().stream())
+                .flatMap(d -> d.kept().stream().filter(kept -> !d.isOldCopy(kept)))
                 .map(AppExplanation::describeDataLeft)
                 .toList();
         return status.spread().isEmpty() || all.size() <= MAX_LEFT_BEHIND

@@ -1,6 +1,7 @@
 package io.qonnect.cli.page;
 
 import io.qonnect.client.text.DisplayFormatter;
+import io.qonnect.client.view.ComponentDataStatus;
 import io.qonnect.client.view.ComponentStatus;
 import io.qonnect.client.view.ComponentStatus.CopyStatus;
 import io.qonnect.client.view.SlotSentences;
@@ -54,20 +55,29 @@ record ComponentRow(
     }
 
     private static ComponentRow of(ComponentStatus component, CopyStatus copy, String pending) {
+        ComponentDataStatus data = component.data();
+        boolean atHome = data != null && data.home().equals(copy.cluster());
+        // the line of the home tells of a move, and of one that has failed
+        String news = data == null || !atHome
+                ? null
+                : data.move() != null ? data.summary() : component.pending() == null ? data.failure() : null;
         List<String> undone =
                 copy.undoneWork().stream().map(ObjectNote::message).toList();
-        String problems = Stream.concat(Stream.of(copy.issue()), undone.stream())
+        String problems = Stream.concat(
+                        Stream.concat(Stream.ofNullable(news), Stream.of(copy.issue())), undone.stream())
                 .filter(text -> !text.isEmpty())
                 .map(DisplayFormatter::plain)
                 .collect(Collectors.joining("; "));
         String why = Stream.of(
-                        Stream.of(reason(component, copy)), Stream.ofNullable(component.pending()), undone.stream())
+                        Stream.of(news == null ? reason(component, copy) : news),
+                        Stream.ofNullable(component.pending()),
+                        undone.stream())
                 .flatMap(texts -> texts)
                 .map(DisplayFormatter::plain)
                 .collect(Collectors.joining(" "));
         return new ComponentRow(
                 copy.cluster(),
-                copy.state().name(),
+                copy.label(),
                 copy.pods(),
                 Long.toString(copy.generation()),
                 copy.stamp(),

@@ -3,6 +3,7 @@ package io.qonnect.cli.page;
 import io.qonnect.client.SuggestedCommandFormatter;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.AppState;
+import io.qonnect.client.view.ComponentDataStatus;
 import io.qonnect.client.view.ComponentStatus;
 import io.qonnect.client.view.ComponentStatus.CopyStatus;
 import io.qonnect.client.view.FederationView;
@@ -79,6 +80,11 @@ final class WaitReasonFormatter {
             lines.add(DisplayFormatter.about(component.component(), DisplayFormatter.plain(pending)));
             changes(component.component()).forEach(c -> lines.add("  " + c));
         }
+        ComponentDataStatus data = component.data();
+        if (data != null && data.move() != null) {
+            lines.add("The move of " + component.component() + " with its data to "
+                    + data.move().destination() + ".");
+        }
         SpreadStatus spread = component.spread();
         if (spread != null && component.state() == AppState.Partial) {
             lines.add(component.component() + " " + SlotSentences.serving(spread, component.slots()) + ".");
@@ -118,8 +124,12 @@ final class WaitReasonFormatter {
                 Optional.of(where + " is out of reach: its replacement to serve, or its cluster to return.");
             case Draining -> Optional.of(where + " to finish what it still serves" + issueSuffix(copy) + ".");
             case Retired ->
-                Optional.of(where + " to be removed there"
-                        + (isReady(copy) ? issueSuffix(copy) + "." : ", as soon as its agent can."));
+                copy.role() != null
+                        ? Optional.of(where + " to finish with its claims (" + copy.role() + ")" + issueSuffix(copy)
+                                        + ".")
+                                .filter(any -> !copy.issue().isEmpty() || !isReady(copy))
+                        : Optional.of(where + " to be removed there"
+                                + (isReady(copy) ? issueSuffix(copy) + "." : ", as soon as its agent can."));
             case Serving -> serving(where, copy);
             case UNKNOWN -> Optional.empty();
         };
@@ -172,6 +182,10 @@ final class WaitReasonFormatter {
                         || PlacementBlockers.lacksKey(p)
                         || PlacementBlockers.withholdsSecrets(p))) {
             return List.of();
+        }
+        if (pending.stream().anyMatch(p -> p.has(PendingComponent.DATA_MOVE_FAILED))) {
+            return List.of("Remove the cause. To try again at once: "
+                    + commands.of("resume " + DisplayFormatter.app(application)));
         }
         Optional<HoldKind> hold =
                 pending.stream().flatMap(p -> HoldKind.of(p).stream()).findFirst();

@@ -20,8 +20,8 @@ public record Colours(boolean on) {
     private static final Pattern BAD = Pattern.compile(
             "\\b(Pending|NotAvailable|Stalled|Disconnected|FailingOver|Stranded|Failed|NotReady|Silent|Unregistered|Revoked|Warning)\\b");
 
-    private static final Pattern BUSY =
-            Pattern.compile("\\b(Accepted|Placing|Moving|Preparing|Draining|Retiring|Retired|Deleting|Cordoned)\\b");
+    private static final Pattern BUSY = Pattern.compile(
+            "\\b(Accepted|Placing|Moving|Preparing|DataMoving|Sending|Receiving|Releasing|Discarding|Draining|Retiring|Retired|Deleting|Cordoned)\\b");
 
     /** Uses colours on a terminal that supports them, unless NO_COLOR is set to a non-empty value. */
     public static Colours of(boolean terminal, Map<String, String> environment) {

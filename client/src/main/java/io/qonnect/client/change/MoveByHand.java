@@ -3,6 +3,7 @@ package io.qonnect.client.change;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.SuggestedCommandFormatter;
 import io.qonnect.client.text.DisplayFormatter;
+import io.qonnect.client.view.ComponentDataStatus;
 import io.qonnect.client.view.DryRunResult;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.MoveByHandExplainer;
@@ -89,6 +90,7 @@ public record MoveByHand(
                     new ArrayList<>(List.of(component + " cannot move to " + cluster + ", so nothing was changed:"));
             rejection
                     .map(List::of)
+                    .or(() -> tooLongPause(view, admitted))
                     .orElseGet(() -> reasonsOfLead(outlook))
                     .forEach(reason -> sentences.add("  " + reason));
             throw RequestFailed.notAccepted(sentences);
@@ -110,6 +112,15 @@ public record MoveByHand(
         return ClusterFilterChain.check(input).feasibility() instanceof Feasibility.Infeasible no
                 ? Optional.of(no.text())
                 : Optional.empty();
+    }
+
+    private Optional<List<String>> tooLongPause(FederationView view, ApplicationSpec admitted) {
+        return admitted.component(component)
+                .map(ComponentSpec::data)
+                .flatMap(settings -> ComponentDataStatus.of(view, application.component(component))
+                        .filter(data -> data.predictedPauseSeconds() > settings.maxPauseSeconds())
+                        .map(data -> List.of("Its maxPause of " + settings.maxPauseSeconds()
+                                + " s is too short for its data (" + data.describeCost() + ").")));
     }
 
     private List<String> reasonsOfLead(DryRunResult outlook) {
@@ -144,6 +155,20 @@ public record MoveByHand(
                     List.of("A later change of " + DisplayFormatter.app(application) + " has replaced this one."));
         }
         List<String> chosen = MoveByHandExplainer.chosenClusters(view, application, component);
+        ComponentDataStatus data =
+                ComponentDataStatus.of(view, application.component(component)).orElse(null);
+        if (data != null && cluster != null && !chosen.contains(cluster)) {
+            // the choice changes only when the data has arrived
+            String failure = data.failure();
+            return failure == null
+                    ? new OperationProgress(
+                            OperationProgress.Outcome.Waiting, List.of(component + " " + data.describeWait()))
+                    : new OperationProgress(
+                            data.awaitsRetry(null)
+                                    ? OperationProgress.Outcome.Waiting
+                                    : OperationProgress.Outcome.Pending,
+                            List.of(failure));
+        }
         return cluster == null || chosen.contains(cluster)
                 ? ofVersion
                 : new OperationProgress(

@@ -39,6 +39,8 @@ final class ApplicationChecks {
         Stream<Finding> pending = decision.pending().stream()
                 .filter(one -> one.component().equals(component)
                         && !one.has(PendingComponent.SPREAD_AWAITED)
+                        && !one.has(PendingComponent.DATA_MOVING)
+                        && !one.has(PendingComponent.DATA_MOVE_FAILED)
                         && !(one.slot().isSite() && runs))
                 .limit(1)
                 .map(one -> PendingChecks.of(snapshot, decision, one));
@@ -47,7 +49,9 @@ final class ApplicationChecks {
                         .map(finding -> finding.withSubjects(subject, Subject.cluster(copy.cluster()))
                                 .withRemedies(new Remedy(Remedy.Kind.inspect, subject))))
                 .limit(copies.stream().anyMatch(copy -> copy.slot().isSite()) ? 1 : Long.MAX_VALUE);
-        return Stream.concat(pending, ofCopies).toList();
+        return Stream.of(pending, ofCopies, DataChecks.of(snapshot, application.component(component)).stream())
+                .flatMap(findings -> findings)
+                .toList();
     }
 
     private static Optional<Finding> copy(String app, Decision decision, Copy copy, DiagnosisInput snapshot) {
@@ -85,11 +89,18 @@ final class ApplicationChecks {
         Duration since = Duration.between(decision.at(), snapshot.at());
         // what is left in a cluster that does not report is a part of the finding about that cluster
         boolean reports = view.silences().of(copy.cluster()).isEmpty() && copy.state() != CopyState.Stranded;
-        if (copy.state() != CopyState.Serving && reports && since.compareTo(STUCK_AFTER) > 0) {
+        // copying data may take long, and has its own deadlines
+        boolean movesData = copy.state() == CopyState.Retired && decision.transfer(copy.component()) != null;
+        if (copy.state() != CopyState.Serving && !movesData && reports && since.compareTo(STUCK_AFTER) > 0) {
             boolean starts = copy.state() == CopyState.Preparing;
             return Optional.of(Finding.warning(
                             Area.applications,
-                            where + (starts ? " has been starting for " : " has been stopping for ")
+                            where
+                                    + (starts
+                                            ? " has been starting for "
+                                            : copy.data() != null
+                                                    ? " has been cleaning up after a move for "
+                                                    : " has been stopping for ")
                                     + DisplayFormatter.span(since) + ".",
                             describe,
                             RunbookEntry.COPY_STUCK)

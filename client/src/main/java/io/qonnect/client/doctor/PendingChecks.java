@@ -1,6 +1,7 @@
 package io.qonnect.client.doctor;
 
 import io.qonnect.client.text.DisplayFormatter;
+import io.qonnect.client.view.ComponentDataStatus;
 import io.qonnect.client.view.HoldKind;
 import io.qonnect.client.view.PlacementBlockers;
 import io.qonnect.kb.decision.Copy;
@@ -65,7 +66,10 @@ final class PendingChecks {
             return finding(
                     "stays with its data"
                             + servesIn.map(cluster -> " in " + cluster).orElse(""),
-                    "Bring its cluster back, or end its drain; else save the data that you need, and exclude the cluster or delete it.",
+                    ComponentDataStatus.of(snapshot.view(), application.component(pending.component()))
+                                    .isPresent()
+                            ? "Bring its cluster back if that is lost. Else give it another cluster that fits, or a longer `maxPause`."
+                            : "Bring its cluster back, or end its drain. To let it move with its data, give it `data`; else save what you need, and exclude the cluster.",
                     RunbookEntry.DATA_KEPT);
         }
         Optional<HoldKind> hold = HoldKind.of(pending);
@@ -79,6 +83,19 @@ final class PendingChecks {
                                     + snapshot.commands().of("resume " + app) + "`.",
                             RunbookEntry.REPEATEDLY_FAILED)
                     .withRemedies(edit, new Remedy(Remedy.Kind.retry, Subject.of(application)));
+        }
+        if (pending.has(RejectionKind.NO_DATA_MOVER.code())) {
+            return finding(
+                    "waits for an agent that can move data",
+                    "Upgrade the agents of the clusters that it may use.",
+                    RunbookEntry.NO_DATA_MOVER);
+        }
+        if (pending.has(RejectionKind.NO_STORAGE_CLASS.code())) {
+            return finding(
+                            "finds no cluster with the storage class of its claims",
+                            "Create that class in a cluster that it may use, or name another class in its claims.",
+                            RunbookEntry.NO_STORAGE_CLASS)
+                    .withRemedies(edit);
         }
         if (pending.has(PendingComponent.NO_AGENT_KEY)) {
             return finding(

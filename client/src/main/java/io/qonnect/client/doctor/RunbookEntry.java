@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonValue;
 import io.qonnect.kb.decision.PendingComponent;
 import io.qonnect.kb.event.EventReasons;
 import io.qonnect.kb.report.ComponentReport;
+import io.qonnect.qos.explain.RejectionKind;
 import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Optional;
@@ -62,6 +63,12 @@ public enum RunbookEntry {
     REPEATEDLY_FAILED(PendingComponent.REPEATEDLY_FAILED),
     DATA_KEPT(PendingComponent.DATA_KEPT),
     DATA_LOST("DataLost"),
+    DATA_MOVE_FAILED(PendingComponent.DATA_MOVE_FAILED),
+    DATA_NOT_CURRENT(ComponentReport.DATA_NOT_CURRENT),
+    NO_DATA_MOVER(RejectionKind.NO_DATA_MOVER.code()),
+    NO_STORAGE_CLASS(RejectionKind.NO_STORAGE_CLASS.code()),
+    PAUSE_OVERDUE("A move with data does not end"),
+    SNAPSHOTS_KEPT("Old snapshots cannot be deleted"),
     RESOURCE_GONE("An application has lost its resource"),
     ROLLOUT_STALLED("A roll-out has stopped"),
     RUN_CANNOT_START("RunCannotStart"),
@@ -88,6 +95,7 @@ public enum RunbookEntry {
     private static final Set<RunbookEntry> COMPONENT_RUNBOOKS = EnumSet.of(
             AGENT_FAULT,
             ALREADY_EXISTS,
+            DATA_NOT_CURRENT,
             INVENTORY_UNREADABLE,
             KIND_NOT_SERVED,
             NAMESPACE_NOT_ALLOWED,

@@ -31,7 +31,7 @@ public enum Activity {
             case Serving, Down, Deleted -> None;
             case Retiring, Draining, Deleting -> CleaningUp;
             case RollingOut -> RollingOut;
-            case Replacing -> Moving;
+            case Replacing, MovingData -> Moving;
             case FailingOver -> starts ? Moving : has(copies, CopyState.Serving) ? CleaningUp : Waiting;
             case Starting, Absent ->
                 progress.spread() != null || copies.stream().allMatch(copy -> copy.state() == CopyState.Preparing)

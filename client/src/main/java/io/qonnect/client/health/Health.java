@@ -30,7 +30,7 @@ public record Health(
 
     public static Health of(HealthCause cause, @Nullable Instant since, @Nullable String reason) {
         String label = switch (cause) {
-            case NeverRan, NotUpYet, Removed -> cause.name();
+            case NeverRan, NotUpYet, DataMoving, Removed -> cause.name();
             default -> cause.status().name();
         };
         return new Health(cause.status(), cause, label, since, reason);
@@ -42,8 +42,8 @@ public record Health(
         return cause.isOutage();
     }
 
-    /** Whether somebody may have to act: the status is not Up, and the cause is not an ordinary first start. */
+    /** Whether somebody may have to act: the status is not Up, and the cause is not an ordinary first start or a planned pause. */
     public boolean needsAttention() {
-        return status != HealthStatus.Up && cause != HealthCause.NotUpYet;
+        return status != HealthStatus.Up && !cause.isExpected();
     }
 }

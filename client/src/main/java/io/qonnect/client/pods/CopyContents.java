@@ -3,6 +3,7 @@ package io.qonnect.client.pods;
 import io.qonnect.client.SuggestedCommandFormatter;
 import io.qonnect.client.health.Silence;
 import io.qonnect.client.text.DisplayFormatter;
+import io.qonnect.client.view.ComponentDataStatus;
 import io.qonnect.client.view.ComponentStatus;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.kb.decision.Copy;
@@ -132,6 +133,9 @@ public record CopyContents(
         boolean outdated = copy.state() == CopyState.Stranded || silence.isPresent();
         Knowledge reported = report.map(last -> knowledge(last, copy)).orElse(Knowledge.NoReport);
         List<String> notes = new ArrayList<>();
+        if (ComponentDataStatus.roleOf(copy) != null) {
+            notes.add("The component does not run here: " + DisplayFormatter.plain(copy.reason()) + ".");
+        }
         if (outdated) {
             notes.add(
                     "Outdated: " + silence.map(known -> known.describe(cluster)).orElse(cluster + " is lost")

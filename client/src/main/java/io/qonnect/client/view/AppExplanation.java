@@ -17,6 +17,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -48,7 +49,7 @@ public record AppExplanation(
      * @param cluster the cluster of the last placement; empty = none
      * @param why the reasons, the most important first
      * @param scores how the clusters score for the component; null = not scored
-     * @param now present problems, from the reports of the clusters; empty = none are known
+     * @param now present problems and the state of its data, from the reports of the clusters; empty = none are known
      * @param slots the numbered slots of a spread component, whose {@code why} has only what holds for them all
      * @param sites the number of sites of a component with {@code clusters: All}; null for others. Its {@code scores} have no candidates, and count the clusters without a copy
      */
@@ -143,6 +144,18 @@ public record AppExplanation(
         return new AppExplanation(sheet.application(), sheet.generation(), all, null, List.of());
     }
 
+    /** Returns this explanation with a further reason for some components, by their names. */
+    AppExplanation withRemarks(Function<String, Optional<String>> remarks) {
+        return new AppExplanation(
+                application,
+                generation,
+                components.stream()
+                        .map(one -> one.withRemark(remarks.apply(one.component())))
+                        .toList(),
+                converted,
+                ignored);
+    }
+
     private static List<String> currentIssues(
             FederationView view, AppKey application, ComponentStatus component, Optional<ScoreSheet> sheet) {
         Stream<String> problems = component.copies().stream()
@@ -151,7 +164,11 @@ public record AppExplanation(
         Optional<String> job = sheet.flatMap(s -> s.component(component.component()))
                 .flatMap(scores -> scores.candidates().stream().findFirst())
                 .flatMap(best -> holdingJob(view, application, component, best.cluster()));
-        return Stream.of(offlineSites(component).stream(), problems, job.stream())
+        return Stream.of(
+                        ComponentDataStatus.sentences(view, component).stream(),
+                        offlineSites(component).stream(),
+                        problems,
+                        job.stream())
                 .flatMap(sentences -> sentences)
                 .toList();
     }

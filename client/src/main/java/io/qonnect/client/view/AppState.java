@@ -39,7 +39,7 @@ public enum AppState {
         return switch (progress.phase()) {
             case Serving -> Serving;
             case Retiring -> Retiring;
-            case Replacing, RollingOut, Draining -> progress.stalled() ? Stalled : Moving;
+            case Replacing, RollingOut, Draining, MovingData -> progress.stalled() ? Stalled : Moving;
             case Down -> NotAvailable;
             case Starting -> Placing;
             case Absent -> progress.decided() ? Moving : Accepted;

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param state how the application comes to have the claim
  * @param components the components that use the claim there
  * @param policy what {@code spec.claims} says of the claim, or the default; null = the claim expires
- * @param expires when the agent deletes the claim; null = the claim is in use
+ * @param expires when the claim is deleted; null = the claim is in use
  */
 public record ClaimStatus(
         AppKey application,
@@ -48,6 +48,8 @@ public record ClaimStatus(
         Listed,
         /** Pods use the claim, which somebody else or an operator has created. */
         Unlisted,
+        /** The data has moved on, and the claim is an old copy. */
+        Old,
         /** No application has the claim any more, and its agent keeps it for a while. */
         Expiring
     }
@@ -95,8 +97,11 @@ public record ClaimStatus(
         }
         ClaimUsage usage = new ClaimUsage(spec);
         Map<String, Map<String, List<String>>> usersByClusterAndClaim = new TreeMap<>();
-        for (Copy copy :
-                decision.copies().stream().filter(c -> c.state().runs()).toList()) {
+        // claims stay in use while their component is stopped for a move
+        for (Copy copy : decision.copies().stream()
+                .filter(c ->
+                        c.state().runs() || (c.data() != null && c.data().kind().copies()))
+                .toList()) {
             SortedSet<String> names = new TreeSet<>(usage.listed(copy.component()));
             names.addAll(usage.borrowed(copy.component()));
             view.report(copy.cluster(), application.component(copy.component()))
@@ -118,6 +123,16 @@ public record ClaimStatus(
                     spec.claimPolicy(name).orElse(ClaimPolicy.Pinned),
                     null));
         }));
+        for (String component : decision.data().keySet()) {
+            ComponentDataStatus.of(view, application.component(component)).stream()
+                    .flatMap(data -> data.oldClaims().stream())
+                    .forEach(old -> usage.listed(component).stream()
+                            .filter(name -> !usersByClusterAndClaim
+                                    .getOrDefault(old.cluster(), Map.of())
+                                    .containsKey(name))
+                            .forEach(name -> claims.add(new ClaimStatus(
+                                    application, name, old.cluster(), State.Old, List.of(), null, old.until()))));
+        }
         return claims;
     }
 }

@@ -38,7 +38,7 @@ public final class ClusterDrainStatus {
                     .filter(c -> c.cluster().equals(cluster))
                     .forEach(c -> entries.add(new PlacedCopy(application, decision, c)));
             decision.kept().stream()
-                    .filter(k -> k.cluster().equals(cluster))
+                    .filter(k -> k.cluster().equals(cluster) && !decision.isOldCopy(k))
                     .forEach(k -> retainedClaimLines.add(DisplayFormatter.app(application) + " " + k.component()
                             + " left its data there, in its claims " + k.claims()));
             decision.undeclared().stream()
@@ -50,6 +50,16 @@ public final class ClusterDrainStatus {
 
     public static ClusterDrainStatus of(FederationView view, String cluster) {
         return new ClusterDrainStatus(view, cluster);
+    }
+
+    /** Returns a line for each component with old claims here. Such claims do not keep a cluster from being empty. */
+    public List<String> oldClaimLines() {
+        return DataDrainSentences.oldClaims(view, cluster);
+    }
+
+    /** Whether the cluster has the current data of a component with {@code data}. */
+    public boolean holdsData() {
+        return entries.stream().anyMatch(this::holdsData);
     }
 
     public boolean isEmpty() {
@@ -96,7 +106,10 @@ public final class ClusterDrainStatus {
     /** Returns one line per component copy, such as {@code bookinfo reviews: Serving}. */
     public List<String> lines() {
         return Stream.concat(
-                        entries.stream().map(e -> e.name() + ": " + e.copy.state() + reasonText(e)),
+                        entries.stream()
+                                .map(e -> e.name() + ": "
+                                        + status(e.application, e.copy).label()
+                                        + (holdsData(e) ? ", with the only current data" : "") + reasonText(e)),
                         retainedClaimLines.stream())
                 .toList();
     }
@@ -126,9 +139,15 @@ public final class ClusterDrainStatus {
 
     /** Returns the progress of a drain. */
     public OperationProgress drainProgress() {
+        List<String> leaving = DataDrainSentences.movesFrom(view, cluster);
+        if (isEmpty() && !leaving.isEmpty()) {
+            return new OperationProgress(OperationProgress.Outcome.Waiting, leaving);
+        }
         if (isEmpty()) {
             return new OperationProgress(
-                    OperationProgress.Outcome.Done, List.of(cluster + " is empty: no copy is left there"));
+                    OperationProgress.Outcome.Done,
+                    Stream.concat(Stream.of(cluster + " is empty: no copy is left there"), oldClaimLines().stream())
+                            .toList());
         }
         List<String> sentences =
                 new ArrayList<>(entries.stream().map(this::drainProgress).toList());
@@ -182,19 +201,41 @@ public final class ClusterDrainStatus {
      * Whether the copy does not leave by itself: no other cluster can take it, or a hold lasts until somebody ends it.
      */
     private boolean stuck(PlacedCopy entry) {
+        String why = pending(entry).map(PendingComponent::message).orElse(null);
+        if (data(entry)
+                .filter(data -> data.move() != null || data.awaitsRetry(why))
+                .isPresent()) {
+            return false;
+        }
         if (entry.copy.slot().isSite()) {
             ClusterRegistration registration = view.clusters().get(cluster);
             return entry.copy.state().runs()
                     && entry.decision.pause() != null
                     && (registration == null || !registration.forced());
         }
-        return entry.copy.state().runs()
+        return (entry.copy.state().runs() || holdsData(entry))
                 && !entry.decision.deleted()
                 && pending(entry).filter(p -> !p.has(PendingComponent.JOB_RUNS)).isPresent()
                 && target(entry).map(cluster::equals).orElse(true);
     }
 
+    /** Whether the copy is in the home of data that moves with its component. */
+    private boolean holdsData(PlacedCopy entry) {
+        return data(entry).filter(data -> data.home().equals(cluster)).isPresent();
+    }
+
+    private Optional<ComponentDataStatus> data(PlacedCopy entry) {
+        return ComponentDataStatus.of(view, entry.application.component(entry.copy.component()));
+    }
+
     private String drainProgress(PlacedCopy entry) {
+        return data(entry)
+                .flatMap(data -> DataDrainSentences.ofCopy(view, entry.copy, data, pending(entry), ready()))
+                .map(clause -> entry.name() + " " + clause)
+                .orElseGet(() -> copyProgress(entry));
+    }
+
+    private String copyProgress(PlacedCopy entry) {
         if (entry.copy.state() == CopyState.Retired) {
             return entry.name()
                     + (ready()

@@ -6,6 +6,7 @@ import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.decision.ClusterChoice;
 import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.PendingComponent;
 import io.qonnect.kb.decision.Slot;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.kb.score.ScoreSheet;
@@ -148,7 +149,9 @@ final class ComponentExplainer {
         }
         // show the leader's message instead of the score sheet's counts of rejected clusters: the leader knows more,
         // such as which clusters are full now
-        decision.map(last -> last.pending(slot)).ifPresent(pending -> why.add(pending.message()));
+        decision.map(last -> last.pending(slot))
+                .filter(pending -> !pending.has(PendingComponent.DATA_MOVING))
+                .ifPresent(pending -> why.add(pending.message()));
         return why;
     }
 
@@ -160,7 +163,7 @@ final class ComponentExplainer {
 
     private List<String> dataLeft(String name) {
         return decision.stream()
-                .flatMap(last -> last.kept().stream())
+                .flatMap(last -> last.kept().stream().filter(kept -> !last.isOldCopy(kept)))
                 .filter(kept -> kept.component().equals(name))
                 .map(AppExplanation::describeDataLeft)
                 .toList();

@@ -47,6 +47,7 @@ import org.jspecify.annotations.Nullable;
  * @param clusters the clusters in which a spread component serves, of which {@code cluster} is the first
  * @param spread the summary of its slots; null = the component is not spread
  * @param slots the slots of a spread component, those that need attention first
+ * @param data null = its data does not move with it
  */
 public record ComponentStatus(
         AppKey application,
@@ -61,7 +62,8 @@ public record ComponentStatus(
         @Nullable String why,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> clusters,
         @Nullable SpreadStatus spread,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<SlotStatus> slots) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<SlotStatus> slots,
+        @Nullable ComponentDataStatus data) {
     /** The number of sites that a list shows of one component. */
     static final int LISTED_SITES = 10;
 
@@ -105,7 +107,8 @@ public record ComponentStatus(
                 why,
                 clusters.stream().limit(first.size()).toList(),
                 spread,
-                first);
+                first,
+                data);
     }
 
     /** Whether the component runs at every matching site. */
@@ -133,6 +136,7 @@ public record ComponentStatus(
      * @param idle whether an autoscaler has scaled the copy to zero
      * @param notes lasting states of single objects, which the copy's condition does not show
      * @param slot the slot of a spread component that the copy fills, as in {@link SlotStatus}; else null
+     * @param role what a Retired copy does in a move with data, see {@link ComponentDataStatus#roleOf}; null = nothing
      * @param hasReadyPods whether the copy has ready pods, as far as is known
      * @param stalls whether the copy should serve, but a fault keeps it from becoming Available
      */
@@ -151,6 +155,7 @@ public record ComponentStatus(
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean idle,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ObjectNote> notes,
             @Nullable String slot,
+            @Nullable String role,
             @JsonIgnore boolean hasReadyPods,
             @JsonIgnore boolean stalls) {
         /** Whether the agent reports that the copy cannot become available by itself. */
@@ -163,6 +168,11 @@ public record ComponentStatus(
             return notes.stream()
                     .filter(note -> state == CopyState.Serving && note.kind().isUndoneWork())
                     .toList();
+        }
+
+        /** Returns the word to show: the copy's part in a move with data, or else its state. */
+        public String label() {
+            return role == null ? state.name() : role;
         }
 
         /** Returns the ready pods for a table: {@code 1/1}, or {@code idle}. */
@@ -246,6 +256,9 @@ public record ComponentStatus(
             boolean named = !asReleased && pending.startsWith(component + " ");
             problems.add((named ? "" : component + " is Pending: ") + DisplayFormatter.plain(pending));
         }
+        if (data != null) {
+            problems.addAll(data.issues(component, pending));
+        }
         return problems;
     }
 
@@ -297,6 +310,7 @@ public record ComponentStatus(
         // a slot without a cluster does not make a component Pending whose other slots run
         String pending = decision.filter(any -> spread == null || progress.phase() == ComponentProgress.Phase.Pending)
                 .map(d -> d.pending(name))
+                .filter(reason -> !reason.has(PendingComponent.DATA_MOVING))
                 .map(PendingComponent::message)
                 .orElse(null);
         String cluster = Stream.concat(
@@ -323,7 +337,8 @@ public record ComponentStatus(
                         .orElse(null),
                 clusters,
                 summary,
-                slots);
+                slots,
+                ComponentDataStatus.of(view, key).orElse(null));
     }
 
     /** Returns the progress of a component. */
@@ -382,6 +397,7 @@ public record ComponentStatus(
                         .map(ComponentReport::notes)
                         .orElse(List.of()),
                 spread ? SlotStatus.nameOf(copy.slot()) : null,
+                ComponentDataStatus.roleOf(copy),
                 reported.hasReadyPods(),
                 reported.isStalled());
     }

@@ -10,6 +10,7 @@ import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.Slot;
 import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.kb.score.ScoreSheet;
 import java.util.ArrayList;
@@ -121,7 +122,9 @@ public record DryRunResult(
         return new DryRunResult(
                 sheet.application(),
                 places,
-                AppExplanation.of(after, sheet, wanted, clusters),
+                AppExplanation.of(after, sheet, wanted, clusters)
+                        .withRemarks(name ->
+                                dataRemark(sheet.application().component(name), before.orElse(null), after, clusters)),
                 List.of(),
                 List.of(),
                 wanted.map(spec -> WavePlan.of(spec, planned.inWaves(), after)).orElse(List.of()));
@@ -161,5 +164,18 @@ public record DryRunResult(
         return choice != null && decision.pending(slot) == null
                 ? choice.cluster()
                 : present(decision, slot.component()).get(slot);
+    }
+
+    /** Returns the size and the pause of a component whose data would move. */
+    private static Optional<String> dataRemark(
+            ComponentKey key, @Nullable Decision before, Decision after, Map<String, ClusterRecords> clusters) {
+        String name = key.component();
+        return Optional.ofNullable(before)
+                .map(known -> known.homes().get(name))
+                .filter(home -> after.data().containsKey(name)
+                        && !home.equals(after.homes().get(name)))
+                .map(clusters::get)
+                .flatMap(home -> home.estimateMove(before, key))
+                .map(estimate -> estimate.sentence(name));
     }
 }

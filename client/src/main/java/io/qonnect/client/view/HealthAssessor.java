@@ -3,6 +3,7 @@ package io.qonnect.client.view;
 import io.qonnect.client.health.Health;
 import io.qonnect.client.health.Silence;
 import io.qonnect.client.text.DisplayFormatter;
+import io.qonnect.kb.data.Transfer;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.Outage;
 import io.qonnect.kb.decision.PendingComponent;
@@ -66,6 +67,14 @@ final class HealthAssessor {
                     view.acceptedAt(key.application()).orElse(null),
                     WaitExplainer.whyNotServing(view, decision, key));
         }
+        Transfer move = decision.transfer(key.component());
+        if (cause == HealthCause.DataMoving && move != null) {
+            return Health.of(
+                    cause,
+                    move.stoppedAt(),
+                    "it is stopped for about " + move.predictedPauseSeconds() + " s while its data moves from "
+                            + move.source() + " to " + move.destination());
+        }
         if (cluster == null || cause == HealthCause.ClusterLost) {
             return ofOutage(view, decision, key, cause, cluster);
         }
@@ -91,11 +100,11 @@ final class HealthAssessor {
                 "it " + SlotSentences.failing(slots).orElseGet(() -> SlotSentences.serving(spread, slots)));
     }
 
-    /** Whether no pod of a component answers, for another reason than its first start. */
+    /** Whether no pod of a component answers, for another reason than its first start or a planned pause. */
     static boolean isDown(FederationView view, ComponentKey key) {
         HealthCause cause =
                 derive(view, key, ComponentStatus.progress(view, key)).cause();
-        return cause.status() == HealthStatus.Down && cause != HealthCause.NotUpYet;
+        return cause.status() == HealthStatus.Down && !cause.isExpected();
     }
 
     /** Returns what is worth saying of a component that is Up; null = nothing. */

@@ -1,9 +1,12 @@
 package io.qonnect.client.view;
 
+import io.qonnect.kb.data.MoveEstimate;
+import io.qonnect.kb.data.Transfer;
 import io.qonnect.kb.decision.ClusterChoice;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.DecisionTrigger;
 import io.qonnect.kb.decision.Outage;
 import io.qonnect.kb.decision.Slot;
 import io.qonnect.kb.name.AppKey;
@@ -16,7 +19,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Collects the moves of components between clusters from the decision log. */
@@ -35,6 +40,13 @@ public final class MoveCollector {
          * component serves in its new cluster.
          */
         private final Map<Slot, Integer> open = new HashMap<>();
+
+        /** The moves with data whose component still has its old cluster as its choice, by component. */
+        private final Map<String, Move> copying = new TreeMap<>();
+
+        private List<Move> all() {
+            return Stream.concat(moves.stream(), copying.values().stream()).toList();
+        }
     }
 
     /**
@@ -92,10 +104,21 @@ public final class MoveCollector {
                 String why = PlacementExplainer.firstReason(choice).orElse("");
                 String cause =
                         decision.trigger() == null ? null : decision.trigger().type();
-                history.moves.add(new Move(component, decision.at(), from, choice.cluster(), why, cause, null, null));
+                Transfer transfer = decision.transfer(component);
+                history.moves.add(
+                        transfer == null
+                                ? new Move(component, decision.at(), from, choice.cluster(), why, cause, null, null)
+                                : withData(history, decision, component, transfer));
             }
         }
         history.choices = decision.choices();
+        Map<String, Move> copying = new TreeMap<>();
+        decision.data()
+                .forEach((component, status) -> status.openTransfer()
+                        .ifPresent(
+                                transfer -> copying.put(component, withData(history, decision, component, transfer))));
+        history.copying.clear();
+        history.copying.putAll(copying);
         for (Outage outage : decision.outages()) {
             for (int index : history.open.values()) {
                 Move move = history.moves.get(index);
@@ -107,6 +130,26 @@ public final class MoveCollector {
         }
         history.open.values().removeIf(i -> markIfArrived(decision, history.moves, i));
         forgetEndedSlots(history, decision);
+    }
+
+    /** Returns a move with data from its beginning. Only the decision that begins it has its cause. */
+    private static Move withData(MoveHistory history, Decision decision, String component, Transfer transfer) {
+        Move known = history.copying.get(component);
+        DecisionTrigger trigger = decision.trigger();
+        String cause = known != null && known.at().equals(transfer.startedAt())
+                ? known.cause()
+                : trigger != null && transfer.step() == Transfer.Step.Seed && transfer.round() == 1
+                        ? trigger.type()
+                        : null;
+        return new Move(
+                component,
+                transfer.startedAt(),
+                transfer.source(),
+                transfer.destination(),
+                "it moves with its data (" + MoveEstimate.of(transfer).describe() + "): " + transfer.cause(),
+                cause,
+                null,
+                decision.openOutage(component));
     }
 
     private static boolean isRenumbered(List<ClusterChoice> before, ClusterChoice choice) {
@@ -163,7 +206,7 @@ public final class MoveCollector {
     /** Returns the moves of an application, oldest first. Deleting the application clears its moves. */
     List<Move> of(AppKey application) {
         MoveHistory history = histories.get(application);
-        return history == null ? List.of() : List.copyOf(history.moves);
+        return history == null ? List.of() : history.all();
     }
 
     /**
@@ -190,7 +233,7 @@ public final class MoveCollector {
                 copy.histories
                         .computeIfAbsent(application, none -> new MoveHistory())
                         .moves
-                        .addAll(history.moves);
+                        .addAll(history.all());
             }
         });
         return copy;

@@ -109,7 +109,7 @@ public record OperationProgress(
         }
         boolean leftAlone = decision.get().pending().stream().anyMatch(PlacementBlockers::hasExhaustedRetries);
         OperationProgress progress =
-                ofComponents(ComponentStatus.of(view, key), leftAlone ? Outcome.LeftAlone : Outcome.Pending);
+                ofComponents(view, ComponentStatus.of(view, key), leftAlone ? Outcome.LeftAlone : Outcome.Pending);
         return rollout.filter(any -> progress.outcome() == Outcome.Waiting || progress.outcome() == Outcome.Done)
                 .map(progress::during)
                 .orElse(progress);
@@ -126,20 +126,18 @@ public record OperationProgress(
                 rollout.command() == null ? help : "To go on now: " + rollout.command());
     }
 
-    private static OperationProgress ofComponents(List<ComponentStatus> components, Outcome ifPending) {
+    private static OperationProgress ofComponents(
+            FederationView view, List<ComponentStatus> components, Outcome ifPending) {
         List<String> pending = components.stream()
-                .filter(c -> c.state() == AppState.Pending)
+                .filter(c -> c.state() == AppState.Pending
+                        && (c.data() == null || !c.data().awaitsRetry(c.pending())))
                 .map(OperationProgress::pending)
                 .toList();
         if (!pending.isEmpty()) {
             return new OperationProgress(ifPending, pending);
         }
-        List<String> open = components.stream()
-                .filter(c -> c.state() != AppState.Serving
-                        && c.state() != AppState.Retiring
-                        && c.state() != AppState.Partial)
-                .map(OperationProgress::line)
-                .toList();
+        List<String> open =
+                components.stream().flatMap(c -> awaited(view, c).stream()).toList();
         if (!open.isEmpty()) {
             return new OperationProgress(Outcome.Waiting, open, StartFailureHints.advice(components));
         }
@@ -149,6 +147,23 @@ public record OperationProgress(
                 components.stream()
                         .map(c -> c.component() + " " + result(c) + nothingAdopted(c))
                         .toList());
+    }
+
+    /** Returns what a component has yet to do; empty = it serves the newest version where it should. */
+    private static Optional<String> awaited(FederationView view, ComponentStatus component) {
+        ComponentDataStatus data = component.data();
+        if (data != null && data.move() != null && component.state() != AppState.Stalled) {
+            return Optional.of(component.component() + " " + data.describeProgress(view));
+        }
+        if (component.state() == AppState.Pending) {
+            return Optional.of(pending(component));
+        }
+        if (!List.of(AppState.Serving, AppState.Retiring, AppState.Partial).contains(component.state())) {
+            return Optional.of(line(component));
+        }
+        return Optional.ofNullable(data)
+                .filter(any -> ComponentDataStatus.awaitsMove(view, component))
+                .map(due -> component.component() + " " + due.describeWait());
     }
 
     private static String result(ComponentStatus component) {
@@ -190,7 +205,7 @@ public record OperationProgress(
         }
         return component.component() + " "
                 + component.abridged(Optional.empty()).copies().stream()
-                        .map(c -> c.state() + " on " + c.cluster() + " (" + c.progress() + ")")
+                        .map(c -> c.label() + " on " + c.cluster() + " (" + c.progress() + ")")
                         .collect(Collectors.joining(", "));
     }
 

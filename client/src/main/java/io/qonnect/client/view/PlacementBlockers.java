@@ -74,7 +74,7 @@ public final class PlacementBlockers {
     }
 
     /**
-     * Describes the failures that {@code qonnect resume APP} would retry, one sentence each. These are a roll-out that has stopped, components that have used up their retries, failures in individual clusters, and missed service levels (latency or error limits).
+     * Describes the failures that {@code qonnect resume APP} would retry, one sentence each. These are a roll-out that has stopped, components that have used up their retries, failures in individual clusters, moves with data, and missed service levels (latency or error limits).
      * An empty list means that there is nothing to resume.
      */
     public static List<String> failureMessages(Decision decision) {
@@ -95,6 +95,17 @@ public final class PlacementBlockers {
         decision.failures().forEach((component, places) -> {
             if (!leftAlone.contains(component)) {
                 places.forEach((cluster, reason) -> messages.add(component + " in " + cluster + ": " + reason));
+            }
+        });
+        decision.data().forEach((component, status) -> {
+            PendingComponent pending = decision.pending(component);
+            status.failures().stream()
+                    .reduce((older, newer) -> newer)
+                    .ifPresent(last -> messages.add("the move of " + component + " with its data to "
+                            + last.destination() + ": " + last.message()));
+            if (status.lastMove() != null && status.transfer() == null && pending != null && isPinnedByData(pending)) {
+                messages.add("the move of " + component
+                        + " with its data, whose pause is then predicted without the figures of its last move");
             }
         });
         decision.trials().forEach((component, trial) -> {

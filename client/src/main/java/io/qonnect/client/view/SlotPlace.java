@@ -1,6 +1,7 @@
 package io.qonnect.client.view;
 
 import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.data.Transfer;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
@@ -69,7 +70,7 @@ public record SlotPlace(
         return clusters(decision, component, state -> state == CopyState.Serving || state == CopyState.Preparing);
     }
 
-    /** Returns the cluster of each numbered slot that has a copy in one of some states. A serving copy counts first. */
+    /** Returns the cluster of each numbered slot that has a copy in one of some states. A serving copy counts first. A component that is stopped for a move counts where its data is. */
     static Map<Slot, String> clusters(@Nullable Decision decision, String component, Predicate<CopyState> counts) {
         Map<Slot, String> places = new TreeMap<>();
         Stream.ofNullable(decision)
@@ -77,6 +78,10 @@ public record SlotPlace(
                 .filter(copy -> !copy.slot().isSite() && counts.test(copy.state()))
                 .sorted(Comparator.comparing(copy -> copy.state() != CopyState.Serving))
                 .forEach(copy -> places.putIfAbsent(copy.slot(), copy.cluster()));
+        Transfer move = decision == null ? null : decision.transfer(component);
+        if (move != null && move.stopsComponent()) {
+            places.put(Slot.first(component), move.source());
+        }
         return places;
     }
 

@@ -4,6 +4,9 @@ import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.SlotPlace;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.DataSpec;
+import io.qonnect.kb.data.MoveEstimate;
+import io.qonnect.kb.data.Transfer;
 import io.qonnect.kb.decision.ClusterChoice;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.PendingComponent;
@@ -65,6 +68,10 @@ final class ClusterRankingExplainer {
                     ? "It runs here. " + MoveExplainer.withoutHead(choice.why().get(0), name, other.cluster())
                     : "It runs here.";
         }
+        Transfer move = decision.transfer(name);
+        if (move != null && move.destination().equals(other.cluster())) {
+            return "It is moving here with its data (" + MoveEstimate.of(move).describe() + ").";
+        }
         if (choice != null && choice.cluster().equals(other.cluster()) && decision.pending(slot) == null) {
             return "It is moving here.";
         }
@@ -109,8 +116,10 @@ final class ClusterRankingExplainer {
     private String whyNotMoved(CandidateCluster offer, CandidateCluster present, Decision last) {
         String name = component.name();
         ClusterChoice choice = last.choice(slot);
-        if (last.homes().containsKey(name)) {
-            return "the data of " + name + " is in " + last.homes().get(name) + ".";
+        DataSpec data = component.data();
+        if (last.homes().containsKey(name) && (data == null || data.moveFor() == DataSpec.MoveFor.Need)) {
+            return "the data of " + name + " is in " + last.homes().get(name)
+                    + (data == null ? "." : ", and moves for a better score only with moveFor: Gain.");
         }
         if (component.entry() != null) {
             return "an entry has no pods, and is not placed by scores.";

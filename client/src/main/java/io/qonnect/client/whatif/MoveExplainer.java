@@ -6,6 +6,7 @@ import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.SlotPlace;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.DataSpec;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.Slot;
 import io.qonnect.kb.name.AppKey;
@@ -60,6 +61,10 @@ final class MoveExplainer {
                 // a forced move first says why the component left, and then why it goes to this cluster
                 .limit(forced ? 2 : 1)
                 .forEach(why -> sentences.add(withoutHead(why, component.name(), to)));
+        Optional.ofNullable(today)
+                .map(present.clusters()::get)
+                .flatMap(home -> home.estimateMove(present.decisions().get(key), key.component(component.name())))
+                .ifPresent(estimate -> sentences.add(estimate.sentence("It")));
         if (today != null && !forced) {
             cooldownLeft(present.decisions().get(key), decision.generation(), spec, place.slot(), now)
                     .ifPresent(left ->
@@ -97,7 +102,11 @@ final class MoveExplainer {
         return decision == null || decision.generation() != generation
                 ? Optional.empty()
                 : Optional.of(Duration.between(now, decision.lastMove(slot).at())
-                                .plusSeconds(spec.cooldownSeconds()))
+                                .plusSeconds(
+                                        spec.cooldownSeconds() == 0
+                                                        && decision.data().containsKey(slot.component())
+                                                ? DataSpec.DEFAULT_COOLDOWN_SECONDS
+                                                : spec.cooldownSeconds()))
                         .filter(left -> left.toSeconds() > 0);
     }
 

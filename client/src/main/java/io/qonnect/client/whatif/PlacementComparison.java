@@ -230,7 +230,9 @@ final class PlacementComparison {
             }
         }
         decision.kept().stream()
-                .filter(kept -> kept.component().equals(component) && drained.contains(kept.cluster()))
+                .filter(kept -> kept.component().equals(component)
+                        && drained.contains(kept.cluster())
+                        && !decision.isOldCopy(kept))
                 .forEach(kept -> blocked.add(new WhatIfAnswer.Blocked(
                         key, component, kept.cluster(), "it left its data there, in its claims " + kept.claims())));
         return blocked;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.gateway.fixture.ApiClient;
+import io.qonnect.gateway.fixture.DataMoves;
 import io.qonnect.gateway.fixture.RecordedGateway;
 import io.qonnect.gateway.fixture.ReportedPods;
 import io.qonnect.kb.name.ComponentKey;
@@ -64,5 +65,21 @@ class ComponentQueryHandlersTest {
         assertThat(gateway.takeChanges().applications()).containsExactly(REVIEWS.application());
         ReportedPods.report(gateway, REVIEWS, cluster, replaced);
         assertThat(gateway.takeChanges().applications()).isEmpty();
+    }
+
+    @Test
+    void returnsTheProgressOfAMoveWithData() {
+        try (RecordedGateway moving = DataMoves.inPause()) {
+            JsonNode status = moving.as("viewer")
+                    .get("/applications/hello/hello")
+                    .is(200)
+                    .json()
+                    .at("/components/0");
+
+            assertThat(status.at("/health/label").asText()).isEqualTo("DataMoving");
+            assertThat(status.at("/data/move/percent").asInt()).isEqualTo(40);
+            assertThat(status.path("copies").findValuesAsText("role"))
+                    .containsExactlyInAnyOrder("Sending", "Receiving");
+        }
     }
 }

@@ -84,7 +84,8 @@ class MoveTimelineBuilderTest {
                                 null,
                                 List.of(),
                                 null,
-                                List.of()),
+                                List.of(),
+                                null),
                         List.of(moves))
                 .get(0);
     }
@@ -129,7 +130,8 @@ class MoveTimelineBuilderTest {
                 null,
                 List.of("a", "c"),
                 spread,
-                slots);
+                slots,
+                null);
 
         assertThat(MoveTimelineBuilder.lanes(
                         web, List.of(move(10, "a", "c", "BetterOffer", 5), move(60, "b", "a", "BetterOffer", 5))))

@@ -31,7 +31,7 @@ import picocli.CommandLine.Parameters;
             "Without APP: ends a mass-failure stop, so that the silent clusters count as lost and their "
                     + "components are replaced. With APP: retries the application in clusters where it failed, as a"
                     + " new version would, and in those where it missed a service level."
-                    + " A roll-out that is halted or rolled back is tried again."
+                    + " A roll-out that is halted or rolled back is tried again, and so is a move with data."
         },
         footer = {
             "",

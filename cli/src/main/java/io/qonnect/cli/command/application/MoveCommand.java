@@ -13,6 +13,7 @@ import io.qonnect.client.change.MoveByHand;
 import io.qonnect.client.publish.ApplicationExporter;
 import io.qonnect.client.publish.NewestSpecFinder;
 import io.qonnect.client.text.DisplayFormatter;
+import io.qonnect.client.view.ComponentDataStatus;
 import io.qonnect.client.view.DryRunResult;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.MoveByHandExplainer;
@@ -135,6 +136,11 @@ public final class MoveCommand extends BaseCommand {
                     .forEach(place -> console()
                             .message(place.component() + " moves too, from " + place.now() + " to " + place.then()
                                     + "."));
+            ComponentDataStatus.of(view, move.application().component(move.component()))
+                    .filter(data -> !data.home().equals(move.cluster()))
+                    .ifPresent(data -> console()
+                            .message(move.component() + " takes its data along, and is stopped for a while ("
+                                    + data.describeCost() + ")."));
             List<DryRunResult.Place> slots = outlook.places().stream()
                     .filter(place -> place.component().equals(move.component()))
                     .toList();

@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -61,8 +62,14 @@ public final class RemoveCommand extends BaseCommand {
     @Override
     public Integer call() {
         Duration limit = ArgumentParser.parseDuration("--timeout", timeout);
-        if (mustForget(this::copies)) {
+        List<String> oldClaims = copies().oldClaimLines();
+        // the lead must forget old claims too, or it would ask an agent that is gone to delete them
+        if (mustForget(this::copies) || !oldClaims.isEmpty()) {
             forget(limit);
+        }
+        if (!oldClaims.isEmpty()) {
+            console().message("Nothing deletes these old copies of data any more, so delete them by hand:");
+            oldClaims.forEach(line -> console().message("  " + line));
         }
         if (RegistrationWriter.of(connection.view(ConnectionOptions.ViewTopic.Clusters), name)
                 .revoked()) {
@@ -146,7 +153,7 @@ public final class RemoveCommand extends BaseCommand {
             sentences.add(
                     0,
                     name + " is not removed: its agent is heard, "
-                            + (copies.siteWarning().isPresent()
+                            + (copies.siteWarning().isPresent() || copies.holdsData()
                                     ? "so drain it first."
                                     : "and will remove the Retired copies."));
             throw RequestFailed.notAccepted(sentences);
@@ -178,9 +185,10 @@ public final class RemoveCommand extends BaseCommand {
         String retryHint = name + " is still registered; run the same again.";
         ProgressWaiter.until(connection, console(), limit, retryHint, view -> {
             ClusterDrainStatus left = ClusterDrainStatus.of(view, name);
-            return left.isEmpty()
-                    ? left.drainProgress()
-                    : new OperationProgress(OperationProgress.Outcome.Waiting, left.lines());
+            List<String> lines = Stream.concat(left.lines().stream(), left.oldClaimLines().stream())
+                    .toList();
+            return new OperationProgress(
+                    lines.isEmpty() ? OperationProgress.Outcome.Done : OperationProgress.Outcome.Waiting, lines);
         });
     }
 }

@@ -4,15 +4,22 @@ import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.Fact;
 import io.qonnect.kb.cluster.reading.FactConverter;
+import io.qonnect.kb.data.DataReport;
+import io.qonnect.kb.data.MoveEstimate;
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.name.ComponentKey;
+import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.Report;
 import io.qonnect.qos.cloud.CloudEstimator;
 import io.qonnect.qos.filter.ProfileChange;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -91,5 +98,19 @@ public record ClusterRecords(
     /** Returns the cluster's metric values, such as its price, by metric id; empty if none were published. */
     public Map<String, Fact> facts() {
         return profile == null ? Map.of() : profile.facts();
+    }
+
+    /** Returns the size of a component's data in this cluster and the pause of its move; empty = its data does not move from here. */
+    public Optional<MoveEstimate> estimateMove(@Nullable Decision decision, ComponentKey component) {
+        DataReport report = reports.stream()
+                .flatMap(written -> Stream.ofNullable(written.report().component()))
+                .filter(copy -> copy.component().equals(component))
+                .reduce((older, newer) -> newer)
+                .map(ComponentReport::data)
+                .orElse(null);
+        return Optional.ofNullable(decision)
+                .filter(known -> name.equals(known.homes().get(component.component())))
+                .map(known -> known.data().get(component.component()))
+                .map(status -> MoveEstimate.of(status, report));
     }
 }

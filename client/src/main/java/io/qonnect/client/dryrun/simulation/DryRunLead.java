@@ -41,6 +41,9 @@ public final class DryRunLead {
      */
     private static final Duration ASSESS_LAG = Duration.ofSeconds(20);
 
+    /** How far the dry run of a version looks ahead for moves with data. It shows no move that waits for a long cooldown. */
+    private static final Duration DATA_HORIZON = Duration.ofMinutes(5);
+
     private final DryRunInput dryRunInput;
     private final Instant now;
     private @Nullable List<ScoreSheet> presentSheets;
@@ -60,7 +63,7 @@ public final class DryRunLead {
     /**
      * Plans one wish, which must not be a deletion.
      *
-     * @return the immediate decision for the application, which may only start a move, or with spread components the last one; empty = no decision is possible
+     * @return the immediate decision for the application, which may only start a move, or with spread components or data the last one; empty = no decision is possible
      */
     public Optional<PlannedDecision> decide(Wish wish) {
         SimulatedClockLead lead = new SimulatedClockLead(dryRunInput, dryRunInput.wishes(), now);
@@ -72,7 +75,18 @@ public final class DryRunLead {
         lead.advanceClock(Duration.ofNanos(FirstLatencyMeasurementGate.MAX_WAIT_NANOS));
         Decision present = dryRunInput.decisions().get(wish.application());
         if (hasSpread(wish) || (present != null && present.rollout() != null)) {
-            return settleSpread(wish, lead, score);
+            return settleOne(wish, lead, score, SimulatedClockLead.HORIZON);
+        }
+        if (present != null && !present.data().isEmpty()) {
+            // a cluster sends one component at a time, so the moves of other applications must end
+            dryRunInput.wishes().forEach((key, other) -> {
+                if (!key.equals(wish.application())
+                        && movesData(dryRunInput.decisions().get(key))) {
+                    score.onWish(other);
+                    score.wake(key);
+                }
+            });
+            return settleOne(wish, lead, score, DATA_HORIZON);
         }
         ScoreSheet newest = null;
         for (int i = 0; i < MAX_SHEETS; i++) {
@@ -92,10 +106,11 @@ public final class DryRunLead {
     }
 
     /**
-     * Plans a wish until the lead makes no further decision on it. The first decision would show too little, because slots move one at a
-     * time, and a federation's first siblings wait for leads of earlier releases.
+     * Plans a wish until the lead makes no further decision on it. The first decision would show too little, because a move with data
+     * changes the choice last, slots move one at a time, and a federation's first siblings wait for leads of earlier releases.
      */
-    private static Optional<PlannedDecision> settleSpread(Wish wish, SimulatedClockLead lead, ScoreSimulator score) {
+    private static Optional<PlannedDecision> settleOne(
+            Wish wish, SimulatedClockLead lead, ScoreSimulator score, Duration horizon) {
         Set<String> inWaves = new TreeSet<>();
         DryRunLoop loop = new DryRunLoop(
                 lead,
@@ -106,11 +121,15 @@ public final class DryRunLead {
                                 && rollout.state() == Rollout.State.Progressing
                                 && rollout.wave() > 0)
                         .ifPresent(rollout -> inWaves.addAll(rollout.components())));
-        loop.runUntil(SimulatedClockLead.HORIZON);
+        loop.runUntil(lead.elapsed().plus(horizon));
         return Optional.ofNullable(lead.decisions().get(wish.application()))
                 .filter(decision -> decision.generation() == wish.generation())
                 .map(decision ->
                         new PlannedDecision(decision, score.sheetOf(wish.application()), List.copyOf(inWaves)));
+    }
+
+    private static boolean movesData(@Nullable Decision decision) {
+        return decision != null && decision.data().values().stream().anyMatch(data -> data.transfer() != null);
     }
 
     private static boolean hasSpread(Wish wish) {

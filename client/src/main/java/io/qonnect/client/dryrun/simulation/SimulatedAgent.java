@@ -3,6 +3,7 @@ package io.qonnect.client.dryrun.simulation;
 import io.qonnect.kb.cluster.Capacity;
 import io.qonnect.kb.cluster.ServedApi;
 import io.qonnect.kb.cluster.reading.NodeAutoscalingLimitsReader;
+import io.qonnect.kb.data.DataReport;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.name.ComponentKey;
@@ -196,36 +197,49 @@ final class SimulatedAgent {
         ComponentReport last = copies.get(component);
         unscheduled.remove(component);
         if (last != null && isOf(copy, last) && last.condition() == CopyCondition.Gone) {
-            return Optional.empty();
+            return finishTask(copy, last);
         }
         nodes.release(component);
         return Optional.of(new ComponentReport(
-                component, copy.stamp(), copy.generation(), CopyCondition.Gone, false, 0, 0, null, null));
+                        component, copy.stamp(), copy.generation(), CopyCondition.Gone, false, 0, 0, null, null)
+                .withData(data(copy, last)));
     }
 
     private Optional<ComponentReport> run(ComponentKey component, Copy copy) {
         ComponentReport last = copies.get(component);
         boolean current = isOf(copy, last);
-        if (current && !unscheduled.contains(component) && !isStarting(last)) {
-            return Optional.empty();
+        if (last != null && current && !unscheduled.contains(component) && !isStarting(last)) {
+            return finishTask(copy, last);
         }
         boolean withoutPods = last != null && (last.completed() || last.idle());
         if (withoutPods || nodes.bind(component, copy.request())) {
             unscheduled.remove(component);
-            return Optional.of(available(component, copy, last));
+            return Optional.of(available(component, copy, last).withData(data(copy, last)));
         }
         return unscheduled.add(component) || !current
                 ? Optional.of(new ComponentReport(
-                        component,
-                        copy.stamp(),
-                        copy.generation(),
-                        CopyCondition.Progressing,
-                        false,
-                        0,
-                        copy.replicas(),
-                        "Unschedulable",
-                        "no node has room for one of its pods"))
+                                component,
+                                copy.stamp(),
+                                copy.generation(),
+                                CopyCondition.Progressing,
+                                false,
+                                0,
+                                copy.replicas(),
+                                "Unschedulable",
+                                "no node has room for one of its pods")
+                        .withData(data(copy, last)))
                 : Optional.empty();
+    }
+
+    /** Ends the data task that the real agent was working on when the dry run began. */
+    private static Optional<ComponentReport> finishTask(Copy copy, ComponentReport last) {
+        return SimulatedDataMover.isAtWork(copy.data(), last.data())
+                ? Optional.of(last.withData(data(copy, last)))
+                : Optional.empty();
+    }
+
+    private static @Nullable DataReport data(Copy copy, @Nullable ComponentReport last) {
+        return SimulatedDataMover.after(copy.data(), last == null ? null : last.data());
     }
 
     private static boolean isOf(Copy copy, @Nullable ComponentReport last) {

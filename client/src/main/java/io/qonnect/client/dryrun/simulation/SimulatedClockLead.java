@@ -196,11 +196,14 @@ final class SimulatedClockLead {
         return working;
     }
 
-    /** Whether every copy of the newest wish serves, and no old copy is left. */
+    /** Whether every copy of the newest wish serves, no old copy is left, and no data is about to move. */
     boolean isSettled(Wish wish) {
         Decision decision = dryRunInput.decisions().get(wish.application());
         return decision != null
                 && decision.generation() == wish.generation()
+                && decision.data().values().stream()
+                        .allMatch(data ->
+                                data.transfer() == null && data.failures().isEmpty())
                 && decision.copies().stream()
                         .allMatch(copy -> copy.generation() == wish.generation()
                                 && agent(copy.cluster())

@@ -1,0 +1,70 @@
+package io.qonnect.client.doctor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.qonnect.client.dryrun.simulation.DataFederation;
+import io.qonnect.client.view.AppStatus;
+import io.qonnect.client.view.FederationView;
+import io.qonnect.kb.data.Transfer.Step;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class DataChecksTest {
+    private final DataFederation federation = new DataFederation("");
+
+    private List<Finding> findings(long secondsLater) {
+        DiagnosisInput other = Fixture.healthy().input();
+        FederationView view = federation.view();
+        DiagnosisInput input = new DiagnosisInput(
+                other.commands(),
+                true,
+                federation.now().plusSeconds(secondsLater),
+                other.kafka(),
+                other.etcd(),
+                view,
+                view.highestReferencedStamp(),
+                List.of());
+        return FindingStandards.checked(Diagnosis.ofWorkloads(input, AppStatus.all(view), any -> true, false));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Seed, 3600", "Prefill, 3600", "Save, 30", "Restore, 30", "Start, 30"})
+    void aMoveAsPlannedIsNoFinding(Step step, long seconds) {
+        federation.drain().runUntil(step);
+
+        assertThat(findings(seconds)).isEmpty();
+    }
+
+    @Test
+    void aPauseThatNoLeadEndsIsAProblem() {
+        federation.drain().runUntil(Step.Restore);
+
+        assertThat(findings(600)).extracting(Finding::runbook).containsExactly(RunbookEntry.PAUSE_OVERDUE);
+    }
+
+    @Test
+    void aFailedMoveIsOneFindingAlsoIfTheComponentMayStay() {
+        federation
+                .drain()
+                .runUntil(Step.Seed)
+                .fail("The bucket does not exist.")
+                .run(2);
+        assertThat(findings(0)).extracting(Finding::runbook).containsExactly(RunbookEntry.DATA_MOVE_FAILED);
+
+        federation.declare(open -> open).run(2);
+        assertThat(findings(0))
+                .singleElement()
+                .extracting(Finding::detail)
+                .asString()
+                .contains("All its data is in fog-energy");
+    }
+
+    @Test
+    void reportsSnapshotsThatCannotBeDeleted() {
+        federation.drain().runUntil(Step.Seed).declare(open -> open).run(1).fail("Access denied.");
+
+        assertThat(findings(0)).extracting(Finding::runbook).containsExactly(RunbookEntry.SNAPSHOTS_KEPT);
+    }
+}

@@ -1,0 +1,216 @@
+package io.qonnect.client.view;
+
+import static io.qonnect.client.dryrun.simulation.DataFederation.APP;
+import static io.qonnect.client.dryrun.simulation.DataFederation.HOME;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.qonnect.client.change.MoveByHand;
+import io.qonnect.client.dryrun.simulation.DataFederation;
+import io.qonnect.client.health.Activity;
+import io.qonnect.client.incident.IncidentFinder;
+import io.qonnect.client.view.OperationProgress.Outcome;
+import io.qonnect.kb.cluster.ClusterRegistration;
+import io.qonnect.kb.data.DataStatus;
+import io.qonnect.kb.data.Transfer.Step;
+import io.qonnect.kb.event.Event;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Follows moves with data of a real lead through statuses, waiting commands and events. */
+class ComponentDataStatusTest {
+    private final DataFederation federation = new DataFederation("");
+
+    private OperationProgress drain() {
+        return ClusterDrainStatus.of(federation.view(), HOME).drainProgress();
+    }
+
+    @Test
+    void showsSizeAndPauseBeforeAMove() {
+        assertThat(federation.db().state()).isEqualTo(AppState.Serving);
+        assertThat(AppExplanation.of(federation.view(), APP, Optional.empty())
+                        .components()
+                        .get(0)
+                        .now())
+                .containsExactly("db has its data in fog-energy (206 MiB, predicted pause 20 s).");
+        assertThat(drain().sentences())
+                .containsExactly("shop db waits for its turn to move with its data (206 MiB, predicted pause 20 s)");
+    }
+
+    @ParameterizedTest
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "UNKNOWN")
+    void everyStepIsAMoveAndNoFault(Step step) {
+        federation.drain().runUntil(step);
+
+        AppStatus status = AppStatus.of(federation.view(), APP);
+        assertThat(status.state()).isEqualTo(AppState.Moving);
+        assertThat(status.activity()).isEqualTo(Activity.Moving);
+        assertThat(status.troubles()).isEmpty();
+        assertThat(status.health().needsAttention()).isFalse();
+        assertThat(status.health().label()).isEqualTo(step.compareTo(Step.Save) < 0 ? "Up" : "DataMoving");
+        assertThat(federation.db().copies())
+                .extracting(ComponentStatus.CopyStatus::label)
+                .doesNotContain("Retired");
+        assertThat(IncidentFinder.find(federation.view(), any -> true, federation.now()))
+                .isEmpty();
+        assertThat(drain().outcome()).isEqualTo(Outcome.Waiting);
+        assertThat(drain().sentences())
+                .singleElement()
+                .asString()
+                .startsWith("shop db moves with its data from fog-energy to ");
+        assertThat(federation.view().moves(APP)).hasSize(2);
+    }
+
+    @Test
+    void showsThePercentAndTheLengthOfThePause() {
+        federation.drain().runUntil(Step.Restore).progress(40).pass(11);
+
+        assertThat(drain().sentences().get(0)).endsWith("the last changes, 40 %; stopped for 10 s");
+    }
+
+    @Test
+    void aClusterWithOnlyOldClaimsIsDrained() {
+        federation.drain().run(30);
+
+        assertThat(drain().outcome()).isEqualTo(Outcome.Done);
+        assertThat(drain().sentences())
+                .last()
+                .asString()
+                .startsWith("shop db keeps old claims in fog-energy until 1970-01-08T");
+        assertThat(ClaimStatus.all(federation.view()))
+                .filteredOn(claim -> claim.cluster().equals(HOME))
+                .singleElement()
+                .satisfies(claim -> {
+                    assertThat(claim.state()).isEqualTo(ClaimStatus.State.Old);
+                    assertThat(claim.expires()).isNotNull();
+                });
+
+        federation.declare(ClusterRegistration::asForgotten).run(2);
+        assertThat(ClusterDrainStatus.of(federation.view(), HOME).oldClaimLines())
+                .isEmpty();
+    }
+
+    @Test
+    void theTimelineHasTheWholeMoveWithItsPause() {
+        Instant begun = federation.drain().runUntil(Step.Seed).decision().at();
+        federation.run(30);
+
+        MoveCollector.Move move = federation.view().moves(APP).get(1);
+        assertThat(move.at()).isEqualTo(begun);
+        assertThat(move.cause()).isEqualTo("ClusterDrained");
+        assertThat(move.arrived()).isNotNull();
+        assertThat(Objects.requireNonNull(move.outage()).waitedSeconds()).isPositive();
+    }
+
+    @Test
+    void eventsTellAMoveOnce() {
+        DataFederation brief = new DataFederation("keepOld: 1m").drain().run(90);
+
+        assertThat(brief.events())
+                .extracting(Event::reason)
+                .containsExactly(
+                        "DataMoveStarted",
+                        "DataMoving",
+                        "PlacementDecided",
+                        "DataMoveCompleted",
+                        "CopyServing",
+                        "OldClaimsExpired");
+        assertThat(brief.events().get(0).message()).contains("206 MiB, predicted pause 20 s");
+        assertThat(brief.events().get(3).message())
+                .contains("was stopped for", "Its old claims in fog-energy stay until");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"Seed", "Prefill", "Save", "Restore"})
+    void aFailureSaysWhereTheDataIsAndCanBeResumed(Step step) {
+        federation.drain().runUntil(step).fail("The disk is full.").run(2);
+
+        assertThat(drain().outcome()).isEqualTo(Outcome.Waiting);
+        assertThat(drain().sentences())
+                .singleElement()
+                .asString()
+                .contains("The disk is full. All its data is in fog-energy", "next attempt");
+        assertThat(federation.events())
+                .filteredOn(event -> event.severity() == Event.Severity.Warning)
+                .extracting(Event::reason)
+                .containsExactly("DataMoveFailed");
+        assertThat(federation.events())
+                .extracting(Event::reason)
+                .doesNotContain("CopyRetired", "DataLeft", "DataFound");
+        assertThat(federation.view().moves(APP)).hasSize(1);
+        assertThat(PlacementBlockers.failureMessages(federation.decision())).hasSize(1);
+
+        assertThat(federation.resume().run(1).db().state()).isEqualTo(AppState.Moving);
+    }
+
+    @Test
+    void waitingEndsWhenTheLeadHasGivenUp() {
+        federation.drain();
+        for (int i = 0; i < DataStatus.MAX_FAILED_PAUSES; i++) {
+            federation.runUntil(Step.Save);
+            assertThat(drain().outcome()).isEqualTo(Outcome.Waiting);
+            federation.fail("The disk is full.").run(2);
+        }
+
+        assertThat(drain().outcome()).isEqualTo(Outcome.Pending);
+        assertThat(federation.publication().outcome()).isEqualTo(Outcome.Pending);
+        assertThat(drain().sentences().get(0)).endsWith("only when the application is resumed or changed");
+    }
+
+    @Test
+    void aMoveThatIsNoLongerNeededIsNoFailure() {
+        federation.drain().runUntil(Step.Prefill).declare(open -> open).run(3);
+
+        assertThat(federation.events())
+                .extracting(Event::reason)
+                .containsExactly("DataMoveStarted", "DataMoveWithdrawn");
+        assertThat(federation.db().state()).isEqualTo(AppState.Serving);
+    }
+
+    @Test
+    void aHomeThatIsLostDuringThePauseStillHasTheData() {
+        federation.drain().runUntil(Step.Save).loseHome().run(3);
+
+        assertThat(drain().outcome()).isEqualTo(Outcome.Pending);
+        assertThat(drain().sentences().get(0)).contains("stays with its data");
+        assertThat(ClusterDrainStatus.of(federation.view(), HOME).lines().get(0))
+                .contains("the only current data");
+        assertThat(federation.db().health().isOutage()).isTrue();
+    }
+
+    @Test
+    void aVersionThatExcludesTheHomeIsDoneOnlyInTheDestination() {
+        federation.publish(DataFederation.spec("", "placement: {clusterAffinity: {exclude: [fog-energy]}}"));
+
+        for (int i = 0; i < 60 && federation.publication().outcome() == Outcome.Waiting; i++) {
+            federation.run(1);
+        }
+        assertThat(federation.publication().outcome()).isEqualTo(Outcome.Done);
+        assertThat(federation.db().cluster()).isNotNull().isNotEqualTo(HOME);
+    }
+
+    @Test
+    void aMoveByHandWaitsUntilItHasEndedOrFailed() {
+        MoveByHand move = new MoveByHand(APP, "db", "fog-cost");
+        federation.publish(move.applyTo(DataFederation.spec("", ""))).runUntil(Step.Prefill);
+        assertThat(move.progress(federation.view(), federation.publication()).outcome())
+                .isEqualTo(Outcome.Waiting);
+
+        federation.fail("The disk is full.").run(3);
+        assertThat(move.progress(federation.view(), federation.publication()).sentences())
+                .singleElement()
+                .asString()
+                .contains("All its data is in fog-energy");
+        assertThat(AppStatus.of(federation.view(), APP).troubles())
+                .singleElement()
+                .asString()
+                .contains("The disk is full");
+
+        federation.resume().run(30);
+        assertThat(move.progress(federation.view(), federation.publication()).sentences())
+                .containsExactly("db serves on fog-cost");
+    }
+}
