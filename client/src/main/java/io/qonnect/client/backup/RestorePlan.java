@@ -119,6 +119,24 @@ public record RestorePlan(
         return new RestorePlan(still, existing, deleted, allRefused, rebuilds, allWarnings);
     }
 
+    /** Returns the plan without the applications that would start a component with {@code data} on empty claims. */
+    public RestorePlan requiringData(FederationView view) {
+        Map<AppKey, List<String>> reasons = new TreeMap<>();
+        published.forEach((key, document) -> {
+            List<String> missing = DataHomeCheck.unreported(
+                    ApplicationReader.read(Json.bytes(document)).orElseThrow(), view);
+            if (!missing.isEmpty()) {
+                reasons.put(
+                        key,
+                        List.of(
+                                "No cluster reports the data of " + String.join(", ", missing)
+                                        + ", which would start on empty claims.",
+                                "Run the same again when the cluster with that data reports. If there is no data to keep, add --allow-empty-data."));
+            }
+        });
+        return refusing(reasons);
+    }
+
     /** Returns why Intake would refuse an application of the backup. */
     private static List<String> problems(
             ReadResult<Application> read, ChangeHeaders headers, Map<AppKey, Wish> known, Map<String, Tenant> tenants) {

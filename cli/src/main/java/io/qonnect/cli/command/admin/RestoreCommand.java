@@ -72,7 +72,8 @@ public final class RestoreCommand extends BaseCommand {
             names = "--without",
             paramLabel = "CLUSTER",
             split = ",",
-            description = "Do not wait for this cluster. What runs there is started elsewhere.")
+            description =
+                    "Do not wait for this cluster. What runs there is started elsewhere, except components with `data`.")
     List<String> without = new ArrayList<>();
 
     @Option(
@@ -87,6 +88,12 @@ public final class RestoreCommand extends BaseCommand {
             description =
                     "Leave out the applications whose Secrets need a key that the federation lacks, and restore the others.")
     boolean skipMissingKeys;
+
+    @Option(
+            names = "--allow-empty-data",
+            description =
+                    "Also restore applications whose `data` no cluster reports. Those components may start on empty claims.")
+    boolean allowEmptyData;
 
     @Mixin
     ConnectionOptions connection = new ConnectionOptions();
@@ -110,6 +117,7 @@ public final class RestoreCommand extends BaseCommand {
                 if (!plan.published().isEmpty()) {
                     latest = await(awaited, requiredKeys, waitTimeout);
                     plan = plan.withReports(latest, named);
+                    plan = allowEmptyData ? plan : plan.requiringData(latest);
                 }
             }
             plan = plan.refusing(new RestoreKeyCheck(backup, plan.published().keySet()).refusals(latest))
