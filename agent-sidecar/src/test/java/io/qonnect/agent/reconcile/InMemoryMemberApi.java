@@ -485,12 +485,9 @@ public final class InMemoryMemberApi implements MemberClusterApi {
         if (live == null) {
             return;
         }
-        if (!live.path("metadata")
-                        .path("resourceVersion")
-                        .equals(read.path("metadata").path("resourceVersion"))
-                || !live.path("metadata")
-                        .path("uid")
-                        .equals(read.path("metadata").path("uid"))) {
+        JsonNode version = read.at("/metadata/resourceVersion");
+        if ((!version.isNull() && !live.at("/metadata/resourceVersion").equals(version))
+                || !live.at("/metadata/uid").equals(read.at("/metadata/uid"))) {
             throw new ApiFailure(409, "Conflict", ref.text() + " has changed");
         }
         if (kept.contains(ref.kind())) {

@@ -68,7 +68,7 @@ final class MoverJobRenderer {
         }
     }
 
-    private static String readScript() {
+    static String readScript() {
         try (InputStream script = Objects.requireNonNull(MoverJobRenderer.class.getResourceAsStream("mover.sh"))) {
             return new String(script.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException unreadable) {

@@ -42,7 +42,7 @@ public interface MemberClusterApi {
         return new NoDryRunUpdateApi(this);
     }
 
-    /** Deletes exactly the object that was read: its uid and resourceVersion are preconditions. */
+    /** Deletes exactly the object that was read: its uid and, unless it is null, its resourceVersion are preconditions. */
     void delete(ObjectRef ref, JsonNode read) throws ApiFailure;
 
     /** Deletes a workload like {@link #delete}, but the workload stays in deletion until its last pod is gone. */

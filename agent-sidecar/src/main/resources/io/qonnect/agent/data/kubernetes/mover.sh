@@ -34,7 +34,8 @@ attempt() {
 # Fails unless the last attempt has succeeded. That includes restic's code 3, a snapshot that lacks unreadable files.
 require() {
   [ "$code" = 0 ] || fail "$1: $(sed -e 's/^{.*"message":"\([^"]*\)".*"item":"\([^"]*\)".*/\2: \1/' \
-    -e 's/^{.*"message":"\(.*\)".*/\1/' "$WORK/errors" | grep . | head -n 2 | tr '\n' ' ' || echo "exit code $code")"
+    -e 's/^{.*"message":"\(.*\)".*/\1/' -e 's/.*Fatal: //' -e 's/unable to open repository at [^ ]*: //' "$WORK/errors" |
+    grep . | head -n 2 | tr '\n' ' ' || echo "exit code $code")"
 }
 
 # Finds a claim's files. The file system's own lost+found is no part of the data.

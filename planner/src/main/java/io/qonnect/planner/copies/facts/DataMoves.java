@@ -77,7 +77,8 @@ public final class DataMoves {
                 .or(() -> draft.failures
                         .in(component, home)
                         .filter(failure -> draft.hasCopy(component, home, CopyState.Preparing))
-                        .map(Failure::message));
+                        .map(Failure::message))
+                .map(text -> text.replaceFirst("\\.$", ""));
     }
 
     /** Returns why the scores rule a cluster out even for a component that runs there. */

@@ -1,0 +1,162 @@
+package io.qonnect.agent.loop;
+
+import static io.qonnect.agent.loop.DataClusterFixture.CHECKSUM;
+import static io.qonnect.agent.loop.DataClusterFixture.CLAIM;
+import static io.qonnect.agent.loop.DataClusterFixture.task;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.agent.data.ClaimMark;
+import io.qonnect.agent.inventory.ObjectRef;
+import io.qonnect.kb.data.DataState;
+import io.qonnect.kb.data.DataTask;
+import io.qonnect.kb.data.Snapshot;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests the agent of the cluster that data goes to. */
+class DataDestinationTest {
+    private static final String RESTORED = "checksum." + CLAIM + "=" + CHECKSUM;
+
+    private final DataClusterFixture cluster = new DataClusterFixture();
+
+    @Test
+    void createsTheNamespaceAndMarkedClaimsButNoWorkload() {
+        cluster.stop(task(DataTask.Kind.Prefill, 2));
+
+        assertThat(cluster.api.namespaces).containsExactly("shop");
+        assertThat(cluster.claims()).containsExactly("data-db-0=Restoring");
+        assertThat(cluster.all("StatefulSet")).isEmpty();
+        assertThat(cluster.job().at("/spec/template/spec/containers").findValuesAsText("image"))
+                .contains("postgres:15");
+        assertThat(cluster.all("Secret"))
+                .singleElement()
+                .satisfies(copy -> assertThat(
+                                copy.at("/metadata/ownerReferences/0/kind").asText())
+                        .isEqualTo("NetworkPolicy"));
+        assertThat(cluster.report().kept()).isEqualTo(CLAIM);
+    }
+
+    @Test
+    void permitsPodsOnlyAfterTheLastRestore() {
+        cluster.stop(task(DataTask.Kind.Prefill, 2));
+        cluster.bindClaims();
+        cluster.endJob("Restore", 0, "");
+        cluster.run(DataTask.keep(2, "store", List.of()));
+        assertThat(cluster.hasPermit()).isFalse();
+        assertThat(cluster.report().message()).contains("an incomplete copy");
+
+        restore(RESTORED);
+        assertThat(cluster.hasPermit()).isFalse();
+        cluster.run(DataTask.keep(2, "store", List.of()));
+
+        assertThat(cluster.hasPermit()).isTrue();
+        assertThat(cluster.claims()).containsExactly("data-db-0=");
+    }
+
+    @Test
+    void failsARestoreWhoseOwnersOrModesDiffer() {
+        restore("checksum." + CLAIM + "=0123456789abcdef");
+
+        assertThat(cluster.data().state()).isEqualTo(DataState.Restoring);
+        assertThat(cluster.result().failure()).contains("differ from the saved ones");
+    }
+
+    @Test
+    void givesNoPermitIfARestoredClaimWasReplaced() {
+        restore(RESTORED);
+        cluster.add(Manifests.boundClaim(CLAIM));
+
+        cluster.run(DataTask.keep(2, "store", List.of()));
+
+        assertThat(cluster.hasPermit()).isFalse();
+        assertThat(cluster.report().message()).startsWith("the claim data-db-0 was deleted during a move");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"data-db-0", "data-db-7"})
+    void touchesNoClaimWithFilesOfItsOwn(String claim) {
+        cluster.api.namespaces.add("shop");
+        cluster.api.allowed.add("shop");
+        cluster.add(Manifests.boundClaim(claim));
+
+        cluster.stop(task(DataTask.Kind.Prefill, 2));
+        cluster.endJob("Check", 0, "checksum." + claim + "=0123456789abcdef");
+
+        assertThat(cluster.result().failure()).startsWith("the claim " + claim + " has files that no snapshot has");
+        assertThat(cluster.claims()).containsExactly(claim + "=");
+    }
+
+    @Test
+    void deletesAnEmptyClaimOfAnOrdinalThatTheSourceLacks() {
+        cluster.api.namespaces.add("shop");
+        cluster.api.allowed.add("shop");
+        cluster.add(Manifests.boundClaim("data-db-1"));
+
+        cluster.stop(task(DataTask.Kind.Prefill, 2));
+        cluster.endJob("Check", 0, "checksum.data-db-1=" + ClaimMark.EMPTY);
+
+        assertThat(cluster.claims()).containsExactly("data-db-0=Restoring");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5f1c0a2b, ../etc", "5f1c0a2b, others", "latest, data-db-0"})
+    void refusesASnapshotThatTheSourceHasMadeUp(String id, String claim) {
+        cluster.stop(new DataTask(
+                DataTask.Kind.Prefill, 2, "store", "1", 1, List.of(new Snapshot(id, Map.of(claim, ""), 1)), List.of()));
+
+        assertThat(cluster.result().failure()).contains("does not fit");
+        assertThat(cluster.claims()).isEmpty();
+    }
+
+    @Test
+    void startsNoJobWhileThePodOfAnEarlierOneStillWrites() {
+        cluster.stop(task(DataTask.Kind.Prefill, 2));
+        ObjectNode earlier = cluster.jobPod("Running");
+
+        cluster.stop(task(DataTask.Kind.Restore, 2));
+        assertThat(cluster.all("Job")).isEmpty();
+
+        cluster.api.objects.remove(ObjectRef.of(earlier));
+        cluster.pass(Duration.ofSeconds(1));
+        assertThat(cluster.variable("FINAL")).isEqualTo("true");
+    }
+
+    @Test
+    void failsWhenAnImageCannotBePulled() {
+        cluster.stop(task(DataTask.Kind.Prefill, 2));
+        cluster.jobPod("Pending")
+                .withObject("/status/containerStatuses/0/state/waiting")
+                .put("reason", "ImagePullBackOff")
+                .put("message", "not found");
+
+        cluster.pass(Duration.ofSeconds(10));
+        assertThat(cluster.data().result()).isNull();
+        cluster.pass(Duration.ofSeconds(30));
+
+        assertThat(cluster.result().failure()).endsWith("cannot start: not found");
+    }
+
+    @Test
+    void deletingTheComponentLeavesNoCopy() {
+        cluster.stop(task(DataTask.Kind.Prefill, 2));
+        cluster.bindClaims();
+
+        cluster.deleteComponent();
+
+        assertThat(cluster.claims()).isEmpty();
+        assertThat(cluster.all("ConfigMap")).isEmpty();
+        assertThat(cluster.all("Job")).isEmpty();
+    }
+
+    private void restore(String result) {
+        cluster.stop(task(DataTask.Kind.Restore, 2));
+        cluster.bindClaims();
+        cluster.endJob("Restore", 0, result);
+    }
+}
