@@ -56,9 +56,9 @@ final class DataDestinationChooser {
                 .forEach(cluster -> SlotConnections.harmOfMove(draft, home.slot(), home.cluster, cluster)
                         .ifPresent(harm -> harmful.putIfAbsent(cluster, harm.text())));
         Map<String, String> failed = new TreeMap<>(harmful);
-        draft.data
-                .status(component.name())
-                .failures()
+        draft.data.status(component.name()).failures().stream()
+                // a move by hand has no other destination
+                .filter(failure -> need != null || !failure.destination().equals(component.movedTo()))
                 .forEach(failure -> failed.putIfAbsent(
                         failure.destination(), "a move to " + failure.destination() + " has failed"));
         // the neighbours in a drained cluster must leave too, and follow the data

@@ -17,6 +17,7 @@ import io.qonnect.planner.copies.draft.DecisionCause;
 import io.qonnect.planner.copies.draft.DecisionDraft;
 import io.qonnect.planner.copies.facts.DataMoves;
 import io.qonnect.planner.copies.facts.MoveHold;
+import io.qonnect.planner.copies.facts.ObjectHandovers;
 import io.qonnect.planner.copies.input.AwaitedChange;
 import io.qonnect.planner.selection.SelectionResult;
 import io.qonnect.qos.explain.RejectionKind;
@@ -143,17 +144,21 @@ public final class DataMoveRule {
             explain(
                     PendingComponent.DATA_KEPT,
                     "the data of " + name + " stays in " + home.cluster + ", because a move would stop " + name
-                            + " for longer than its maxPause of " + settings.maxPauseSeconds() + " s");
+                            + " for longer than its maxPause of " + settings.maxPauseSeconds() + " s"
+                            + (status.lastMove() == null
+                                    ? ""
+                                    : ". That is predicted from its last move; resume the application if a fault has delayed that move"));
         } else if (isHomeReady() && (need != null || bytes != null || !isForGain(pick.get()))) {
             begin(pick.get(), chooser.reasons(pick.get(), need), bytes, pause);
         }
     }
 
-    /** Whether the home has confirmed its data under the newest version, and sends no other data. */
+    /** Whether the home has confirmed its data under the newest version, hands no object over, and sends no other data. */
     private boolean isHomeReady() {
         return status.stay() > 0
                 && !draft.isOutdated(home)
                 && !draft.input.newGeneration()
+                && !ObjectHandovers.isNeeded(draft, home)
                 && DataMoves.confirmedReport(draft, home)
                         .filter(report -> report.state() == DataState.Current && report.stay() == status.stay())
                         .isPresent()

@@ -7,6 +7,7 @@ import io.qonnect.kb.decision.CopyState;
 import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionCause;
 import io.qonnect.planner.copies.draft.DecisionDraft;
+import io.qonnect.planner.copies.facts.DataMoves;
 import io.qonnect.planner.copies.facts.ObjectHandovers;
 import io.qonnect.planner.copies.facts.ObjectTakers;
 import java.util.HashMap;
@@ -123,7 +124,8 @@ public final class ObjectHandoverRule {
         copy.cancelRetirement(before.reason());
         boolean stays = draft.input.spec().isExclusive()
                 ? ObjectHandovers.isBeingTakenOver(draft, copy)
-                : ObjectHandovers.isNeeded(draft, copy) || draft.hasOnlyInstance(copy, before.state());
+                : ObjectHandovers.isNeeded(draft, copy)
+                        || (draft.hasOnlyInstance(copy, before.state()) && !DataMoves.isStopped(draft, copy.component));
         if (!stays || lostAtStart) {
             copy.transitionTo(CopyState.Retired, retired);
         } else if (before.state() != CopyState.Draining

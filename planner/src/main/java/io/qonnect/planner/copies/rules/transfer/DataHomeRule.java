@@ -60,9 +60,7 @@ public final class DataHomeRule {
                 reportedHome(reports).ifPresent(home -> draft.data.setHome(name, home));
             }
             draft.data.updateStatus(name, none -> DataStatus.NONE.withFresh(!draft.data.hasHome(name)));
-        } else if (current != null
-                && current.homes().containsKey(name)
-                && !Objects.equals(current.homes().get(name), draft.data.home(name))) {
+        } else if (current != null && hasLostItsHome(current)) {
             // The home was given up, or claims were handed over. Old copies may be all that is left, so none is
             // deleted.
             draft.data.updateStatus(name, earlier -> DataStatus.NONE.withFresh(true));
@@ -71,6 +69,13 @@ public final class DataHomeRule {
         if (home != null && draft.data.status(name).stay() == 0) {
             learnStay(home);
         }
+    }
+
+    private boolean hasLostItsHome(Decision current) {
+        String home = draft.data.home(name);
+        return current.homes().containsKey(name)
+                ? !current.homes().get(name).equals(home)
+                : home == null && draft.data.status(name).stay() > 0;
     }
 
     /** Whether the data was on its way, so that a silent cluster may have newer data than any that reports. */
@@ -142,7 +147,8 @@ public final class DataHomeRule {
 
     private void learnStay(String home) {
         boolean fresh = draft.data.status(name).fresh();
-        DataMoves.report(draft, name, home)
+        // a home without data may still report the data of an application that has just been deleted
+        (fresh ? DataMoves.confirmedReport(draft, draft.copy(name, home)) : DataMoves.report(draft, name, home))
                 .filter(report -> fresh
                         ? report.state() == DataState.Current
                         : report.state().isComplete())

@@ -107,9 +107,13 @@ final class TransferEnder {
         withdraw(why);
     }
 
-    /** Gives the move up without counting a failure. {@code HomeStartRule} then starts a stopped component again. */
+    /**
+     * Gives the move up without counting a failure. {@code HomeStartRule} then starts a stopped component again. If the
+     * source is gone for good, the component starts afresh, and the copies stay because they are all that is left.
+     */
     void withdraw(String why) {
         DataStatus status = draft.data.status(name);
+        boolean sourceIsGone = draft.input.facts().forgotten(move.source());
         CopyDraft source = draft.copy(name, move.source());
         if (source != null && source.is(CopyState.Retired)) {
             source.setDataTask(null);
@@ -120,14 +124,17 @@ final class TransferEnder {
             boolean keptAnyway = status.leftovers().stream()
                     .anyMatch(left -> move.destination().equals(left.cluster()));
             destination.transitionTo(CopyState.Retired, "the move of its data to this cluster was given up");
-            destination.setDataTask(keptAnyway ? null : DataTask.cleanUp(DataTask.Kind.Discard));
+            destination.setDataTask(keptAnyway || sourceIsGone ? null : DataTask.cleanUp(DataTask.Kind.Discard));
         }
         draft.clearPending(slot);
         draft.data.updateStatus(
-                name, earlier -> earlier.withTransfer(null).leaving(List.of(Leftover.snapshots(move.id(), now))));
+                name,
+                earlier -> sourceIsGone
+                        ? DataStatus.NONE.withFresh(true)
+                        : earlier.withTransfer(null).leaving(List.of(Leftover.snapshots(move.id(), now))));
         draft.addCause(
                 DecisionCause.Deadline,
-                "the move of " + name + " to " + move.destination() + " is given up, and its data stays in "
-                        + move.source() + ": " + why);
+                "the move of " + name + " to " + move.destination() + " is given up"
+                        + (sourceIsGone ? "" : ", and its data stays in " + move.source()) + ": " + why);
     }
 }

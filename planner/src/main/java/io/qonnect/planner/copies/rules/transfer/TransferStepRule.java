@@ -94,9 +94,12 @@ public final class TransferStepRule {
         draft.data.status(name).openTransfer().ifPresent(this::holdSlot);
     }
 
+    /** Whether the pause is over. Giving the move up would not end the pause while the source is lost. */
     private boolean isOverdue() {
         Instant stoppedAt = move.stoppedAt();
-        return stoppedAt != null && draft.triggers.hasPassed(stoppedAt.plusSeconds(settings.maxPauseSeconds()));
+        return stoppedAt != null
+                && !isLost(move.source())
+                && draft.triggers.hasPassed(stoppedAt.plusSeconds(settings.maxPauseSeconds()));
     }
 
     /** Returns why the move cannot go on. Once the data is saved, the move does not need its source any more. */
@@ -140,9 +143,13 @@ public final class TransferStepRule {
         return seen != null && (seen.condition() == CopyCondition.Blocked || seen.condition() == CopyCondition.Failed);
     }
 
+    private boolean isLost(String cluster) {
+        return draft.input.facts().forgotten(cluster) || draft.input.lostFor(cluster, 0);
+    }
+
     private Optional<String> obstacleIn(String cluster) {
         PlanningContext facts = draft.input.facts();
-        if (facts.forgotten(cluster) || draft.input.lostFor(cluster, 0)) {
+        if (isLost(cluster)) {
             return Optional.of(cluster + " is lost");
         }
         return facts.servedApi(cluster) == null || draft.input.movesData(cluster)
@@ -230,6 +237,8 @@ public final class TransferStepRule {
     /** Keeps the other rules from choosing a cluster for the component while the move is open. */
     private void holdSlot(Transfer open) {
         Slot slot = Slot.first(name);
+        // the destination has no copy during the first backup, so nothing else would notice its loss or its drain
+        draft.triggers.awaitClusters(List.of(open.destination()));
         draft.settle(slot);
         draft.clearPending(slot);
         if (open.stopsComponent()) {

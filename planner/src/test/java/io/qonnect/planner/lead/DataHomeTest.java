@@ -1,0 +1,76 @@
+package io.qonnect.planner.lead;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.qonnect.kb.data.DataReport;
+import io.qonnect.kb.data.DataState;
+import io.qonnect.kb.data.Leftover;
+import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.name.Stamp;
+import io.qonnect.kb.report.ComponentReport;
+import io.qonnect.kb.report.CopyCondition;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests how a lead without decisions, as after a restore into an empty Kafka, finds the data from the agents' reports. */
+class DataHomeTest {
+    private final DataLead db = new DataLead();
+    private final DocumentLead shop = db.shop;
+
+    private void stopped(String cluster, DataState state, long stay) {
+        reports(cluster, CopyCondition.Gone, state, stay);
+    }
+
+    private void reports(String cluster, CopyCondition condition, DataState state, long stay) {
+        shop.lead.report(
+                cluster,
+                new ComponentReport(
+                                LeadFixture.APP.component("db"), new Stamp(1, 7), 1, condition, true, 0, 1, null, null)
+                        .withData(new DataReport(state, stay, null, null, null)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "Restoring, 4, Current, 3, 3",
+        "Restored, 4, Saved, 3, 3",
+        "Released, 2, Restored, 3, 3",
+        "Saved, 2, Current, 3, 3",
+        "Released, 2, Saved, 3, 3"
+    })
+    void startsWhereTheCurrentDataIs(DataState inA, long stayInA, DataState inB, long stayInB, long stay) {
+        stopped("a", inA, stayInA);
+        stopped("b", inB, stayInB);
+
+        shop.publish(DataLead.database(""), DataLead.SHEET);
+
+        assertThat(db.tasks()).contains("db@b:Preparing Keep").noneMatch(copy -> copy.startsWith("db@a:Preparing"));
+        assertThat(db.task("b").stay()).isEqualTo(stay);
+        assertThat(db.status().leftovers()).extracting(Leftover::cluster).containsExactly("a");
+    }
+
+    @Test
+    void waitsForASilentClusterThatMayHaveNewerData() {
+        stopped("a", DataState.Saved, 1);
+        shop.loseCluster("b");
+
+        shop.publish(DataLead.database(""), DataLead.SHEET);
+        assertThat(db.tasks()).isEmpty();
+        assertThat(shop.pending("db")).contains("waits for the reports of b");
+
+        reports("b", CopyCondition.Available, DataState.Current, 2);
+        shop.lead.heal("b");
+        shop.lead.pass(shop.lead.blip());
+        assertThat(db.tasks()).containsExactly("db@a:Retired Release", "db@b:Preparing Keep");
+    }
+
+    @Test
+    void aReportAloneBringsNoSecretsToAnExcludedCluster() {
+        stopped("a", DataState.Saved, 1);
+
+        shop.publish(DataLead.database("placement: {clusterAffinity: {exclude: [a]}}"), "db b=0.5 a=Excluded");
+
+        assertThat(db.tasks()).isEmpty();
+        assertThat(shop.pending("db")).contains(PendingComponent.SECRETS_WITHHELD);
+    }
+}
