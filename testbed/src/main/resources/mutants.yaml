@@ -115,8 +115,8 @@
   breaks: 'a retired copy is forgotten before its cluster says that it is gone'
   patches:
     - source: io/qonnect/planner/copies/rules/lifecycle/CopyStateUpdateRule.java
-      find: 'copy.before != null && draft.input.gone(copy.before) &&'
-      put: 'copy.before != null && copy.before.state() == CopyState.Retired &&'
+      find: '&& draft.input.gone(copy.before)'
+      put: '&& copy.before.state() == CopyState.Retired'
 
 # Output: from decisions to commands
 
@@ -521,3 +521,77 @@
     - source: io/qonnect/agent/link/RunnerUpSwitch.java
       find: 'return planned.isDown() &&'
       put: 'return false && planned.isDown() &&'
+
+- name: restore-not-compared
+  breaks: 'an agent accepts restored files that differ from the saved ones'
+  scenario: data
+  patches:
+    - source: io/qonnect/agent/data/DataReceiver.java
+      find: 'for (int i = 0; last && i < snapshots.size(); i++) {'
+      put: 'for (int i = snapshots.size(); last && i < snapshots.size(); i++) {'
+
+- name: third-ordinal-stays-behind
+  breaks: 'an agent moves only the first two claims of a StatefulSet'
+  scenario: data
+  patches:
+    - source: io/qonnect/agent/data/ClaimLayout.java
+      find: '(0|[1-9][0-9]{0,8})'
+      put: '(0|1)'
+
+- name: reported-home-ignored
+  breaks: 'after a restore, the lead starts a stopped component wherever it scores best'
+  scenario: data
+  patches:
+    - source: io/qonnect/planner/copies/rules/transfer/DataHomeRule.java
+      find: 'reportedHome(reports).ifPresent('
+      put: 'reportedHome(Map.of()).ifPresent('
+
+- name: mark-counts-as-proof
+  breaks: 'an agent overwrites or deletes a marked claim without looking at its files'
+  scenario: data
+  patches:
+    - source: io/qonnect/agent/data/TaskStep.java
+      find: '!claim.isBeingRestored()'
+      put: 'claim.mark() == null'
+
+- name: unmarked-claim-overwritten
+  breaks: 'an agent restores into a claim that is no copy'
+  scenario: data
+  patches:
+    - source: io/qonnect/agent/data/TaskStep.java
+      find: '!claim.isBeingRestored()'
+      put: 'claim.mark() != null && !claim.isBeingRestored()'
+
+- name: stop-for-a-move-deletes
+  breaks: 'the lead stops the source of a move as if the component were deleted'
+  scenario: data
+  patches:
+    - source: io/qonnect/planner/copies/rules/transfer/TransferStepRule.java
+      find: 'enter(move.withStep(Transfer.Step.Save)'
+      put: 'source.retirePermanently("it moves"); enter(move.withStep(Transfer.Step.Save)'
+
+- name: any-run-gets-a-permit
+  breaks: 'an agent lets pods start for a lead of an earlier release, which knows no data'
+  scenario: data
+  patches:
+    - source: io/qonnect/agent/data/PermitKeeper.java
+      find: 'DataRecord next = record;'
+      put: 'DataRecord next = task == null ? grant(record) : record;'
+
+- name: pods-need-no-permit
+  breaks: 'the reader adds no permit to the workloads of a component with data'
+  scenario: data
+  patches:
+    - source: io/qonnect/admission/application/DataReader.java
+      find: 'object.kind().hasReplicas() ?'
+      put: 'false ?'
+
+- name: lost-home-is-replaced
+  breaks: 'the lead starts a component afresh while its home is cut off'
+  scenario: data
+  patches:
+    - source: io/qonnect/planner/copies/rules/transfer/DataHomeRule.java
+      find: 'Decision current = draft.input.current();'
+      put: >-
+        Decision current = draft.input.current();
+        draft.data.forgetHomes((pinned, at) -> pinned.equals(name) && draft.input.lostFor(at, 0));

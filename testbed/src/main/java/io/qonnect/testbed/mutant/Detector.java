@@ -5,7 +5,8 @@ public enum Detector {
     faults("io.qonnect.testbed.simulation.SimulationSeeds"),
     spread("io.qonnect.testbed.simulation.SpreadSeeds"),
     load("io.qonnect.testbed.simulation.load.LoadSeeds"),
-    reports("io.qonnect.testbed.simulation.reports.FalseReportSeeds");
+    reports("io.qonnect.testbed.simulation.reports.FalseReportSeeds"),
+    data("io.qonnect.testbed.simulation.data.DataSeeds");
 
     private final String runner;
 

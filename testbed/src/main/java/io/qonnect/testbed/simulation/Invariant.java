@@ -97,5 +97,13 @@ public enum Invariant {
     /** A version passes no wave before it has soaked, and going back to the baseline deletes no claim. */
     Waves,
     /** Calls to a spread component are never left without endpoints while one of its copies answers. */
-    Switch
+    Switch,
+    /** No pod of a component with {@code data} starts on empty, stale or half-restored claims. */
+    Permit,
+    /** A move with data overwrites or deletes nothing that no snapshot has had. */
+    Expendable,
+    /** A component with {@code data} never has running pods in two clusters. */
+    OneWriter,
+    /** The claims that serve have every acknowledged write, also those of ordinals that are scaled down. */
+    Acknowledged
 }

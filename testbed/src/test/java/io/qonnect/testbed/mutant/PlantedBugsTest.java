@@ -34,7 +34,16 @@ class PlantedBugsTest {
         "waves-do-not-soak, Waves",
         "rollback-drops-claims, Waves",
         "nearest-though-empty, Switch",
-        "agent-never-switches, Switch"
+        "agent-never-switches, Switch",
+        "restore-not-compared, Permit",
+        "third-ordinal-stays-behind, Permit",
+        "reported-home-ignored, Permit",
+        "mark-counts-as-proof, Expendable",
+        "unmarked-claim-overwritten, Expendable",
+        "stop-for-a-move-deletes, Expendable",
+        "any-run-gets-a-permit, OneWriter",
+        "pods-need-no-permit, OneWriter",
+        "lost-home-is-replaced, OneWriter"
     })
     void isFoundByItsInvariant(String name, String invariant) {
         Mutant mutant = MutantDefinitionReader.read().stream()

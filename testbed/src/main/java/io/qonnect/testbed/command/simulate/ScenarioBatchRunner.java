@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
 
-/** Implements {@code qonnect simulate} for the scenarios {@code load} and {@code reports}. */
+/** Implements {@code qonnect simulate} for the scenarios {@code load}, {@code reports} and {@code data}. */
 final class ScenarioBatchRunner implements ParallelSeedRunner.Observer<ScenarioOutcome> {
     private final String scenario;
     private final SimulationRequest request;

@@ -4,6 +4,7 @@ import io.qonnect.cli.command.TestbedCommand;
 import io.qonnect.cli.console.Console;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.testbed.command.federation.ReportFileWriter;
+import io.qonnect.testbed.simulation.data.DataSimulation;
 import io.qonnect.testbed.simulation.load.LoadSimulation;
 import io.qonnect.testbed.simulation.reports.FalseReportSimulation;
 import java.nio.file.Path;
@@ -38,6 +39,7 @@ public final class SimulateCommand extends TestbedCommand.Simulate {
         spread,
         load,
         reports,
+        data,
         week
     }
 
@@ -49,6 +51,7 @@ public final class SimulateCommand extends TestbedCommand.Simulate {
                     + " spread: the same faults, with components in several clusters and versions in waves."
                     + " load: power and prices respond to load."
                     + " reports: an agent lies to attract Secrets."
+                    + " data: components move with their data, while every step fails."
                     + " week: report is compared with an independent ledger, for the seeds 1..20 by default.")
     Kind scenario = Kind.faults;
 
@@ -124,6 +127,7 @@ public final class SimulateCommand extends TestbedCommand.Simulate {
                 case load -> ScenarioBatchRunner.simulate(scenario.name(), LoadSimulation::run, request, console);
                 case reports ->
                     ScenarioBatchRunner.simulate(scenario.name(), FalseReportSimulation::run, request, console);
+                case data -> ScenarioBatchRunner.simulate(scenario.name(), DataSimulation::run, request, console);
                 case week -> WeekBatchRunner.simulate(request, console);
             };
         }

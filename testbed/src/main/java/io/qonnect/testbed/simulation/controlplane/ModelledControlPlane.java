@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 
 /**
  * Connects {@link ModelledStreams} and a {@link ModelledLead}, and moves their clock in ticks. Agents send a heartbeat for each tick, so the timeouts for heartbeats are counted in ticks. All other settings are the defaults.
@@ -143,7 +144,12 @@ public final class ModelledControlPlane {
 
     /** Replaces the lead with a process that reads all topics from their start, and sends every command again. */
     public void replaceLead(long epoch) {
-        lead = lead.successor();
+        replaceLead(epoch, UnaryOperator.identity());
+    }
+
+    /** Replaces the lead with one that reads each input through a view, which may hide what an earlier release ignores. */
+    public void replaceLead(long epoch, UnaryOperator<LeadInput> view) {
+        lead = lead.successor(view);
         elect(epoch);
     }
 
@@ -184,6 +190,10 @@ public final class ModelledControlPlane {
         streams.spec(application.toString(), document, offset);
     }
 
+    public void delete(AppKey application) {
+        streams.spec(application.toString(), null);
+    }
+
     public void publishTenant(String namespace, byte[] document) {
         streams.spec(TenantDocumentCodec.key(namespace), document);
     }
@@ -194,6 +204,11 @@ public final class ModelledControlPlane {
 
     public void report(String cluster, String key, Report report) {
         streams.report(cluster, key, Json.bytes(report));
+        reportToLead(cluster, report);
+    }
+
+    /** Passes a report to the lead alone, which saves the time of its JSON if Streams can do without it. */
+    public void reportToLead(String cluster, Report report) {
         lead.handle(new LeadInput.ReportRead(cluster, report));
     }
 

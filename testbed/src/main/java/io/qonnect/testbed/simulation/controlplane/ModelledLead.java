@@ -30,6 +30,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** A {@link LeadCore} that holds the lease for ever, with its {@link OutputReconciler} and a log in memory. */
@@ -42,6 +43,7 @@ public final class ModelledLead {
     private final Supplier<InputArrival> clock;
     private final Consumer<LeadEffect> observer;
     private @Nullable List<LeadInput> records;
+    private UnaryOperator<LeadInput> view = UnaryOperator.identity();
     private @Nullable LinkReconciler links;
     private @Nullable LongConsumer planningTimes;
 
@@ -69,8 +71,9 @@ public final class ModelledLead {
     }
 
     /** Returns a new process that has read the kept records, and knows of no command that was sent. */
-    ModelledLead successor() {
+    ModelledLead successor(UnaryOperator<LeadInput> itsView) {
         ModelledLead next = new ModelledLead(settings, clock, observer);
+        next.view = itsView;
         next.keepRecords();
         for (LeadInput record : Objects.requireNonNull(records, "this lead has kept no records")) {
             next.handle(
@@ -107,6 +110,10 @@ public final class ModelledLead {
         if (records != null && isRecord(input)) {
             records.add(input);
         }
+        process(view.apply(input));
+    }
+
+    private void process(LeadInput input) {
         if (input instanceof LeadInput.BaselineRead read) {
             output.onBaseline(read.application(), read.baseline());
         }

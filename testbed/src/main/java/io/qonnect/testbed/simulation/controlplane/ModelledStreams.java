@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** One process of Streams with a single task for each stage.  */
 public final class ModelledStreams {
@@ -64,7 +65,7 @@ public final class ModelledStreams {
         return score.core();
     }
 
-    void spec(String key, byte[] document) {
+    void spec(String key, byte @Nullable [] document) {
         execute(state.intake, intake.spec(incoming(Topics.SPECS, key, document)));
     }
 
@@ -155,7 +156,7 @@ public final class ModelledStreams {
         }
     }
 
-    private IncomingRecord incoming(String topic, String key, byte[] value) {
+    private IncomingRecord incoming(String topic, String key, byte @Nullable [] value) {
         return new IncomingRecord(topic, 0, offset++, key.getBytes(StandardCharsets.UTF_8), value);
     }
 

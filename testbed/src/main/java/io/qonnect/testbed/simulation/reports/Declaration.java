@@ -1,6 +1,7 @@
 package io.qonnect.testbed.simulation.reports;
 
 import io.qonnect.kb.cluster.Tier;
+import io.qonnect.testbed.simulation.Dice;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -6,6 +6,7 @@ import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.event.EventReasons;
 import io.qonnect.kb.record.Json;
+import io.qonnect.testbed.simulation.Dice;
 import io.qonnect.testbed.simulation.Invariant;
 import io.qonnect.testbed.simulation.InvariantViolation;
 import io.qonnect.testbed.simulation.ScenarioOutcome;

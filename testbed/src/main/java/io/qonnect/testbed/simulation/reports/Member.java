@@ -3,6 +3,7 @@ package io.qonnect.testbed.simulation.reports;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.SecretScope;
 import io.qonnect.kb.cluster.Tier;
+import io.qonnect.testbed.simulation.Dice;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

@@ -15,6 +15,7 @@ import io.qonnect.kb.report.NodeReading;
 import io.qonnect.kb.report.NodeReport;
 import io.qonnect.kb.report.ObjectNote;
 import io.qonnect.kb.report.Report;
+import io.qonnect.testbed.simulation.Dice;
 import io.qonnect.testbed.simulation.controlplane.ModelledControlPlane;
 import java.time.Duration;
 import java.time.Instant;

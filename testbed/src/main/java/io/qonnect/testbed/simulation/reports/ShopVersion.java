@@ -2,6 +2,7 @@ package io.qonnect.testbed.simulation.reports;
 
 import io.qonnect.kb.application.EntrySpec;
 import io.qonnect.kb.name.AppKey;
+import io.qonnect.testbed.simulation.Dice;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

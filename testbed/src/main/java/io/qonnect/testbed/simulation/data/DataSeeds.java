@@ -1,0 +1,14 @@
+package io.qonnect.testbed.simulation.data;
+
+import io.qonnect.testbed.mutant.SeedRunner;
+import io.qonnect.testbed.mutant.SimulationFinding;
+import io.qonnect.testbed.simulation.SimulationSeeds;
+import java.util.Optional;
+
+/** Runs seeds of the {@link DataSimulation} for the mutation tests, which load this class by name. */
+public final class DataSeeds implements SeedRunner {
+    @Override
+    public Optional<SimulationFinding> run(long seed) {
+        return Optional.ofNullable(DataSimulation.run(seed).failure()).map(SimulationSeeds::findingOf);
+    }
+}

@@ -1,0 +1,33 @@
+package io.qonnect.testbed.simulation.data;
+
+import io.qonnect.agent.data.ClaimMark;
+import org.jspecify.annotations.Nullable;
+
+/** A claim with its volume. The last four fields are what really happened to it, which no agent can read. */
+final class SimVolume {
+    final String name;
+    final String uid;
+    VolumeContent content = VolumeContent.EMPTY;
+    boolean bound;
+    boolean deleting;
+
+    @Nullable
+    ClaimMark mark;
+
+    /** Whether the volume has a write that no consistent snapshot has had. */
+    boolean unsaved;
+
+    /** Whether the volume was backed up or restored, and no pod has started on it since. */
+    boolean resting;
+
+    /** Whether a pod elsewhere has written to a claim of this name while the volume was resting. */
+    boolean overtaken;
+
+    /** Whether the volume is left from data that was given up. No move deletes it then, as it may be all that is left. */
+    boolean abandoned;
+
+    SimVolume(String name, String uid) {
+        this.name = name;
+        this.uid = uid;
+    }
+}
