@@ -1,7 +1,6 @@
 package io.qonnect.it.real;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.testbed.images.DataImages;
 import java.io.BufferedReader;
@@ -98,8 +97,8 @@ final class PostgresDatabase implements Database {
 
     @Override
     public void assertSound(String address) throws IOException {
-        assertThat(output(program("pg_amcheck", address, "--install-missing", "--heapallindexed")))
-                .isEmpty();
+        // pg_amcheck fails if it finds damage
+        output(program("pg_amcheck", address, "--install-missing", "--heapallindexed"));
     }
 
     private static String query(String address, String sql) throws IOException {
