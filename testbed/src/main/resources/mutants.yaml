@@ -543,8 +543,8 @@
   scenario: data
   patches:
     - source: io/qonnect/planner/copies/rules/transfer/DataHomeRule.java
-      find: 'reportedHome(reports).ifPresent('
-      put: 'reportedHome(Map.of()).ifPresent('
+      find: 'reportedHome(reports))'
+      put: 'reportedHome(Map.of()))'
 
 - name: mark-counts-as-proof
   breaks: 'an agent overwrites or deletes a marked claim without looking at its files'
@@ -576,7 +576,7 @@
   patches:
     - source: io/qonnect/agent/data/PermitKeeper.java
       find: 'DataRecord next = record;'
-      put: 'DataRecord next = task == null ? grant(record) : record;'
+      put: 'DataRecord next = task == null ? grant(record, DataTask.begin("", 0)) : record;'
 
 - name: pods-need-no-permit
   breaks: 'the reader adds no permit to the workloads of a component with data'

@@ -64,7 +64,7 @@ public final class PermitKeeper {
         } else if (task != null && task.kind().permitsPods()) {
             DataRecord known = stored == null ? recover(record, task.stay()) : record;
             refusal = refusal(known, task.stay());
-            next = refusal.isEmpty() ? grant(known) : record.withPermitted(false);
+            next = refusal.isEmpty() ? grant(known, task) : record.withPermitted(false);
         }
         if (!next.equals(stored)) {
             cluster.write(next);
@@ -141,7 +141,7 @@ public final class PermitKeeper {
         };
     }
 
-    private DataRecord grant(DataRecord record) throws ApiFailure {
+    private DataRecord grant(DataRecord record, DataTask task) throws ApiFailure {
         if (record.permitted()) {
             return record;
         }
@@ -154,6 +154,7 @@ public final class PermitKeeper {
                 ? record
                 : record.withStay(record.stay() + 1).withBytes(null);
         return current.withState(DataState.Current)
+                .withStay(Math.max(current.stay(), task.stayElsewhere() + 1))
                 .withPermitted(true)
                 .withClaims(Map.of())
                 .withChecksums(Map.of())

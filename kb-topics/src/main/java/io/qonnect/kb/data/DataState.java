@@ -19,6 +19,11 @@ public enum DataState {
     @JsonEnumDefaultValue
     UNKNOWN;
 
+    /** Whether pods were permitted in the stay that the claims belong to. */
+    public boolean hasPermittedPods() {
+        return this == Current || this == Saved || this == Released;
+    }
+
     /** Whether the claims have all data of their stay, so that the lead may let pods start on them. */
     public boolean isComplete() {
         return this == Current || this == Saved || this == Restored;

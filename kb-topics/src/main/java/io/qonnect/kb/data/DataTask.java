@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param round counts the copies that a move makes while the component runs, from 1
  * @param snapshots the snapshots to restore
  * @param expired the ids of earlier moves whose snapshots are to be deleted
+ * @param stayElsewhere if the stay is 0, the highest stay that another cluster has had. The new stay is above it, so that
+ *     data which was given up never counts as the newer one
  */
 public record DataTask(
         Kind kind,
@@ -23,7 +25,8 @@ public record DataTask(
         @Nullable String transfer,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) int round,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Snapshot> snapshots,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> expired) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> expired,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) long stayElsewhere) {
 
     /** The kinds of tasks. The first two come with a command to run, and the others with a command to stop. */
     public enum Kind {
@@ -69,6 +72,23 @@ public record DataTask(
     public DataTask {
         snapshots = snapshots == null ? List.of() : List.copyOf(snapshots);
         expired = expired == null ? List.of() : List.copyOf(expired);
+    }
+
+    /** Creates a task whose stay is known, or the first of its component. */
+    public DataTask(
+            Kind kind,
+            long stay,
+            @Nullable String store,
+            @Nullable String transfer,
+            int round,
+            List<Snapshot> snapshots,
+            List<String> expired) {
+        this(kind, stay, store, transfer, round, snapshots, expired, 0);
+    }
+
+    /** Returns the task that lets a component start on what its home has, in a stay above that of any other cluster. */
+    public static DataTask begin(String store, long stayElsewhere) {
+        return new DataTask(Kind.Keep, 0, store, null, 0, List.of(), List.of(), stayElsewhere);
     }
 
     public static DataTask keep(long stay, String store, List<String> expired) {

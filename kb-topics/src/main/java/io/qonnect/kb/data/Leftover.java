@@ -1,5 +1,6 @@
 package io.qonnect.kb.data;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -9,13 +10,18 @@ import org.jspecify.annotations.Nullable;
  * @param cluster the cluster that has the claims; null = this is about snapshots
  * @param transfer the id of the move whose snapshots are to be deleted; null = this is about claims
  * @param until wall-clock time before which nothing is deleted
+ * @param failures how often the deletion of the claims has failed
  */
-public record Leftover(@Nullable String cluster, @Nullable String transfer, Instant until) {
+public record Leftover(
+        @Nullable String cluster,
+        @Nullable String transfer,
+        Instant until,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) int failures) {
     public static Leftover claims(String cluster, Instant until) {
-        return new Leftover(cluster, null, until);
+        return new Leftover(cluster, null, until, 0);
     }
 
     public static Leftover snapshots(String transfer, Instant until) {
-        return new Leftover(null, transfer, until);
+        return new Leftover(null, transfer, until, 0);
     }
 }

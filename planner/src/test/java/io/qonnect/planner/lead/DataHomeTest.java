@@ -2,6 +2,7 @@ package io.qonnect.planner.lead;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.qonnect.admission.fixture.Documents;
 import io.qonnect.kb.data.DataReport;
 import io.qonnect.kb.data.DataState;
 import io.qonnect.kb.data.Leftover;
@@ -47,6 +48,30 @@ class DataHomeTest {
         assertThat(db.tasks()).contains("db@b:Preparing Keep").noneMatch(copy -> copy.startsWith("db@a:Preparing"));
         assertThat(db.task("b").stay()).isEqualTo(stay);
         assertThat(db.status().leftovers()).extracting(Leftover::cluster).containsExactly("a");
+    }
+
+    @Test
+    void prefersTheRunningCopyToDataThatWasGivenUp() {
+        stopped("a", DataState.Current, 3);
+        reports("b", CopyCondition.Available, DataState.Current, 1);
+
+        shop.publish(DataLead.database(""), DataLead.SHEET);
+
+        assertThat(db.tasks()).containsExactly("db@b:Preparing Keep");
+    }
+
+    @Test
+    void beginsAStayAboveThatOfDataThatWasGivenUp() {
+        db.serve();
+        stopped("b", DataState.Released, 3);
+        shop.publish(
+                Documents.spec("", DataLead.withData("db", "").replaceFirst("data: \\{.*?}, ", "")), DataLead.SHEET);
+        shop.lead.settle();
+
+        shop.publish(DataLead.database(""), DataLead.SHEET);
+
+        assertThat(db.task("a").stay()).isZero();
+        assertThat(db.task("a").stayElsewhere()).isEqualTo(3);
     }
 
     @Test

@@ -138,7 +138,7 @@ final class DataLead {
         DataTask task = task(cluster);
         reports(
                 cluster,
-                task.kind().fillsClaims() ? DataState.Restoring : DataState.Current,
+                task.kind().fillsClaims() || task.kind().cleansUp() ? DataState.Restoring : DataState.Current,
                 TaskResult.failed(task, message));
     }
 

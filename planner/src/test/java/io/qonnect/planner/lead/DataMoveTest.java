@@ -92,6 +92,22 @@ class DataMoveTest {
     }
 
     @Test
+    void triesAFailedDeletionAgain() {
+        db.reach(Transfer.Step.Start);
+        db.runs("db", "b", 2);
+        db.cleansUp("a");
+        shop.lead.pass(Duration.ofSeconds(61));
+
+        db.runs("db", "b", 2);
+        db.fails("a", "the Job was killed");
+        shop.lead.says("db", "a", CopyCondition.Gone);
+        assertThat(db.tasks()).containsExactly("db@b:Serving Keep");
+
+        shop.lead.pass(shop.lead.blip().plusSeconds(1));
+        assertThat(db.tasks()).contains("db@a:Retired Discard");
+    }
+
+    @Test
     void keepsOldClaimsWhileTheNewHomeDoesNotServe() {
         db.reach(Transfer.Step.Start);
         db.cleansUp("a");

@@ -78,13 +78,12 @@ record ComponentVersion(
     boolean mayStayIn(SimDataMember cluster) {
         return !cluster.registration.draining()
                 && !cluster.name.equals(excluded)
-                && (tier == null || tier == cluster.registration.tier())
-                && (cluster.hasFastClass || !fast || data == null);
+                && (tier == null || tier == cluster.registration.tier());
     }
 
     /** Whether a cluster can take the component. */
     boolean fits(SimDataMember cluster) {
-        return mayStayIn(cluster) && !cluster.registration.closed();
+        return mayStayIn(cluster) && !cluster.registration.closed() && (cluster.hasFastClass || !fast || data == null);
     }
 
     String yaml(int image) {

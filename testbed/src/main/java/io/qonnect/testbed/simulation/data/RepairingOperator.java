@@ -45,7 +45,7 @@ final class RepairingOperator {
             }
             PendingComponent pending = decision.pending(component);
             if (federation.hasForgottenStays && pending != null && pending.has(PendingComponent.SECRETS_WITHHELD)) {
-                // only a report says that the data is there, and a report clears no cluster for Secrets
+                // no decision says that the data is there, and a report clears no cluster for Secrets
                 world.note(ALLOWED_HOME, application.key.component(component));
                 users.publish(
                         application,
@@ -73,7 +73,7 @@ final class RepairingOperator {
         for (SimVolume volume : site.volumes.values()) {
             String named = "the claim " + volume.name + " ";
             boolean blocksStart = ledger.isGivenUp() && refusal != null && refusal.contains(named);
-            boolean blocksMove = volume.unsaved
+            boolean blocksMove = (volume.unsaved || volume.abandoned)
                     && !site.cluster.name.equals(ledger.home())
                     && status.failures().stream()
                             .anyMatch(failure -> failure.destination().equals(site.cluster.name)
@@ -81,6 +81,7 @@ final class RepairingOperator {
             if (!volume.deleting && (blocksStart || blocksMove)) {
                 world.note(DELETED_CLAIM, volume.name + " of " + site);
                 volume.deleting = true;
+                site.pods.evictWaiting(volume.name);
             }
         }
     }

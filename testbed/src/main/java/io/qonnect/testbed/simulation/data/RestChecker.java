@@ -117,15 +117,18 @@ final class RestChecker {
                 .decision(application)
                 .map(decision -> decision.data().get(server.key.component()))
                 .orElse(DataStatus.NONE);
-        if (status.stay() == 0
-                || status.transfer() != null
-                || !status.leftovers().isEmpty()) {
+        // a copy that somebody has written to stays, and so do the others beside it
+        List<SimComponent> others = server.ledger.sites().stream()
+                .filter(site -> site != server && site.volumes.values().stream().noneMatch(volume -> volume.unsaved))
+                .toList();
+        boolean awaitsDeletion = status.leftovers().stream()
+                .anyMatch(left -> left.cluster() == null
+                        || server.cluster.name.equals(left.cluster())
+                        || others.stream().anyMatch(site -> site.cluster.name.equals(left.cluster())));
+        if (status.stay() == 0 || status.transfer() != null || awaitsDeletion) {
             return Optional.of("has not finished: " + status);
         }
-        return server.ledger.sites().stream()
-                .filter(site -> site != server)
-                // a copy that somebody has written to stays, and so do the others beside it
-                .filter(site -> site.volumes.values().stream().noneMatch(volume -> volume.unsaved))
+        return others.stream()
                 .filter(site -> !site.jobs.isEmpty()
                         || site.volumes.values().stream().anyMatch(volume -> volume.mark != null && !volume.abandoned))
                 .findFirst()

@@ -50,6 +50,7 @@ final class SimComponent {
     private boolean gone;
     private boolean fenced;
 
+    private boolean unread;
     private boolean applied;
     private @Nullable String refusal;
     private DataTaskRunner.@Nullable Progress progress;
@@ -102,11 +103,13 @@ final class SimComponent {
 
     void append(Command command) {
         inTopic = command;
+        unread = true;
     }
 
-    /** Reads the topic. The agent ignores a command whose stamp it knows. */
+    /** Reads the topic. A command that is sent again under its stamp is carried out again. */
     void receive() {
-        if (inTopic != null && (received == null || inTopic.stamp().isAbove(received.stamp()))) {
+        if (inTopic != null && unread) {
+            unread = false;
             received = inTopic;
             applied = false;
         }
@@ -114,6 +117,7 @@ final class SimComponent {
 
     void loseMemory() {
         received = null;
+        unread = true;
         applied = false;
         refusal = null;
         progress = null;

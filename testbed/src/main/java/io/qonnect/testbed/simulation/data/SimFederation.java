@@ -37,7 +37,7 @@ final class SimFederation implements ModelledControlPlane.Listener {
     /** The tick of the newest decision about an application. */
     int decidedAt;
 
-    /** Whether the log has lost what it knew of data, through a restore or a lead of an earlier release. */
+    /** Whether the log has lost what it knew of data, through a restore, a lead of an earlier release, or a version without {@code data}. */
     boolean hasForgottenStays;
 
     private final Map<AppKey, Decision> decisions = new TreeMap<>();
@@ -106,6 +106,7 @@ final class SimFederation implements ModelledControlPlane.Listener {
     }
 
     void publish(SimApplication application) {
+        hasForgottenStays |= application.components.values().stream().anyMatch(component -> component.data() == null);
         plane.publish(application.key, application.document());
     }
 

@@ -61,6 +61,11 @@ final class SimWorkload {
         pods.clear();
     }
 
+    /** Deletes the pods that wait with a claim, which would keep Kubernetes from deleting it. */
+    void evictWaiting(String claim) {
+        pods.values().removeIf(pod -> !pod.running && pod.claims.contains(claim));
+    }
+
     void advance() {
         pods.values().removeIf(pod -> pod.ending && !world.mishap(0.4));
         pods.forEach((ordinal, pod) -> {

@@ -105,14 +105,18 @@ public final class DataMoveRule {
                     hold.get().code(),
                     name + " stays in " + home.cluster + " " + hold.get().duration());
         } else if (waitsAfterFailure()) {
-            explain(PendingComponent.DATA_MOVE_FAILED, status.describeFailure(name, home.cluster));
+            explainRefusal(PendingComponent.DATA_MOVE_FAILED, status.describeFailure(name, home.cluster));
         } else {
             choose();
         }
     }
 
     private boolean mayMoveFreely() {
-        return (component.movedTo() != null && !home.cluster.equals(component.movedTo())) || mayMoveForGain();
+        return isMovedByHand() || mayMoveForGain();
+    }
+
+    private boolean isMovedByHand() {
+        return component.movedTo() != null && !home.cluster.equals(component.movedTo());
     }
 
     private boolean mayMoveForGain() {
@@ -141,7 +145,7 @@ public final class DataMoveRule {
                     "the data of " + name + " stays in " + home.cluster + ", because no other cluster can take it now"
                             + chooser.describeRefusals());
         } else if (pause > settings.maxPauseSeconds()) {
-            explain(
+            explainRefusal(
                     PendingComponent.DATA_KEPT,
                     "the data of " + name + " stays in " + home.cluster + ", because a move would stop " + name
                             + " for longer than its maxPause of " + settings.maxPauseSeconds() + " s"
@@ -204,6 +208,15 @@ public final class DataMoveRule {
                 cause,
                 name + " begins to move with its data from " + home.cluster + " to " + destination + ": "
                         + pick.text());
+    }
+
+    /** Says why the data does not move although a cluster could take it. Somebody who has moved it by hand is told, too. */
+    private void explainRefusal(String code, String message) {
+        if (need == null && isMovedByHand()) {
+            draft.markPending(slot, code, name + " was moved to " + component.movedTo() + " by hand; " + message);
+        } else {
+            explain(code, message);
+        }
     }
 
     /** Marks the component as Pending if it should have left. A gain that is missed is no trouble. */

@@ -10,10 +10,13 @@ import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.PendingComponent;
 import io.qonnect.kb.decision.Slot;
+import io.qonnect.kb.name.Stamp;
+import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionCause;
 import io.qonnect.planner.copies.draft.DecisionDraft;
 import io.qonnect.planner.copies.facts.DataMoves;
+import io.qonnect.planner.copies.input.ObservedCopy;
 import io.qonnect.planner.copies.input.PlanningContext;
 import java.time.Instant;
 import java.util.Comparator;
@@ -52,12 +55,13 @@ public final class DataHomeRule {
         if (!draft.data.hasStatus(name)) {
             if (current == null || !draft.data.hasHome(name)) {
                 Map<String, DataReport> reports = reports();
-                List<String> silent = isInterrupted(reports) ? silentClusters() : List.of();
+                Optional<String> running = runningHome(reports);
+                List<String> silent = running.isEmpty() && isInterrupted(reports) ? silentClusters() : List.of();
                 if (!silent.isEmpty()) {
                     awaitReports(silent);
                     return;
                 }
-                reportedHome(reports).ifPresent(home -> draft.data.setHome(name, home));
+                running.or(() -> reportedHome(reports)).ifPresent(home -> draft.data.setHome(name, home));
             }
             draft.data.updateStatus(name, none -> DataStatus.NONE.withFresh(!draft.data.hasHome(name)));
         } else if (current != null && hasLostItsHome(current)) {
@@ -76,6 +80,20 @@ public final class DataHomeRule {
         return current.homes().containsKey(name)
                 ? !current.homes().get(name).equals(home)
                 : home == null && draft.data.status(name).stay() > 0;
+    }
+
+    /** Returns the cluster in which the component runs. A stopped copy may have data that was given up, whatever its stay is. */
+    private Optional<String> runningHome(Map<String, DataReport> reports) {
+        Map<String, Stamp> running = new TreeMap<>();
+        reports.forEach((cluster, report) -> {
+            ObservedCopy copy = draft.input
+                    .facts()
+                    .observed(cluster, draft.input.application().component(name));
+            if (report.state() == DataState.Current && copy != null && copy.condition() == CopyCondition.Available) {
+                running.put(cluster, copy.stamp());
+            }
+        });
+        return running.entrySet().stream().max(Map.Entry.comparingByValue()).map(Map.Entry::getKey);
     }
 
     /** Whether the data was on its way, so that a silent cluster may have newer data than any that reports. */

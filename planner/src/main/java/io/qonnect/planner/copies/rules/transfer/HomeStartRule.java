@@ -19,9 +19,8 @@ public final class HomeStartRule {
     public static void apply(DecisionDraft draft) {
         for (ComponentSpec component : draft.input.spec().components()) {
             String name = component.name();
-            // a version may have removed data in the middle of a move
-            boolean hasRunThere = draft.data.status(name).stay() > 0;
-            String home = hasRunThere ? ComponentData.dataCluster(draft, name) : null;
+            // a version may have removed data in the middle of a move, so the status counts and not the wish
+            String home = draft.data.hasStatus(name) ? ComponentData.dataCluster(draft, name) : null;
             if (home != null && !DataMoves.isStopped(draft, name) && canStart(draft, component, home)) {
                 start(draft, name, home);
             }

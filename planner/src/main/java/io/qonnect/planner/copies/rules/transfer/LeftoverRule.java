@@ -1,5 +1,6 @@
 package io.qonnect.planner.copies.rules.transfer;
 
+import io.qonnect.kb.data.DataState;
 import io.qonnect.kb.data.DataTask;
 import io.qonnect.kb.data.Leftover;
 import io.qonnect.kb.data.TaskResult;
@@ -8,10 +9,16 @@ import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionCause;
 import io.qonnect.planner.copies.draft.DecisionDraft;
 import io.qonnect.planner.copies.facts.DataMoves;
+import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 
 /** Has the old claims of a move deleted when their time is over and the new home serves, and forgets what was deleted. */
 public final class LeftoverRule {
+    /** The wait after a failed deletion is multiplied by four each time, at most this often. */
+    private static final int MAX_BACKOFF_STEPS = 6;
+
     private LeftoverRule() {}
 
     public static void apply(DecisionDraft draft) {
@@ -32,6 +39,9 @@ public final class LeftoverRule {
     private static void recordCleanUp(DecisionDraft draft, CopyDraft copy, TaskResult result) {
         DataTask task = Objects.requireNonNull(copy.dataTask());
         if (task.kind().cleansUp()) {
+            if (task.kind() == DataTask.Kind.Discard && draft.data.hasStatus(copy.component)) {
+                recordDiscard(draft, copy, result);
+            }
             copy.setDataTask(null);
             String done = task.kind() == DataTask.Kind.Release ? " are kept as an old copy" : " are deleted";
             draft.addCause(
@@ -47,6 +57,26 @@ public final class LeftoverRule {
         }
     }
 
+    /** Forgets claims that are deleted, or that the agent does not take for a copy. Any other failure may pass, so it is retried. */
+    private static void recordDiscard(DecisionDraft draft, CopyDraft copy, TaskResult result) {
+        Predicate<Leftover> here = left -> copy.cluster.equals(left.cluster());
+        int failures = draft.data.status(copy.component).leftovers().stream()
+                .filter(here)
+                .mapToInt(Leftover::failures)
+                .max()
+                .orElse(0);
+        Instant retryAt = draft.input
+                .wallClock()
+                .plusNanos(draft.input.limits().blip() << (2 * Math.min(failures, MAX_BACKOFF_STEPS)));
+        boolean isCopy = DataMoves.report(draft, copy.component, copy.cluster)
+                .filter(report -> report.state() != DataState.Current && report.state() != DataState.Saved)
+                .isPresent();
+        List<Leftover> again = result.failure() != null && isCopy
+                ? List.of(new Leftover(copy.cluster, null, retryAt, failures + 1))
+                : List.of();
+        draft.data.updateStatus(copy.component, status -> status.without(here).leaving(again));
+    }
+
     private static void discardIfDue(DecisionDraft draft, String name, Leftover left) {
         String cluster = left.cluster();
         if (cluster == null) {
@@ -60,7 +90,6 @@ public final class LeftoverRule {
                 && draft.triggers.hasPassed(left.until())) {
             draft.assignDataTask(
                     name, cluster, DataTask.cleanUp(DataTask.Kind.Discard), "its old claims here are deleted");
-            draft.data.updateStatus(name, status -> status.without(left::equals));
             draft.addCause(
                     DecisionCause.Deadline,
                     "the old claims of " + name + " in " + cluster + " have been kept for long enough");

@@ -1,6 +1,7 @@
 package io.qonnect.planner.copies.rules.transfer;
 
 import io.qonnect.kb.application.DataSpec;
+import io.qonnect.kb.data.DataReport;
 import io.qonnect.kb.data.DataStatus;
 import io.qonnect.kb.data.DataTask;
 import io.qonnect.kb.data.Leftover;
@@ -44,9 +45,22 @@ public final class PermitRule {
         DataStatus status = draft.data.status(name);
         if (settings == null || !copy.cluster.equals(draft.data.home(name))) {
             copy.setDataTask(null);
+        } else if (status.stay() == 0) {
+            copy.setDataTask(DataTask.begin(settings.store(), stayElsewhere(draft, copy)));
         } else if (status.openTransfer().isEmpty()) {
             copy.setDataTask(DataTask.keep(status.stay(), settings.store(), expiredSnapshots(draft, copy, status)));
         }
+    }
+
+    /** Returns the highest stay in which another cluster has permitted pods. */
+    private static long stayElsewhere(DecisionDraft draft, CopyDraft home) {
+        return draft.input.facts().registered().stream()
+                .filter(cluster -> !cluster.equals(home.cluster))
+                .flatMap(cluster -> DataMoves.report(draft, home.component, cluster).stream())
+                .filter(report -> report.state().hasPermittedPods())
+                .mapToLong(DataReport::stay)
+                .max()
+                .orElse(0);
     }
 
     /** Returns the moves whose snapshots the home is to delete. New ones are added only while the component serves. */
