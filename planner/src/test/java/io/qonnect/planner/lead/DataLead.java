@@ -23,6 +23,7 @@ import io.qonnect.kb.report.Report;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -183,5 +184,23 @@ final class DataLead {
         shop.lead.give(new LeadInput.ResumeRequested(
                 LeadFixture.APP, shop.lead.decision().stamp()));
         shop.lead.drain();
+    }
+
+    /** Writes db with a Service, and further manifests. */
+    static String withService(String fields, String... manifests) {
+        String service =
+                "{apiVersion: v1, kind: Service, metadata: {name: db}, spec: {selector: {app: db}, ports: [{port: 80}]}}";
+        return withData("db", fields)
+                .replace(
+                        "manifests: [",
+                        Stream.concat(Stream.of(service), Stream.of(manifests))
+                                .collect(Collectors.joining(", ", "manifests: [", ", ")));
+    }
+
+    /** Takes the open move to its end in b. */
+    void arrive() {
+        advanceTo(Transfer.Step.Start);
+        cleansUp("a");
+        runs("db", "b", 2);
     }
 }

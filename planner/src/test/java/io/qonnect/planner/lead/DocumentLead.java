@@ -6,18 +6,26 @@ import static io.qonnect.admission.fixture.Documents.spec;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.Pause;
+import io.qonnect.kb.link.Connectivity;
+import io.qonnect.kb.link.ConnectivityDriverType;
+import io.qonnect.kb.link.ServiceExposureMode;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.planner.output.OutputReconciler;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** A lead with the clusters a and b, whose application {@code shop} is written as a document. */
 final class DocumentLead {
@@ -102,5 +110,29 @@ final class DocumentLead {
     void replaceLead() {
         lead = new LeadFixture(lead);
         lead.pass(Duration.ofSeconds(2));
+    }
+
+    /** Pauses the application, or ends its pause. */
+    void setPaused(boolean paused) {
+        lead.give(new LeadInput.PauseRequested(
+                LeadFixture.APP, lead.decision().stamp(), paused ? new Pause(Instant.EPOCH, "ops") : null));
+        lead.drain();
+    }
+
+    /** Registers clusters as reaching each other. */
+    void connect(String... clusters) {
+        Stream.of(clusters).forEach(cluster -> lead.declare(cluster, DocumentLead::connected));
+    }
+
+    static ClusterRegistration connected(ClusterRegistration open) {
+        return open.withConnectivity(
+                new Connectivity(ConnectivityDriverType.SERVICE, null, ServiceExposureMode.LOAD_BALANCER, Map.of()));
+    }
+
+    /** Lets the agents carry out the commands for one component, without letting time pass. */
+    void obey(String component) {
+        for (Copy copy : lead.decision().copiesOf(component)) {
+            lead.says(component, copy.cluster(), copy.state().runs() ? CopyCondition.Available : CopyCondition.Gone);
+        }
     }
 }

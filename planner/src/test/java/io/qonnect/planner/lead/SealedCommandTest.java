@@ -423,4 +423,18 @@ class SealedCommandTest {
         return Objects.requireNonNull(last(component, cluster).sealed())
                 .open(cluster, LeadFixture.APP.component(component), agent(cluster));
     }
+
+    @Test
+    void aPauseReachesTheAgentInTheSealedCommandAndOutlastsTheEndOfSealing() throws SealException {
+        ApplicationSpec clear = spec(PASSWORD, DEPLOYMENT);
+        publish(sealed(clear));
+
+        shop.setPaused(true);
+        settle();
+        Command paused = opened("a");
+        restate(clear);
+
+        assertThat(paused.paused()).isTrue();
+        assertThat(last("db", "a")).isEqualTo(paused);
+    }
 }

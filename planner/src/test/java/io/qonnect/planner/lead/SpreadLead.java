@@ -5,13 +5,11 @@ import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.decision.Copy;
-import io.qonnect.kb.decision.Pause;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -139,8 +137,6 @@ final class SpreadLead {
 
     /** Pauses the application, or ends its pause. */
     void setPaused(boolean paused) {
-        lead().give(new LeadInput.PauseRequested(
-                LeadFixture.APP, lead().decision().stamp(), paused ? new Pause(Instant.EPOCH, "ops") : null));
-        lead().drain();
+        shop.setPaused(paused);
     }
 }

@@ -8,6 +8,7 @@ import io.qonnect.kb.data.TaskResult;
 import io.qonnect.kb.data.Transfer;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Failure;
+import io.qonnect.kb.decision.Slot;
 import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionDraft;
 import io.qonnect.planner.copies.input.ObservedCopy;
@@ -86,5 +87,10 @@ public final class DataMoves {
         return Optional.ofNullable(draft.input.usableSheet())
                 .flatMap(sheet -> sheet.component(component))
                 .flatMap(scores -> ClusterSelector.exclusion(scores, cluster));
+    }
+
+    /** Whether a component can do without the old copies of its data. During a pause, somebody may need them for a repair. */
+    public static boolean mayDeleteOldData(DecisionDraft draft, String name) {
+        return draft.serves(Slot.first(name)) && draft.input.pause() == null;
     }
 }

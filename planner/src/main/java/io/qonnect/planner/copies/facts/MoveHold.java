@@ -32,7 +32,8 @@ public record MoveHold(String code, String cause, String duration) {
     public static Optional<MoveHold> regardlessOfData(DecisionDraft draft, CopyDraft copy) {
         boolean serves = copy.is(CopyState.Serving);
         // A draining copy serves again when its successor fails, and a pause keeps the component there, too.
-        boolean staysInPause = serves || copy.is(CopyState.Draining);
+        // A copy on its data may be under repair although it does not start.
+        boolean staysInPause = serves || copy.is(CopyState.Draining) || ComponentData.isTied(draft, copy.component);
         boolean forced = draft.input.facts().forced(copy.cluster);
         // A broken copy does no work and has nothing in force, but somebody may be repairing it during a pause.
         boolean works = !draft.failures.isBroken(copy.slot());

@@ -2,6 +2,7 @@ package io.qonnect.planner.copies.rules.choice;
 
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.decision.ComponentSize;
+import io.qonnect.kb.decision.PendingComponent;
 import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.planner.copies.draft.CopyDraft;
@@ -124,9 +125,13 @@ final class DataDestinationChooser {
 
     /** Returns why the first few clusters were refused, to continue a sentence; empty = the scores list no other cluster. */
     String describeRefusals() {
-        return refusals.isEmpty()
+        Map<String, String> all = new TreeMap<>(refusals);
+        scores.rejections().stream()
+                .filter(rejection -> rejection.code().equals(PendingComponent.NO_NETWORK_PATH))
+                .forEach(rejection -> all.put(rejection.cluster(), rejection.text()));
+        return all.isEmpty()
                 ? ""
-                : refusals.values().stream()
+                : all.values().stream()
                         .limit(MAX_NAMED_REFUSALS)
                         .map(text -> text.replaceFirst("\\.$", ""))
                         .collect(Collectors.joining("; ", ": ", ""));

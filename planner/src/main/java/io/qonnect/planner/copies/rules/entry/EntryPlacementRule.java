@@ -8,6 +8,7 @@ import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionCause;
 import io.qonnect.planner.copies.draft.DecisionDraft;
 import io.qonnect.planner.copies.facts.CurrentCopyFinder;
+import io.qonnect.planner.copies.facts.DataMoves;
 import io.qonnect.planner.copies.facts.Entries;
 import io.qonnect.planner.copies.facts.EntryReachabilityCheck;
 import io.qonnect.planner.copies.facts.SlotSet;
@@ -95,7 +96,7 @@ public final class EntryPlacementRule {
         } else if (wanted != null || !isPlaced(draft, slot)) {
             choose(draft, slot, wanted, "it follows " + pods.component());
         }
-        if (working != null || draft.isPending(pods)) {
+        if (working != null || (draft.isPending(pods) && !DataMoves.isStopped(draft, pods.component()))) {
             explainKept(draft, slot);
         }
     }

@@ -53,6 +53,11 @@ final class Baselines {
                 .isPresent();
     }
 
+    /** Whether a component has {@code data} in the baseline. Its pods would start in no copy, since spread components get no permit. */
+    static boolean needsPermit(ApplicationSpec baseline, String component) {
+        return baseline.component(component).map(ComponentSpec::data).isPresent();
+    }
+
     private static List<Object> contentOf(ApplicationSpec application, ComponentSpec component) {
         return List.of(
                 component.manifests().stream()

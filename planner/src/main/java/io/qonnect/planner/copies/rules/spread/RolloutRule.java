@@ -64,13 +64,14 @@ public final class RolloutRule {
         }
     }
 
-    /** Returns the spread components that get the wish in waves: those that it changes. One that has never worked has nothing to lose, and gets the wish at once. So does one that {@link ObjectPassingDetector passes objects}. */
+    /** Returns the spread components that get the wish in waves: those that it changes. One that has never worked has nothing to lose, and gets the wish at once. So does one that {@link ObjectPassingDetector passes objects}, or whose baseline has {@code data}. */
     private static List<String> changedComponents(DecisionDraft draft, long baseline) {
         ApplicationSpec newest = draft.input.spec();
         Optional<ApplicationSpec> old = Baselines.read(draft, baseline);
         return newest.components().stream()
                 .filter(component -> component.spread() != null
                         && old.map(spec -> Baselines.changes(spec, newest, component)
+                                        && !Baselines.needsPermit(spec, component.name())
                                         && !ObjectPassingDetector.passesObjects(spec, newest, component.name()))
                                 .orElse(true))
                 .map(ComponentSpec::name)

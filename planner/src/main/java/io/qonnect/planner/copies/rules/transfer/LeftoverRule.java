@@ -4,7 +4,6 @@ import io.qonnect.kb.data.DataState;
 import io.qonnect.kb.data.DataTask;
 import io.qonnect.kb.data.Leftover;
 import io.qonnect.kb.data.TaskResult;
-import io.qonnect.kb.decision.Slot;
 import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionCause;
 import io.qonnect.planner.copies.draft.DecisionDraft;
@@ -85,7 +84,7 @@ public final class LeftoverRule {
         if (draft.input.facts().forgotten(cluster)) {
             draft.data.updateStatus(name, status -> status.without(left::equals));
         } else if (draft.data.status(name).transfer() == null
-                && draft.serves(Slot.first(name))
+                && DataMoves.mayDeleteOldData(draft, name)
                 && draft.copy(name, cluster) == null
                 && draft.triggers.hasPassed(left.until())) {
             draft.assignDataTask(

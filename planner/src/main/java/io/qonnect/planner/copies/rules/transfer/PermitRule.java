@@ -63,14 +63,14 @@ public final class PermitRule {
                 .orElse(0);
     }
 
-    /** Returns the moves whose snapshots the home is to delete. New ones are added only while the component serves. */
+    /** Returns the moves whose snapshots the home is to delete. New ones are added only while the component serves, and is not paused. */
     private static List<String> expiredSnapshots(DecisionDraft draft, CopyDraft home, DataStatus status) {
         DataTask task = home.dataTask();
         List<String> asked = task == null ? List.of() : task.expired();
-        boolean serves = draft.serves(home.slot());
+        boolean mayDelete = DataMoves.mayDeleteOldData(draft, home.component);
         return status.leftovers().stream()
                 .filter(left -> left.transfer() != null
-                        && (asked.contains(left.transfer()) || (serves && draft.triggers.hasPassed(left.until()))))
+                        && (asked.contains(left.transfer()) || (mayDelete && draft.triggers.hasPassed(left.until()))))
                 .map(Leftover::transfer)
                 .toList();
     }
