@@ -76,6 +76,8 @@ require_own_files() {
 open() {
   use_repository "$TRANSFER"
   attempt timeout 30 restic init
+  ! grep -q MakeBucket "$WORK/errors" || require "the store's bucket does not exist, and cannot be created"
+  [ -s "$WORK/errors" ] || [ "$code" = 0 ] || fail "the store has not answered within 30 s"
   grep -q 'already \(initialized\|exists\)' "$WORK/errors" || require "the store cannot be used"
 }
 
