@@ -31,7 +31,7 @@ systemId: qonnect
 partitions: 12
 # Whether nodes of AWS, Google Cloud and Azure count as rented, and get estimates of power and carbon (docs/clouds.md).
 cloudEstimates: false
-# Whether only declared labels satisfy the selector of a component with Secrets, and none that a cluster reports (docs/security.md).
+# Whether only declared labels satisfy the selector of a component with Secrets, and none that a cluster reports (docs/secrets.md).
 requireDeclaredLabels: false
 
 sealing:

@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
         name = "rollback",
         description = {
             "Publishes an earlier version of an application again, with its Secrets, as a new generation.",
-            "It also brings back a deleted application, but not its data."
+            "It also brings back a deleted application, with the claims that agents still keep."
         },
         footer = {
             "",
