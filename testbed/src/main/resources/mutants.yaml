@@ -538,13 +538,15 @@
       find: '(0|[1-9][0-9]{0,8})'
       put: '(0|1)'
 
-- name: reported-home-ignored
-  breaks: 'after a restore, the lead starts a stopped component wherever it scores best'
+- name: reported-home-mistaken
+  breaks: 'after a restore, the lead starts a stopped component in a cluster that reports no data'
   scenario: data
   patches:
     - source: io/qonnect/planner/copies/rules/transfer/DataHomeRule.java
       find: 'reportedHome(reports))'
-      put: 'reportedHome(Map.of()))'
+      put: >-
+        reportedHome(reports).flatMap(home ->
+        draft.input.facts().registered().stream().filter(any -> !reports.containsKey(any)).findFirst()))
 
 - name: mark-counts-as-proof
   breaks: 'an agent overwrites or deletes a marked claim without looking at its files'

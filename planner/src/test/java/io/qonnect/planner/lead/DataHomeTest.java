@@ -3,6 +3,8 @@ package io.qonnect.planner.lead;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.admission.fixture.Documents;
+import io.qonnect.kb.application.ApplicationSpecHasher;
+import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.data.DataReport;
 import io.qonnect.kb.data.DataState;
 import io.qonnect.kb.data.Leftover;
@@ -72,6 +74,18 @@ class DataHomeTest {
 
         assertThat(db.task("a").stay()).isZero();
         assertThat(db.task("a").stayElsewhere()).isEqualTo(3);
+    }
+
+    @Test
+    void startsAfreshWhileTheDataOfADeletedApplicationIsStillReported() {
+        db.serve();
+        shop.publish(new Wish(LeadFixture.APP, 2, ApplicationSpecHasher.DELETED, true, null));
+        shop.lead.drain();
+
+        shop.publish(DataLead.database("placement: {clusterAffinity: {exclude: [a]}}"), "db b=0.5 a=Excluded");
+
+        assertThat(db.tasks()).containsExactly("db@a:Retired", "db@b:Preparing Keep");
+        assertThat(db.task("b").stay()).isZero();
     }
 
     @Test

@@ -37,7 +37,7 @@ class PlantedBugsTest {
         "agent-never-switches, Switch",
         "restore-not-compared, Permit",
         "third-ordinal-stays-behind, Permit",
-        "reported-home-ignored, Permit",
+        "reported-home-mistaken, Permit",
         "mark-counts-as-proof, Expendable",
         "unmarked-claim-overwritten, Expendable",
         "stop-for-a-move-deletes, Expendable",

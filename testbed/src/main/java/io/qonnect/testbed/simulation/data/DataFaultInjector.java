@@ -59,6 +59,8 @@ final class DataFaultInjector {
             boolean early = STEPS.indexOf(target.step()) < 2;
             if (failsRestores && target.step().equals("Restore")) {
                 inject(Fault.Job, target);
+            } else if (world.hasManyEarlierLeads && federation.hasPresentLead() && world.dice.chance(0.1)) {
+                inject(Fault.EarlierLead, target);
             } else if (world.dice.chance(early ? rate / 2 : rate * 2)) {
                 inject(world.dice.oneOf(List.of(Fault.values())), target);
             }

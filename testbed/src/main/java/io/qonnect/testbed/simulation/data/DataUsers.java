@@ -67,7 +67,13 @@ final class DataUsers {
         }
         SimApplication application = dice.oneOf(federation.applications);
         if (world.tick == FIRST_CAUSE_TICK && application.exists) {
-            act(dice.oneOf(CAUSES), application, dice.oneOf(List.copyOf(application.components.values())));
+            act(
+                    world.hasManyEarlierLeads ? Action.Exclude : dice.oneOf(CAUSES),
+                    application,
+                    dice.oneOf(List.copyOf(application.components.values())));
+        }
+        if (world.writesToOldClaims) {
+            application.ledgers.values().forEach(ledger -> ledger.sites().forEach(this::writeToOldClaim));
         }
         boolean stopped = federation.decision(application).stream()
                 .flatMap(decision -> decision.data().values().stream())
@@ -189,6 +195,7 @@ final class DataUsers {
         for (SimVolume volume : site.volumes.values()) {
             if (site.isIdle()
                     && volume.overtaken
+                    && !volume.unsaved
                     && !volume.content.torn()
                     && !volume.deleting
                     && volume.mark != null

@@ -37,7 +37,7 @@ final class SimFederation implements ModelledControlPlane.Listener {
     /** The tick of the newest decision about an application. */
     int decidedAt;
 
-    /** Whether the log has lost what it knew of data, through a restore, a lead of an earlier release, or a version without {@code data}. */
+    /** Whether the log has lost what it knew of data, through a restore, a lead of an earlier release, a deletion, or a version without {@code data}. */
     boolean hasForgottenStays;
 
     private final Map<AppKey, Decision> decisions = new TreeMap<>();
@@ -111,6 +111,7 @@ final class SimFederation implements ModelledControlPlane.Listener {
     }
 
     void delete(SimApplication application) {
+        hasForgottenStays = true;
         plane.delete(application.key);
     }
 

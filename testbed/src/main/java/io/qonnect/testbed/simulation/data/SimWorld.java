@@ -20,6 +20,12 @@ final class SimWorld {
     /** The snapshots of each repository, by id. A snapshot has the files of some claims. */
     final Map<String, Map<String, Map<String, VolumeContent>>> repositories = new TreeMap<>();
 
+    /** Whether somebody writes to every old claim, as in one run of eight. */
+    final boolean writesToOldClaims;
+
+    /** Whether an exclusion causes the first move, and leads of an earlier release often meet moves, as in one run of eight. */
+    final boolean hasManyEarlierLeads;
+
     int tick;
     int storeDownUntil;
 
@@ -30,6 +36,8 @@ final class SimWorld {
 
     SimWorld(long seed) {
         dice = new Dice(seed);
+        writesToOldClaims = seed % 8 == 0;
+        hasManyEarlierLeads = seed % 8 == 1;
     }
 
     Instant now() {

@@ -6,6 +6,7 @@ import io.qonnect.kb.data.DataState;
 import io.qonnect.kb.data.DataStatus;
 import io.qonnect.kb.data.DataTask;
 import io.qonnect.kb.data.Leftover;
+import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.PendingComponent;
@@ -53,7 +54,7 @@ public final class DataHomeRule {
     private void determine() {
         Decision current = draft.input.current();
         if (!draft.data.hasStatus(name)) {
-            if (current == null || !draft.data.hasHome(name)) {
+            if (current == null || !(draft.data.hasHome(name) || isBeingDeleted(current))) {
                 Map<String, DataReport> reports = reports();
                 Optional<String> running = runningHome(reports);
                 List<String> silent = running.isEmpty() && isInterrupted(reports) ? silentClusters() : List.of();
@@ -73,6 +74,11 @@ public final class DataHomeRule {
         if (home != null && draft.data.status(name).stay() == 0) {
             learnStay(home);
         }
+    }
+
+    /** Whether the reports are on the data of a deleted component, which has been published again before that data is gone. */
+    private boolean isBeingDeleted(Decision current) {
+        return current.copiesOf(name).stream().anyMatch(Copy::permanent);
     }
 
     private boolean hasLostItsHome(Decision current) {
