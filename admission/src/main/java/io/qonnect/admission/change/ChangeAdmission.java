@@ -21,6 +21,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -193,7 +194,11 @@ public final class ChangeAdmission {
                         .orElse(List.of());
             case ObjectOwners -> handover.problems();
             case SpreadHandovers -> compare(SpreadHandoverCheck::problems);
-            case DataHandovers -> compare(DataHandoverCheck::problems);
+            case DataHandovers ->
+                Stream.concat(
+                                compare(DataHandoverCheck::problems).stream(),
+                                compare(DataRemovalCheck::problems).stream())
+                        .toList();
             // content that is in force, or whose hand-over has begun, has passed the limits before
             case TenantLimits ->
                 limits.filter(any -> !sameContent && !handover.hasBegun())
