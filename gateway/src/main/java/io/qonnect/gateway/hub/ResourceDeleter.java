@@ -102,9 +102,32 @@ final class ResourceDeleter {
             context.report(resource, handover.get());
             return Optional.of(HandoverMatcher.RECHECK);
         }
+        if (!resource.orphans() && hasLostItsTaker(resource, owned)) {
+            LOG.warn(
+                    "The resource that was to take over data is gone, so the application stays. resource={}",
+                    resource.id());
+            return awaitVerdict(
+                    context.hub().writeAnnotation(resource, HubResource.ORPHANED, resource.uid()),
+                    key,
+                    ender.release(owned));
+        }
         return resource.orphans()
                 ? awaitVerdict(resource, key, ender.release(owned))
                 : deleteUnlessHeld(resource, owned);
+    }
+
+    /**
+     * Whether a deletion has waited for a hand-over that did not come, and would now destroy data. That is so when a refused rename is reverted, because Kubernetes cannot take a deletion back.
+     */
+    private static boolean hasLostItsTaker(HubResource resource, Wish owned) {
+        Instant at = owned.at();
+        boolean hasHandedOver = !owned.transfersOrNone().to().isEmpty()
+                && (at == null
+                        || at.isAfter(
+                                Objects.requireNonNull(resource.deletedAt()).minus(CLOCK_SKEW)));
+        return resource.status().reason().equals(HandoverMatcher.WAITING)
+                && !hasHandedOver
+                && HandoverMatcher.destroysData(owned.wanted().orElseThrow(), null);
     }
 
     /**

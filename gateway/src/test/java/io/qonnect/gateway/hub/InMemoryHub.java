@@ -349,4 +349,10 @@ final class InMemoryHub implements HubApi, UserChangeWriter {
     public long event(Event event) {
         return put(Topics.EVENTS, String.valueOf(event.application()), event);
     }
+
+    /** Creates a resource or replaces its spec, which is written in YAML. */
+    void applySpec(String name, String spec) {
+        apply(name);
+        edit(name, resource -> resource.set("spec", InMemoryTenants.yaml(spec)));
+    }
 }
