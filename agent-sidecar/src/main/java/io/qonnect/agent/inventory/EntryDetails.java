@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  *     report on
  * @param providers the {@link Command#providers} of the command, which a restarted agent reports although Kafka has lost the command
  * @param data whether the component's data may have a permit or a record in this cluster
+ * @param paused whether the command is paused, which a restarted agent reports although Kafka has lost the command
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @Value.Builder
@@ -44,10 +45,11 @@ public record EntryDetails(
         Map<String, BoundClaim> boundClaims,
         List<ObjectNote> notes,
         Map<String, String> providers,
-        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean data)
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean data,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean paused)
         implements WithEntryDetails {
-    public static final EntryDetails NONE =
-            new EntryDetails(Map.of(), Set.of(), Map.of(), Set.of(), Map.of(), Map.of(), List.of(), Map.of(), false);
+    public static final EntryDetails NONE = new EntryDetails(
+            Map.of(), Set.of(), Map.of(), Set.of(), Map.of(), Map.of(), List.of(), Map.of(), false, false);
 
     public EntryDetails {
         digests = sorted(digests);

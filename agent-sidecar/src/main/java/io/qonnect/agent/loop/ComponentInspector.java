@@ -85,6 +85,7 @@ final class ComponentInspector {
                         cronJob -> command != null && CronJobSuspension.isEnforced(command, cronJob)))
                 .withClaims(List.copyOf(entry.details().operatorClaims().keySet()))
                 .withProviders(entry.details().providers())
+                .withPaused(entry.details().paused())
                 .withNotes(notes.filter(key, state, ObjectNoteFinder.of(observed, owner, entry, expected.objects())));
     }
 

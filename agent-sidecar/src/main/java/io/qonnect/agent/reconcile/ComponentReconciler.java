@@ -258,7 +258,8 @@ public final class ComponentReconciler {
         return changes.record(command, running, details)
                 .withEntriesSince(DroppedObjectInspector.entriesSince(command, details))
                 .withHandedOver(sameVersion ? details.handedOver() : Set.of())
-                .withProviders(command.providers());
+                .withProviders(command.providers())
+                .withPaused(command.paused());
     }
 
     private CommandOutcome failed(ApiFailure failure, AppInventory current, Command command) {

@@ -136,4 +136,15 @@ class PausedComponentTest {
                 .digests()
                 .get("Secret/login");
     }
+
+    @Test
+    void reportsThePauseAfterARestartWithoutCommands() {
+        cluster.restart();
+        cluster.pass(Duration.ofMinutes(1));
+        assertThat(cluster.report().paused()).isTrue();
+        assertRepaired(true);
+
+        cluster.send(command(3, 1, "a"));
+        assertThat(cluster.report().paused()).isFalse();
+    }
 }

@@ -3,6 +3,7 @@ package io.qonnect.client.backup;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.report.ComponentReport;
 import java.util.List;
 
@@ -18,16 +19,28 @@ final class DataHomeCheck {
         return application.spec().components().stream()
                 .filter(component -> component.data() != null)
                 .map(ComponentSpec::name)
-                .filter(name -> view.clusters().values().stream()
-                        .filter(cluster -> !cluster.forgotten())
-                        .flatMap(
-                                cluster -> view
-                                        .report(
-                                                cluster.name(),
-                                                application.key().component(name))
-                                        .map(ComponentReport::data)
-                                        .stream())
-                        .noneMatch(report -> report.state().isComplete()))
+                .filter(name -> !hasCompleteClaims(application.key().component(name), view))
                 .toList();
+    }
+
+    /** Returns the names of the components that have {@code data} only since the backup, and that would not stay with their data. Without that field, a lead keeps only a copy that runs in a cluster whose name is allowed. */
+    static List<String> abandoned(Application application, FederationView view) {
+        return application.spec().components().stream()
+                .filter(component -> component.data() == null)
+                .filter(component -> {
+                    ComponentKey key = application.key().component(component.name());
+                    return hasCompleteClaims(key, view)
+                            && RunningCopyFinder.clustersOf(view, key, any -> true).stream()
+                                    .noneMatch(component.affinity()::allows);
+                })
+                .map(ComponentSpec::name)
+                .toList();
+    }
+
+    private static boolean hasCompleteClaims(ComponentKey component, FederationView view) {
+        return view.clusters().values().stream()
+                .filter(cluster -> !cluster.forgotten())
+                .flatMap(cluster -> view.report(cluster.name(), component).map(ComponentReport::data).stream())
+                .anyMatch(report -> report.state().isComplete());
     }
 }

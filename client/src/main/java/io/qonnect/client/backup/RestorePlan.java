@@ -16,6 +16,7 @@ import io.qonnect.kb.reader.Problem;
 import io.qonnect.kb.reader.ReadResult;
 import io.qonnect.kb.record.ChangeHeaders;
 import io.qonnect.kb.record.Json;
+import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.seal.SealingStatus;
 import io.qonnect.kb.seal.SecretSealer;
 import io.qonnect.kb.tenant.Tenant;
@@ -24,6 +25,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -89,7 +91,7 @@ public record RestorePlan(
     }
 
     /**
-     * Returns the plan for what the agents have reported. It warns of copies that the lead will stop, and holds back an application of which it would stop more than a move leaves behind.
+     * Returns the plan for what the agents have reported. It warns of copies that the lead will stop, and holds back an application of which it would stop more than a move leaves behind, or that is paused.
      *
      * @param named the applications that the user has named, which are not held back
      */
@@ -98,8 +100,10 @@ public record RestorePlan(
         Map<AppKey, List<String>> allRefused = new TreeMap<>(refused);
         List<String> allWarnings = new ArrayList<>(warnings);
         published.forEach((key, document) -> {
-            List<SurplusCopyCheck.Surplus> surplus = SurplusCopyCheck.of(
-                    ApplicationReader.read(Json.bytes(document)).orElseThrow(), view);
+            Application application =
+                    ApplicationReader.read(Json.bytes(document)).orElseThrow();
+            List<SurplusCopyCheck.Surplus> surplus = SurplusCopyCheck.of(application, view);
+            Optional<String> pausedIn = pausedCluster(application, view);
             String name = DisplayFormatter.app(key);
             String found =
                     surplus.stream().map(SurplusCopyCheck.Surplus::sentence).collect(Collectors.joining(" "))
@@ -112,6 +116,15 @@ public record RestorePlan(
                                 found,
                                 "Publish the application from its own file, or stop the other copies with --app " + name
                                         + "."));
+            } else if (!named.contains(key) && pausedIn.isPresent()) {
+                still.remove(key);
+                allRefused.put(
+                        key,
+                        List.of(
+                                "It is paused in " + pausedIn.get()
+                                        + ". A restore ends the pause, and puts back what was repaired by hand.",
+                                "Publish the repaired application from its own file, or end the pause with --app "
+                                        + name + "."));
             } else if (!surplus.isEmpty()) {
                 allWarnings.add(name + ": " + found + " The other copies are stopped.");
             }
@@ -119,12 +132,23 @@ public record RestorePlan(
         return new RestorePlan(still, existing, deleted, allRefused, rebuilds, allWarnings);
     }
 
-    /** Returns the plan without the applications that would start a component with {@code data} on empty claims. */
+    private static Optional<String> pausedCluster(Application application, FederationView view) {
+        return application.spec().components().stream()
+                .flatMap(
+                        component -> RunningCopyFinder.clustersOf(
+                                view, application.key().component(component.name()), ComponentReport::paused)
+                                .stream())
+                .findFirst();
+    }
+
+    /** Returns the plan without the applications that would start a component on other claims than those with its data. */
     public RestorePlan requiringData(FederationView view) {
         Map<AppKey, List<String>> reasons = new TreeMap<>();
         published.forEach((key, document) -> {
-            List<String> missing = DataHomeCheck.unreported(
-                    ApplicationReader.read(Json.bytes(document)).orElseThrow(), view);
+            Application application =
+                    ApplicationReader.read(Json.bytes(document)).orElseThrow();
+            List<String> missing = DataHomeCheck.unreported(application, view);
+            List<String> abandoned = DataHomeCheck.abandoned(application, view);
             if (!missing.isEmpty()) {
                 reasons.put(
                         key,
@@ -132,6 +156,13 @@ public record RestorePlan(
                                 "No cluster reports the data of " + String.join(", ", missing)
                                         + ", which would start on empty claims.",
                                 "Run the same again when the cluster with that data reports. If there is no data to keep, add --allow-empty-data."));
+            } else if (!abandoned.isEmpty()) {
+                reasons.put(
+                        key,
+                        List.of(
+                                "The backup is older than the field data of " + String.join(", ", abandoned)
+                                        + ", which would start on old or empty claims.",
+                                "Publish the application from its own file. To give the data up, add --allow-empty-data."));
             }
         });
         return refusing(reasons);

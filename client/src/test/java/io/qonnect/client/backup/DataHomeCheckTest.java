@@ -1,10 +1,14 @@
 package io.qonnect.client.backup;
 
+import static io.qonnect.admission.fixture.Documents.component;
+import static io.qonnect.admission.fixture.Documents.spec;
+import static io.qonnect.admission.fixture.Documents.statefulSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.client.dryrun.simulation.DataFederation;
 import io.qonnect.client.publish.ApplicationExporter;
 import io.qonnect.client.view.FederationView;
+import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.data.Transfer;
 import java.util.List;
@@ -43,5 +47,31 @@ class DataHomeCheckTest {
                 new DataFederation("").drain().runUntil(Transfer.Step.Save).declare(ClusterRegistration::asForgotten);
 
         assertThat(plan(federation.view()).published()).isEmpty();
+    }
+
+    private static RestorePlan planWithoutData(DataFederation federation, String fields) {
+        ApplicationSpec earlier = spec("", component("db", fields, statefulSet("db")));
+        Backup backup = new Backup(
+                List.of(), Map.of(DataFederation.APP, ApplicationExporter.document(DataFederation.APP, earlier)));
+        return RestorePlan.of(backup, Map.of(), Map.of(), List.of()).requiringData(federation.view());
+    }
+
+    @Test
+    void aBackupWithoutDataMustKeepTheComponentWhereItsDataHasMoved() {
+        DataFederation moved = new DataFederation("").drain().run(60);
+
+        assertThat(planWithoutData(moved, "").published()).isNotEmpty();
+        assertThat(planWithoutData(moved, "placement: {clusterAffinity: {clusterNames: [" + DataFederation.HOME + "]}}")
+                        .reasons())
+                .singleElement()
+                .asString()
+                .contains("older than the field data of db");
+    }
+
+    @Test
+    void aBackupWithoutDataCannotFindAStoppedComponent() {
+        DataFederation stopped = new DataFederation("").drain().runUntil(Transfer.Step.Restore);
+
+        assertThat(planWithoutData(stopped, "").published()).isEmpty();
     }
 }

@@ -200,4 +200,18 @@ class RolloutBackupTest {
             assertThat(plan().warnings()).isEmpty();
         }
     }
+
+    @Test
+    void holdsBackAPausedApplicationUnlessItIsNamed() {
+        publish(wish(7, ALL));
+        reports("a", 7, CopyCondition.Available);
+        ComponentReport paused =
+                view.report("a", SHOP.component("till")).orElseThrow().withPaused(true);
+
+        view.accept(record(Topics.reports("a"), "component/shop/shop/till", Report.of("agent", 2, paused)));
+
+        assertThat(plan().published()).isEmpty();
+        assertThat(plan().reasons()).singleElement().asString().contains("paused in a", "--app shop");
+        assertThat(plan(SHOP).published()).containsOnlyKeys(SHOP);
+    }
 }

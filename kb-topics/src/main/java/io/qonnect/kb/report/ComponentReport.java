@@ -49,6 +49,7 @@ import org.jspecify.annotations.Nullable;
  * @param providers the {@code providers} of the last command that the agent recorded, from which a lead without decisions learns
  *     whose addresses the copy has
  * @param data the data of a component with {@code data} in this cluster; null = the cluster has none
+ * @param paused whether the last command that the agent recorded was paused, from which a restore learns of the pause
  */
 @Value.Builder
 @RecordStyle
@@ -77,7 +78,8 @@ public record ComponentReport(
         @Nullable CopyDetails details,
         @Nullable Instant troubledSince,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> providers,
-        @Nullable DataReport data)
+        @Nullable DataReport data,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean paused)
         implements WithComponentReport {
     /**
      * Reason code of a component that is starting normally. Nothing is wrong, but the time counts towards its start
@@ -140,7 +142,8 @@ public record ComponentReport(
                 null,
                 null,
                 Map.of(),
-                null);
+                null,
+                false);
     }
 
     /** Returns this report, marked to say that the component consists only of Jobs, all of which have completed. */

@@ -140,7 +140,8 @@ final class SimReportDisturbances {
                         truth.details(),
                         null,
                         truth.providers(),
-                        truth.data())
+                        truth.data(),
+                        truth.paused())
                 .withWork(new BatchJobStatus(work.schedules(), ofCronJobs));
     }
 }
