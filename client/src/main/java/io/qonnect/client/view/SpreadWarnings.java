@@ -1,5 +1,6 @@
 package io.qonnect.client.view;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ClusterPlaceholders;
 import io.qonnect.kb.application.ComponentSpec;
@@ -12,6 +13,8 @@ import io.qonnect.kb.application.manifest.EntryObjectFinder;
 import io.qonnect.kb.demand.UncountedPodFinder;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -56,7 +59,32 @@ final class SpreadWarnings {
                         && ObjectPassingDetector.passesObjects(before, after, next.name()))
                 .forEach(next -> remarks.add("This version passes objects from or to " + next.name()
                         + ", so it reaches all copies of " + next.name() + " at once, without waves."));
+        after.components().stream()
+                .filter(next -> after.rollout() != null && changesEntryOfSpread(before, after, next))
+                .forEach(
+                        next -> remarks.add(
+                                "This version changes the entry of "
+                                        + Objects.requireNonNull(next.entry()).of()
+                                        + " at once, without waves, and a failed wave does not take that back. The entry must fit the old pods too."));
         return remarks;
+    }
+
+    private static boolean changesEntryOfSpread(ApplicationSpec before, ApplicationSpec after, ComponentSpec next) {
+        return Optional.ofNullable(next.entry())
+                        .map(EntrySpec::of)
+                        .flatMap(after::component)
+                        .map(ComponentSpec::spread)
+                        .isPresent()
+                && before.component(next.name())
+                        .filter(old -> !withoutSecrets(old).equals(withoutSecrets(next)))
+                        .isPresent();
+    }
+
+    /** Returns the manifests that can be compared without a key. */
+    private static List<JsonNode> withoutSecrets(ComponentSpec component) {
+        return component.manifests().stream()
+                .filter(manifest -> !manifest.path("kind").asText().equals("Secret"))
+                .toList();
     }
 
     private void check(ComponentSpec component) {

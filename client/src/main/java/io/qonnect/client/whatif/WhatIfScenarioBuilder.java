@@ -29,7 +29,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -78,6 +77,8 @@ final class WhatIfScenarioBuilder {
         question.weights().forEach(weights -> edit(() -> editor.apply(weights)));
         question.placements().forEach(placement -> edit(() -> editor.apply(placement)));
         dryRunInput = editor.dryRunInput();
+        commands.addAll(editor.commands());
+        remarks.addAll(editor.remarks());
         if (!problems.isEmpty()) {
             throw RequestFailed.refused(problems.stream().distinct().toList());
         }
@@ -241,10 +242,10 @@ final class WhatIfScenarioBuilder {
         }
     }
 
-    /** Runs an edit of a wish, which returns its command. */
-    private void edit(Supplier<String> edit) {
+    /** Runs an edit of a wish, and notes its problems. */
+    private void edit(Runnable edit) {
         try {
-            commands.add(edit.get());
+            edit.run();
         } catch (RequestFailed refused) {
             problems.addAll(refused.sentences());
         }

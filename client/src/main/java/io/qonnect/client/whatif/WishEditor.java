@@ -15,7 +15,9 @@ import io.qonnect.kb.reader.Problem;
 import io.qonnect.kb.reader.ReadResult;
 import io.qonnect.kb.reader.SafeText;
 import io.qonnect.kb.record.Json;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -28,6 +30,8 @@ import org.jspecify.annotations.Nullable;
 final class WishEditor {
     private final DryRunSnapshot state;
     private final Set<AppKey> weighed = new HashSet<>();
+    private final List<String> commands = new ArrayList<>();
+    private final List<String> remarks = new ArrayList<>();
     private DryRunInput dryRunInput;
 
     WishEditor(DryRunSnapshot state, DryRunInput dryRunInput) {
@@ -39,8 +43,8 @@ final class WishEditor {
         return dryRunInput;
     }
 
-    /** Gives an application other weights, and returns the command that does so. */
-    String apply(WhatIfQuestion.Weights change) {
+    /** Gives an application other weights. */
+    void apply(WhatIfQuestion.Weights change) {
         Wish wish = find(change.application(), "Weights name no application.");
         AppKey key = wish.application();
         if (!weighed.add(key)) {
@@ -56,14 +60,33 @@ final class WishEditor {
                     .toList());
         }
         publish(key, read.orElseThrow().spec());
-        return new WhatIfQuestion.Weights(key.toString(), weights).command();
+        suggest(wish, new WhatIfQuestion.Weights(key.toString(), weights).command());
     }
 
-    /** Changes the placement rules of an application, and returns the command that does so. */
-    String apply(PlacementChange change) {
+    /** Changes the placement rules of an application. */
+    void apply(PlacementChange change) {
         Wish wish = find(change.application(), "A placement change names no application.");
         publish(wish.application(), change.applyTo(state.written(wish)));
-        return change.command();
+        suggest(wish, change.command());
+    }
+
+    /** Returns the commands that make the changes real. */
+    List<String> commands() {
+        return commands;
+    }
+
+    /** Returns a remark for each change that no command can make. */
+    List<String> remarks() {
+        return remarks;
+    }
+
+    private void suggest(Wish wish, String command) {
+        if (wish.owner() == null) {
+            commands.add(command);
+        } else {
+            remarks.add(
+                    "A hub owns " + DisplayFormatter.app(wish.application()) + ", so make the change in its resource.");
+        }
     }
 
     private Wish find(@Nullable String name, String ifMissing) {

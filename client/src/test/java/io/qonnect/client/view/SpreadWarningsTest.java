@@ -223,4 +223,18 @@ class SpreadWarningsTest {
                 .endsWith("all copies of web at once, without waves.");
         assertThat(SpreadWarnings.ofChange(after, after)).isEmpty();
     }
+
+    @Test
+    void aChangedEntryIsSaidToSkipTheWaves() {
+        String fields = TWO + ", entry: Follows";
+        ApplicationSpec before = spec("rollout: {}", component("web", fields, SERVICE, INGRESS));
+        ApplicationSpec after = spec(
+                "rollout: {}",
+                component("web", fields, SERVICE, INGRESS.replaceFirst("spec: \\{", "spec: {ingressClassName: new, ")));
+
+        assertThat(SpreadWarnings.ofChange(before, after))
+                .singleElement()
+                .asString()
+                .contains("entry of web", "without waves");
+    }
 }

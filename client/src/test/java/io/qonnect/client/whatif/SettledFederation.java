@@ -32,6 +32,8 @@ import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.kb.report.Heartbeat;
 import io.qonnect.kb.report.NodeReport;
 import io.qonnect.kb.report.Report;
+import io.qonnect.kb.seal.PublicSealingKey;
+import io.qonnect.kb.seal.SealingKey;
 import io.qonnect.kb.tenant.ClusterLimit;
 import io.qonnect.kb.tenant.Tenant;
 import io.qonnect.kb.tenant.TenantResolver;
@@ -58,6 +60,7 @@ public final class SettledFederation {
     private final Map<ComponentKey, BatchJobStatus> work = new TreeMap<>();
     private final Map<String, Map<String, String>> reportedLabels = new TreeMap<>();
     private final Map<String, Tenant> tenants = new TreeMap<>();
+    private final Map<String, PublicSealingKey> agentKeys = new TreeMap<>();
     private Map<AppKey, Decision> decisions = Map.of();
 
     /** Adds a cluster of the tier fog, with declared values such as {@code price=1 EUR/h}. */
@@ -213,7 +216,7 @@ public final class SettledFederation {
         Resources size = Objects.requireNonNull(sizes.get(name));
         NodeReport node = new NodeReport("n", true, true, true, size, requested, Map.of(), Map.of());
         reports.add(Report.of("a", reports.size(), node));
-        reports.add(Report.of("a", reports.size(), new Heartbeat(1000, true, false, 60_000L)));
+        reports.add(Report.of("a", reports.size(), heartbeat(name)));
         Map<String, Fact> facts = new TreeMap<>();
         facts.put(Metric.CPU.id(), FactConverter.declared(Metric.CPU.id(), size.cpuMillis() + "m"));
         facts.put(Metric.MEMORY.id(), FactConverter.declared(Metric.MEMORY.id(), size.memoryBytes() + " B"));
@@ -256,5 +259,19 @@ public final class SettledFederation {
                 (key, decision) ->
                         change.apply(new DecisionBuilder().from(decision)).build());
         return this;
+    }
+
+    /** Lets the agents of some clusters announce a key for sealed commands. */
+    public SettledFederation withAgentKeys(String... clusters) {
+        Arrays.stream(clusters)
+                .forEach(cluster -> agentKeys.put(cluster, SealingKey.generate().publicKey()));
+        return this;
+    }
+
+    private Heartbeat heartbeat(String cluster) {
+        PublicSealingKey key = agentKeys.get(cluster);
+        return key == null
+                ? new Heartbeat(1000, true, false, 60_000L)
+                : new Heartbeat(1000, true, false, 60_000L, null, true, null, null, key);
     }
 }

@@ -391,4 +391,43 @@ class IntakeSealingTest {
     private static Application read(String document) {
         return ApplicationReader.read(document.getBytes(UTF_8)).orElseThrow();
     }
+
+    @Test
+    void aRollbackAfterARotationBringsTheEarlierValueBack() {
+        intake.publish(intake.sealed(withPassword("")));
+        Wish first = intake.wish("db");
+        Keyring rotated = intake.keys.rotated();
+        intake.giveKeys(rotated);
+        intake.publish(SealingFixture.sealed(withPassword("-new"), rotated));
+        assertThat(intake.wish("db").hash()).isNotEqualTo(first.hash());
+
+        intake.publish(document(
+                "db",
+                "",
+                "{name: web, manifests: "
+                        + first.wanted().orElseThrow().components().get(0).manifests() + "}"));
+
+        assertThat(intake.wish("db").hash()).isEqualTo(first.hash());
+        intake.assertNothingIsClear();
+    }
+
+    @Test
+    void aTenantIsCheckedAsIfItsSecretsWereClear() {
+        intake.publish(
+                "{apiVersion: qonnect.io/v1alpha1, kind: Tenant, metadata: {name: shop}, spec: {clusters: [fog], quota: {components: 1}}}");
+
+        intake.publish(intake.sealed(withPassword("")));
+
+        assertThat(intake.wish("db")
+                        .wanted()
+                        .orElseThrow()
+                        .components()
+                        .get(0)
+                        .affinity()
+                        .clusterNames())
+                .containsExactly("fog");
+        assertThat(intake.publish(intake.sealed(document("more", "stringData: {a: b}"))))
+                .isEqualTo(ErrorCodes.TENANT_QUOTA);
+        intake.assertNothingIsClear();
+    }
 }
