@@ -2,6 +2,7 @@ package io.qonnect.gateway.hub;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.qonnect.client.backup.Backup;
 import io.qonnect.client.change.ApplicationChange;
 import io.qonnect.client.publish.ApplicationExporter;
 import io.qonnect.client.view.AppStatus;
@@ -14,14 +15,16 @@ import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.reader.ErrorCodes;
 import io.qonnect.kb.record.ChangeHeaders;
+import io.qonnect.kb.record.Json;
 import io.qonnect.kb.topic.Topics;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests resources whose applications have data or an entry, or are paused or rolled back. */
+/** Tests resources whose applications have data or an entry, or are paused, rolled back or restored. */
 class ResourceFeaturesTest {
     private static final String DATABASE = components(component("db", "data: {store: keys}", statefulSet("db")));
     private static final String PLAIN = components(component("db", "", statefulSet("db")));
@@ -156,6 +159,26 @@ class ResourceFeaturesTest {
         hub.pass(700);
         assertThat(hub.wish("web").hash()).isEqualTo(first.hash());
         assertThat(hub.reason("web")).isEqualTo("TakenOver");
+    }
+
+    @Test
+    void aRestoredApplicationStillBelongsToItsResource() throws IOException {
+        publish("web", components(component("web", "", deployment("web"))));
+        AppKey key = hub.wish("web").application();
+        Backup backup =
+                Backup.parse(hub.model.read(state -> Backup.of(state.view()).text()));
+        InMemoryHub restored = new InMemoryHub();
+        restored.spec(
+                key, Json.bytes(Objects.requireNonNull(backup.applications().get(key))), backup.headers(key, "ops"));
+        restored.pass(1);
+
+        restored.restore(hub.copy("web"));
+        restored.pass(5);
+
+        assertThat(restored.wish("web").owner()).isEqualTo("hub/main");
+        assertThat(restored.resource("web").status().generation())
+                .isEqualTo(restored.wish("web").generation());
+        assertThat(restored.specs).hasSize(1);
     }
 
     private void rollBack(Wish to, ChangeHeaders headers) throws IOException {
