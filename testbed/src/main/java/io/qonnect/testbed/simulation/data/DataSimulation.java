@@ -23,7 +23,6 @@ public final class DataSimulation {
                             SimFederation.MOVED,
                             SimFederation.MOVED_FOR_GAIN,
                             SimFederation.MOVE_FAILED,
-                            SimFederation.GAVE_UP,
                             WriteLedger.STARTED_ON_MOVED_DATA,
                             WriteLedger.RETURNED,
                             WriteLedger.OVERWRITTEN,
