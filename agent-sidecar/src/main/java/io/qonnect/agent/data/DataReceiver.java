@@ -9,10 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** The destination's part in a move: fills the claims from snapshots. Also deletes the copies that moves leave behind. */
 final class DataReceiver {
@@ -73,10 +72,9 @@ final class DataReceiver {
             return false;
         }
         Set<String> missing = new TreeSet<>(wanted);
-        Map<String, String> touched = Stream.concat(
-                        wanted.stream(), claims.stream().map(Claim::name))
-                .distinct()
-                .collect(Collectors.toMap(name -> name, name -> ""));
+        Map<String, String> touched = new TreeMap<>();
+        wanted.forEach(name -> touched.put(name, ""));
+        claims.forEach(claim -> touched.put(claim.name(), claim.uid()));
         step.store(step.record()
                 .withState(DataState.Restoring)
                 .withStay(step.task.stay())

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param taskSince when the task was first seen. The names of its Jobs depend on this time, so that no earlier Job counts
  * @param result how the task has ended; null = it has not
  * @param repository the move whose repository is known to exist; null = none
- * @param claims the uid of each claim that was saved or restored, by name; the uid is empty until the copy is complete
+ * @param claims the uid of each claim that was saved or restored, by name; the uid is empty until the claim exists
  * @param checksums the checksum of each claim that was saved, by name
  * @param bytes size of the data; null = not measured yet
  * @param measureAt when the size is to be measured next

@@ -81,19 +81,21 @@ public final class PermitKeeper {
         };
     }
 
-    /** Deletes the record. Copies become ordinary claims if the component runs without {@code data}, and go if it is deleted. */
+    /** Deletes the record. Whole copies become ordinary claims if the component runs without {@code data}. All others are deleted. */
     private void forget(DataRecord record) throws ApiFailure {
         if (!cluster.stopJobs()) {
             throw ApiFailure.stillTerminating("a Job for the data of " + command.component());
         }
+        boolean runs = command.action() == Command.Action.Run;
         for (Claim claim : cluster.claims()) {
-            if (claim.mark() != null && record.claims().containsKey(claim.name())) {
-                if (command.action() == Command.Action.Run) {
-                    cluster.mark(claim, null);
-                } else if (!claim.deleting()) {
-                    // an outdated copy must not be retained, or a later application could start on it
-                    cluster.delete(claim);
-                }
+            if (claim.mark() == null || !record.claims().containsKey(claim.name())) {
+                continue;
+            }
+            if (runs && !claim.deleting() && (!claim.isBeingRestored() || record.state() == DataState.Restored)) {
+                cluster.mark(claim, null);
+            } else if (!claim.deleting()) {
+                // such a copy must not be retained either, or a later application could start on it
+                cluster.delete(claim);
             }
         }
         cluster.closeStore();
@@ -120,7 +122,7 @@ public final class PermitKeeper {
         boolean mayBeOutdated = stay == 0 && record.state() != DataState.None && record.state() != DataState.Current;
         Optional<String> copy = claims.stream()
                 .filter(claim -> claim.mark() == null
-                        ? mayBeOutdated && claim.bound()
+                        ? mayBeOutdated && claim.uid().equals(record.claims().get(claim.name()))
                         : !(restored && record.claims().containsKey(claim.name())))
                 .map(claim -> "the claim " + claim.name()
                         + " is an old or incomplete copy of the data. To start empty, delete the claim. " + WAY_OUT)

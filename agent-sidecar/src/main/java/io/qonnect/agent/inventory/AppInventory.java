@@ -62,7 +62,8 @@ public record AppInventory(
         left.values()
                 .removeIf(entry -> entry.goneSince() != null
                         && entry.goneSince().isBefore(time)
-                        && entry.kept().isEmpty());
+                        && entry.kept().isEmpty()
+                        && !entry.details().data());
         return new AppInventory(application, resourceVersion, namespaceCreated, left, null);
     }
 

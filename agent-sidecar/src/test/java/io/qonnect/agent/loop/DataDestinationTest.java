@@ -143,6 +143,31 @@ class DataDestinationTest {
     }
 
     @Test
+    void aVersionWithoutDataDoesNotStartOnAnIncompleteCopy() {
+        cluster.stop(task(DataTask.Kind.Prefill, 2));
+        cluster.bindClaims();
+
+        cluster.runWithoutData();
+
+        assertThat(cluster.claims()).isEmpty();
+        assertThat(cluster.all("StatefulSet")).hasSize(1);
+    }
+
+    @Test
+    void startsAfreshOnAClaimThatReplacesAnIncompleteCopyButNotOnThatCopy() {
+        cluster.stop(task(DataTask.Kind.Prefill, 2));
+        cluster.bindClaims();
+        cluster.all("PersistentVolumeClaim").get(0).withObject("/metadata").remove("annotations");
+        cluster.run(DataTask.keep(0, "store", List.of()));
+        assertThat(cluster.hasPermit()).isFalse();
+
+        cluster.add(Manifests.boundClaim(CLAIM));
+        cluster.run(DataTask.keep(0, "store", List.of()));
+
+        assertThat(cluster.hasPermit()).isTrue();
+    }
+
+    @Test
     void deletingTheComponentLeavesNoCopy() {
         cluster.stop(task(DataTask.Kind.Prefill, 2));
         cluster.bindClaims();

@@ -57,7 +57,8 @@ public final class DataHomeRule {
             if (current == null || !(draft.data.hasHome(name) || isBeingDeleted(current))) {
                 Map<String, DataReport> reports = reports();
                 Optional<String> running = runningHome(reports);
-                List<String> silent = running.isEmpty() && isInterrupted(reports) ? silentClusters() : List.of();
+                List<String> silent =
+                        running.isPresent() ? List.of() : isInterrupted(reports) ? silentClusters() : unreadClusters();
                 if (!silent.isEmpty()) {
                     awaitReports(silent);
                     return;
@@ -153,6 +154,14 @@ public final class DataHomeRule {
                 .toList();
     }
 
+    /** Returns the clusters whose agents have reported more than this lead has read. Any of them may have the data. */
+    private List<String> unreadClusters() {
+        PlanningContext facts = draft.input.facts();
+        return facts.registered().stream()
+                .filter(cluster -> facts.state(cluster).receivesHeartbeats() && !facts.isCaughtUp(cluster))
+                .toList();
+    }
+
     private void awaitReports(List<String> silent) {
         Slot slot = Slot.first(name);
         draft.data.forgetHomes((pinned, cluster) -> pinned.equals(name));
@@ -161,7 +170,7 @@ public final class DataHomeRule {
         draft.markPending(
                 slot,
                 PendingComponent.DATA_KEPT,
-                "The data of " + name + " has moved, and no cluster that reports says that it has the current data. "
+                "No cluster that reports says that it has the current data of " + name + ". "
                         + name + " waits for the reports of " + silent.get(0)
                         + (silent.size() > 1 ? " and " + (silent.size() - 1) + " more" : "")
                         + ". Remove a cluster that is gone for good");
