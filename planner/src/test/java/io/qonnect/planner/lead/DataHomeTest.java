@@ -8,13 +8,21 @@ import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.data.DataReport;
 import io.qonnect.kb.data.DataState;
 import io.qonnect.kb.data.Leftover;
+import io.qonnect.kb.data.Transfer;
+import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.decision.CopyBuilder;
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.DecisionBuilder;
 import io.qonnect.kb.decision.PendingComponent;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests how a lead without decisions, as after a restore into an empty Kafka, finds the data from the agents' reports. */
 class DataHomeTest {
@@ -111,5 +119,29 @@ class DataHomeTest {
 
         assertThat(db.tasks()).isEmpty();
         assertThat(shop.pending("db")).contains(PendingComponent.SECRETS_WITHHELD);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"Save", "Restore"})
+    void startsAgainInAnExcludedHomeAfterAnEarlierLeadHasDroppedTheMove(Transfer.Step step) {
+        db.serve();
+        shop.publish(DataLead.database("placement: {clusterAffinity: {exclude: [a]}}"), "db b=0.5 a=Excluded");
+        db.runs("db", "a", 1);
+        db.advanceTo(step);
+        Decision last = shop.lead.decision();
+        List<Copy> withoutTasks = last.copies().stream()
+                .map(copy -> new CopyBuilder().from(copy).data(null).build())
+                .toList();
+        shop.lead.log.set(
+                shop.lead.log.lastIndexOf(last),
+                new DecisionBuilder()
+                        .from(last)
+                        .data(Map.of())
+                        .copies(withoutTasks)
+                        .build());
+
+        shop.replaceLead();
+
+        assertThat(db.tasks()).contains("db@a:Preparing Keep");
     }
 }

@@ -47,6 +47,10 @@ class DataMoveFailureTest {
         db.reach(step);
 
         shop.loseCluster("b");
+        assertThat(db.status().openTransfer())
+                .as("a move waits for a while if it has not stopped the component")
+                .matches(open -> open.isPresent() == (step == Transfer.Step.Seed || step == Transfer.Step.Prefill));
+        shop.lead.pass(Duration.ofMinutes(2));
 
         assertThat(db.status().transfer()).isNull();
         assertThat(db.task("a").kind()).isEqualTo(DataTask.Kind.Keep);
@@ -58,10 +62,21 @@ class DataMoveFailureTest {
         db.reach(step);
 
         shop.loseCluster("a");
+        shop.lead.pass(Duration.ofMinutes(2));
 
         assertThat(db.status().transfer()).isNull();
         assertThat(shop.lead.decision().homes()).containsEntry("db", "a");
         assertThat(db.tasks()).noneMatch(copy -> copy.startsWith("db@b:Preparing"));
+    }
+
+    @Test
+    void takesNoStepWhileTheSourceIsSilent() {
+        db.reach(Transfer.Step.Prefill);
+        shop.loseCluster("a");
+
+        db.finishes("b", 1);
+
+        assertThat(db.status().openTransfer()).map(Transfer::step).contains(Transfer.Step.Prefill);
     }
 
     @Test

@@ -133,6 +133,10 @@ public record SecretClearance(PlanningInput input) {
                         || current.data()
                                         .getOrDefault(component.name(), DataStatus.NONE)
                                         .stay()
-                                > 0);
+                                > 0
+                        // only a copy that a decision has started lists claims, and a lead of an earlier release keeps
+                        // that list
+                        || current.objectsOf(component.name(), cluster).all().stream()
+                                .anyMatch(ObjectIds::isClaim));
     }
 }

@@ -75,7 +75,8 @@ public final class TransferStepRule {
     }
 
     private void advance() {
-        Optional<TaskResult> result = DataMoves.result(draft, draft.copy(name, move.activeCluster()));
+        Optional<TaskResult> result = DataMoves.result(draft, draft.copy(name, move.activeCluster()))
+                .filter(ended -> move.stopsComponent() || areBothHeard());
         Optional<String> failure = obstacle().or(() -> result.map(TaskResult::failure));
         Optional<String> withdrawal = move.stopsComponent() ? Optional.empty() : reasonToWithdraw();
         if (failure.isPresent()) {
@@ -143,13 +144,29 @@ public final class TransferStepRule {
         return seen != null && (seen.condition() == CopyCondition.Blocked || seen.condition() == CopyCondition.Failed);
     }
 
+    /** Whether the move waits for a lost cluster. That costs nothing while the component runs, and saves what was copied. */
+    private boolean mayAwaitReturn(String cluster) {
+        PlanningContext facts = draft.input.facts();
+        return !move.stopsComponent()
+                && !facts.forgotten(cluster)
+                && !facts.revoked(cluster)
+                && !draft.triggers.hasPassed(
+                        facts.stateSince(cluster) + draft.input.limits().progressDeadline());
+    }
+
+    /** Whether both clusters send heartbeats. Otherwise a move that has not stopped its component takes no further step. */
+    private boolean areBothHeard() {
+        return Stream.of(move.source(), move.destination())
+                .allMatch(cluster -> draft.input.facts().state(cluster).receivesHeartbeats());
+    }
+
     private boolean isLost(String cluster) {
         return draft.input.facts().forgotten(cluster) || draft.input.lostFor(cluster, 0);
     }
 
     private Optional<String> obstacleIn(String cluster) {
         PlanningContext facts = draft.input.facts();
-        if (isLost(cluster)) {
+        if (isLost(cluster) && !mayAwaitReturn(cluster)) {
             return Optional.of(cluster + " is lost");
         }
         return facts.servedApi(cluster) == null || draft.input.movesData(cluster)
