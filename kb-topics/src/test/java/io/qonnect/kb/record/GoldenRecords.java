@@ -54,6 +54,7 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /** One record of every type, by the name of its golden file. */
 final class GoldenRecords {
@@ -71,6 +72,7 @@ final class GoldenRecords {
                         .only(Objective.energy)
                         .constraint("power.node", Constraint.Op.lte, 3, "3 W")
                         .wish(Bookinfo.KEY, 42));
+        all.putAll(new TreeMap<>(GoldenDataRecords.all()));
         all.put("wish-deleted", SpecBuilder.deleted(Bookinfo.KEY, 43));
         all.put("cluster-registration", registration());
         all.put("cluster-profile", PaperTestbed.profile(Tier.fog, PaperTestbed.Kind.energy));

@@ -37,7 +37,7 @@ final class SimFederation implements ModelledControlPlane.Listener {
     /** The tick of the newest decision about an application. */
     int decidedAt;
 
-    /** Whether the log has lost what it knew of data, through a restore, a lead of an earlier release, a deletion, or a version without {@code data}. */
+    /** Whether the log has lost what it knew of data, through a restore, a deletion, or a version without {@code data}. */
     boolean hasForgottenStays;
 
     private final Map<AppKey, Decision> decisions = new TreeMap<>();
@@ -162,7 +162,6 @@ final class SimFederation implements ModelledControlPlane.Listener {
         world.log(earlier ? "a lead of an earlier release takes over" : "a new lead takes over");
         nextLeadAt = 0;
         losesCommands = false;
-        hasForgottenStays |= earlier;
         earlierLeadUntil = earlier ? world.tick + world.dice.oneOf(List.of(3, 8, 30)) : 0;
         plane.replaceLead(++epoch, earlier ? EarlierLeadView::of : UnaryOperator.identity());
     }
