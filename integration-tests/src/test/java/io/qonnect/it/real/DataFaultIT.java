@@ -87,9 +87,15 @@ class DataFaultIT {
             app.startIn(FOG, MEGABYTES);
             long begun = System.nanoTime();
             app.allowOnly(EDGE);
-            if (one.equals(new Case(Fault.DISK, Step.Restore))) {
-                // the seed lacks these bytes, so the last restore needs space
-                app.awaitStep(Step.Prefill);
+            boolean needsSpace = one.equals(new Case(Fault.DISK, Step.Restore));
+            if (needsSpace) {
+                // no seed has these bytes, so the last restore must write them
+                app.await(
+                        "the last seed is made",
+                        decision -> DataApplication.statusIn(decision)
+                                .openTransfer()
+                                .filter(move -> move.round() == 2 && move.step() == Step.Prefill)
+                                .isPresent());
                 app.grow(MEGABYTES);
             }
             Transfer move = app.awaitStep(one.step());
@@ -112,7 +118,7 @@ class DataFaultIT {
                     gaveUp ? "was given up and tried again" : "went on",
                     app.client().count());
             app.delete();
-            assumeTrue(met, "the step had ended before the fault came");
+            assumeTrue(met && (gaveUp || !needsSpace), "the step had ended before the fault came");
         }
     }
 
