@@ -91,6 +91,8 @@ backup() {
     set -- "$@" "$DATA/$claim" --exclude "$DATA/$claim/lost+found"
   done
   attempt restic backup --no-cache --json --force --host qonnect "$@"
+  # a running component deletes and replaces files, and only errors that the last backup would meet again count
+  [ "$FINAL" = true ] || [ "$code" != 3 ] || grep -qE 'permission denied|not permitted|input/output error' "$WORK/errors" || code=0
   require "the backup has failed"
   if [ "$FINAL" = true ]; then
     checksums >"$RESULT"

@@ -17,6 +17,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Runs the Jobs' script with real restic and busybox. A wrapper puts the repositories into a folder instead of a bucket.
@@ -128,6 +130,29 @@ class MoverScriptTest {
         assertThat(file).hasContent("new");
         assertThat(claim.resolve("journal")).doesNotExist();
         assertThat(claim.resolve("lost+found")).exists();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "false, 'xattr.list /data/db/journal: no such file or directory', 0",
+        "false, 'file /data/db/journal changed type, refusing to archive', 0",
+        "false, 'open /data/db/journal: permission denied', 1",
+        "false, 'read /data/db/journal: input/output error', 1",
+        "true, 'xattr.list /data/db/journal: no such file or directory', 1"
+    })
+    void onlyASeedMayMissFilesAndOnlyThoseThatChange(boolean last, String error, int exitCode) throws Exception {
+        // restic's answer when it has saved a snapshot without a file
+        Files.writeString(root.resolve("bin/restic"), """
+                #!/bin/sh
+                echo '{"message_type":"error","error":{"message":"%s"},"during":"archival","item":"/data/db/journal"}' >&2
+                echo '{"message_type":"summary","snapshot_id":"5f1c0a2b"}'
+                exit 3
+                """.formatted(error));
+
+        Outcome backup = run("Backup", "FINAL", String.valueOf(last));
+
+        assertThat(backup.exitCode()).isEqualTo(exitCode);
+        assertThat(backup.result()).contains(exitCode == 0 ? "snapshot=5f1c0a2b" : error);
     }
 
     @Test
