@@ -65,6 +65,10 @@ public final class PermitKeeper {
             DataRecord known = stored == null ? recover(record, task.stay()) : record;
             refusal = refusal(known, task.stay());
             next = refusal.isEmpty() ? grant(known, task) : record.withPermitted(false);
+        } else if (command.action() == Command.Action.Run && !record.permitted()) {
+            // no pod could start, and applying a listed claim would take its mark off
+            refusal = Optional.of(
+                    "the lead has asked for no permit, as a lead of an earlier release does. Let a current lead lead");
         }
         if (!next.equals(stored)) {
             cluster.write(next);

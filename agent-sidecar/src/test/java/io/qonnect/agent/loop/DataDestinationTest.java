@@ -11,12 +11,14 @@ import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.kb.data.DataState;
 import io.qonnect.kb.data.DataTask;
 import io.qonnect.kb.data.Snapshot;
+import io.qonnect.kb.report.ComponentReport;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the agent of the cluster that data goes to. */
@@ -165,6 +167,19 @@ class DataDestinationTest {
         cluster.run(DataTask.keep(0, "store", List.of()));
 
         assertThat(cluster.hasPermit()).isTrue();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"Prefill", "Restore"})
+    void appliesNothingForAnEarlierLeadThatStartsTheComponentOnACopy(DataTask.Kind step) {
+        cluster.stop(task(step, 2));
+        cluster.bindClaims();
+        cluster.endJob("Restore", 0, RESTORED);
+
+        cluster.run(null);
+
+        assertThat(cluster.all("StatefulSet")).isEmpty();
+        assertThat(cluster.report().reason()).isEqualTo(ComponentReport.DATA_NOT_CURRENT);
     }
 
     @Test
