@@ -120,7 +120,9 @@ final class SpreadWarnings {
                                     ObjectIds.listedBy(provider).contains(ObjectIds.of("v1", "Service", service)));
             if (leadsThere && copies(provider) > 1 && !provider.runsAtAllSites()) {
                 remarks.add(provider.name() + " runs in " + reach(provider)
-                        + ", but its entry is in one, which is a single point of failure: when that cluster is lost, users reach no copy until the entry has failed over. For an entry beside each copy, "
+                        + ", but its entry is in one, which is a single point of failure: when that cluster is lost, users reach no copy until "
+                        + (entry == null ? "the entry has failed over" : "that cluster returns")
+                        + ". For an entry beside each copy, "
                         + (ownEntry ? "write" : "list it in " + provider.name() + " with") + " `entry: Follows`.");
             }
         }

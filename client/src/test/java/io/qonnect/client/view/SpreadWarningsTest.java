@@ -67,11 +67,11 @@ class SpreadWarningsTest {
         assertThat(remarks(component("web", TWO + ", entry: Stays", SERVICE, INGRESS)))
                 .singleElement()
                 .asString()
-                .contains("single point of failure", "write `entry: Follows`");
+                .contains("single point of failure", "until that cluster returns", "write `entry: Follows`");
         assertThat(remarks(component("web", TWO, SERVICE), "{name: door, entry: Stays, manifests: [" + INGRESS + "]}"))
                 .singleElement()
                 .asString()
-                .contains("single point of failure", "list it in web");
+                .contains("single point of failure", "until that cluster returns", "list it in web");
         assertThat(remarks(component("web", TWO + ", entry: Follows", SERVICE, INGRESS)))
                 .isEmpty();
         assertThat(remarks(component("web", "spread: {clusters: 1}, entry: Stays", SERVICE, INGRESS)))
