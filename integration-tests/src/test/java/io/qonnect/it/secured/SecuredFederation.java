@@ -55,7 +55,14 @@ final class SecuredFederation implements AutoCloseable {
         users = new KafkaUsers(
                 folder,
                 authority,
-                List.of("qonnect-lead", "qonnect-streams", "qonnect-gateway", "operator", "submitter", CLUSTER));
+                List.of(
+                        "qonnect-lead",
+                        "qonnect-streams",
+                        "qonnect-gateway",
+                        "operator",
+                        "submitter",
+                        "feed",
+                        CLUSTER));
         var simulated = CompletableFuture.supplyAsync(() ->
                 SimClusterProcess.start(List.of(CLUSTER), folder.resolve("members"), PodBehaviour.DEFAULT, false));
         etcd = Etcd.start(
@@ -69,6 +76,7 @@ final class SecuredFederation implements AutoCloseable {
         allow("User:qonnect-gateway", Role.gateway);
         allow("User:operator", Role.operator);
         allow("User:submitter", Role.submitter);
+        allow("User:feed", Role.feed);
         allow("User:" + CLUSTER, Role.agent);
         members = simulated.get();
         member().setNode(new TestbedClusterSpec(CLUSTER, Tier.edge, TestbedClusterSpec.Profile.energy).node());

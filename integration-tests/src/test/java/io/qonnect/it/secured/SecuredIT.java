@@ -170,6 +170,15 @@ class SecuredIT {
     }
 
     @Test
+    void feedPublishesReadingOfAClusterThatItCannotSee() {
+        assertThat(runAs("feed", "publish-reading", "--cluster", SecuredFederation.CLUSTER, "water.usage", "1 l/kWh"))
+                .as(() -> err.toString())
+                .isZero();
+        assertThat(runAs("feed", "get", "clusters")).isEqualTo(ExitCode.NOT_ACCEPTED);
+        assertThat(err.toString()).contains("the role feed only publish-reading");
+    }
+
+    @Test
     void submitterSealsWithTheOnlyTopicThatItMayRead() throws Exception {
         Path secret = Files.writeString(
                 folder.resolve("secret.yaml"),
