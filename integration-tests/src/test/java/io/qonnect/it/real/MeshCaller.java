@@ -13,6 +13,7 @@ import io.grpc.Status;
 import io.grpc.protobuf.ProtoUtils;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.StreamObserver;
+import io.qonnect.testbed.traffic.StallMeter;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -41,10 +42,11 @@ final class MeshCaller implements AutoCloseable {
     private final List<ManagedChannel> channels;
     private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor();
     private final Queue<CompletableFuture<CallResult>> calls = new ConcurrentLinkedQueue<>();
+    private final StallMeter stalls = StallMeter.start();
     private final AtomicInteger turn = new AtomicInteger();
 
-    /** The outcome of one call, with the time from its start to its end. */
-    record CallResult(String service, Instant started, Duration duration, Status status) {
+    /** The outcome of one call, with the time from its start to its end, and the part of that time in which this client stalled. */
+    record CallResult(String service, Instant started, Duration duration, Duration stalled, Status status) {
         boolean failed() {
             return !status.isOk();
         }
@@ -77,7 +79,8 @@ final class MeshCaller implements AutoCloseable {
         calls.add(call(channels.get(turn.getAndIncrement() % channels.size())));
     }
 
-    private static CompletableFuture<CallResult> call(ManagedChannel channel) {
+    private CompletableFuture<CallResult> call(ManagedChannel channel) {
+        long startNanos = System.nanoTime();
         Instant started = Instant.now();
         CompletableFuture<Status> ended = new CompletableFuture<>();
         CallOptions options = CallOptions.DEFAULT
@@ -101,8 +104,12 @@ final class MeshCaller implements AutoCloseable {
                 ended.complete(status);
             }
         });
-        return ended.thenApply(status ->
-                new CallResult(channel.authority(), started, Duration.between(started, Instant.now()), status));
+        return ended.thenApply(status -> new CallResult(
+                channel.authority(),
+                started,
+                Duration.between(started, Instant.now()),
+                stalls.between(startNanos, System.nanoTime()),
+                status));
     }
 
     /** Ends the calls, waits for those under way, and returns the results of all. */
@@ -118,6 +125,7 @@ final class MeshCaller implements AutoCloseable {
     @Override
     public void close() {
         clock.shutdownNow();
+        stalls.close();
         channels.forEach(ManagedChannel::shutdownNow);
     }
 }

@@ -1,5 +1,6 @@
 package io.qonnect.testbed.traffic;
 
+import io.qonnect.testbed.traffic.RequestFailure.Kind;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
@@ -32,39 +33,58 @@ record RequestedPage(HostResolver names, String host, int port, String path) {
      * Requests the page over a new connection. Tries the addresses of the host in order until one accepts.
      *
      * @param due due time of the request, as {@link System#nanoTime()}
-     * @return reason of the failure; null for a good response
+     * @return the failure; null for a good response
      */
     @Nullable
-    String failure(long due) {
+    RequestFailure failure(long due) {
         List<String> addresses;
         try {
             addresses = names.addresses(host);
         } catch (NamingException failed) {
-            return "no answer of the DNS server: " + failed;
+            return new RequestFailure(Kind.NO_ADDRESS, host, 0, "no answer of the DNS server: " + failed);
         }
+        RequestFailure last = new RequestFailure(Kind.NO_ADDRESS, host, 0, host + " has no address");
         StringBuilder refused = new StringBuilder();
         for (String address : addresses) {
+            String target = address + ":" + port;
+            int sourcePort = 0;
             try (Socket socket = new Socket()) {
+                // only a socket that was bound tells its port if it fails to connect
+                socket.bind(null);
+                sourcePort = socket.getLocalPort();
                 socket.connect(new InetSocketAddress(address, port), Math.min(CONNECT_MILLIS, remainingMillis(due)));
-                return failure(socket, due);
+                return failure(socket, target, due);
             } catch (ConnectException | NoRouteToHostException | SocketTimeoutException next) {
                 refused.append(address).append(": ").append(next.getMessage()).append("; ");
+                last = new RequestFailure(kindOfConnect(next), target, sourcePort, refused.toString());
             } catch (IOException failed) {
-                return address + ": " + failed;
+                return new RequestFailure(Kind.BROKEN_CONNECTION, target, sourcePort, address + ": " + failed);
             }
         }
-        return addresses.isEmpty() ? host + " has no address" : refused.toString();
+        return last;
     }
 
-    private @Nullable String failure(Socket socket, long due) {
+    private static Kind kindOfConnect(IOException failed) {
+        if (failed instanceof SocketTimeoutException) {
+            return Kind.CONNECT_TIMEOUT;
+        }
+        return failed instanceof NoRouteToHostException ? Kind.UNREACHABLE : Kind.REFUSED;
+    }
+
+    private @Nullable RequestFailure failure(Socket socket, String target, long due) {
+        int sourcePort = socket.getLocalPort();
         try {
             socket.setSoTimeout(remainingMillis(due));
             String request = "GET " + path + " HTTP/1.0\r\nHost: " + host + "\r\n\r\n";
             socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
             String answer = new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            return answer.matches("(?s)HTTP/1\\.[01] 200 .*") ? null : reason(answer);
+            Kind kind = answer.isEmpty() ? Kind.BROKEN_CONNECTION : Kind.BAD_STATUS;
+            return answer.matches("(?s)HTTP/1\\.[01] 200 .*")
+                    ? null
+                    : new RequestFailure(kind, target, sourcePort, reason(answer));
         } catch (IOException failed) {
-            return socket.getInetAddress().getHostAddress() + " took the connection: " + failed;
+            Kind kind = failed instanceof SocketTimeoutException ? Kind.RESPONSE_TIMEOUT : Kind.BROKEN_CONNECTION;
+            return new RequestFailure(kind, target, sourcePort, target + " took the connection: " + failed);
         }
     }
 

@@ -11,6 +11,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 
 /**
  * Simulates users who request a page at a steady rate, whether or not the server responds. Each request resolves the
@@ -27,6 +28,8 @@ public final class TrafficGenerator implements AutoCloseable {
     private final Queue<RequestResult> answers = new ConcurrentLinkedQueue<>();
     private final Set<Long> underWay = ConcurrentHashMap.newKeySet();
     private final ExecutorService users = Executors.newCachedThreadPool(TrafficGenerator::daemon);
+    private final StallMeter stalls = StallMeter.start();
+    private Consumer<RequestResult> failureListener = failed -> {};
     private volatile boolean ended;
     private long since = System.nanoTime();
 
@@ -92,10 +95,29 @@ public final class TrafficGenerator implements AutoCloseable {
 
     private void sendRequests(long due) {
         try {
-            String failure = page.failure(due);
-            answers.add(new RequestResult(due, System.nanoTime() - due, failure));
+            long late = System.nanoTime() - due;
+            long waitedBefore = StallMeter.threadWaitNanos();
+            RequestFailure failure = page.failure(due);
+            long ownStall = late + StallMeter.threadWaitNanos() - waitedBefore;
+            long end = System.nanoTime();
+            long stalled = Math.max(ownStall, stalls.between(due, end).toNanos());
+            RequestResult result = new RequestResult(due, end - due, failure, Duration.ofNanos(stalled));
+            synchronized (answers) {
+                answers.add(result);
+                if (failure != null) {
+                    failureListener.accept(result);
+                }
+            }
         } finally {
             underWay.remove(due);
+        }
+    }
+
+    /** Passes the failures so far to a listener, and then each further one as it happens. The listener must not block. */
+    public void onFailure(Consumer<RequestResult> listener) {
+        synchronized (answers) {
+            failureListener = listener;
+            answers.stream().filter(answer -> !answer.isGood()).forEach(listener);
         }
     }
 
@@ -156,5 +178,6 @@ public final class TrafficGenerator implements AutoCloseable {
     @Override
     public void close() {
         ended = true;
+        stalls.close();
     }
 }

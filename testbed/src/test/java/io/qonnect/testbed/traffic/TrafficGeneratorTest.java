@@ -10,6 +10,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -63,8 +64,8 @@ class TrafficGeneratorTest {
             while (users.between(wrong, System.nanoTime()).failed().isEmpty()) {
                 assertThat(System.nanoTime() - wrong).isLessThan(TIMEOUT.toNanos());
             }
-            assertThat(users.between(wrong, System.nanoTime()).failed().get(0).failure())
-                    .startsWith("HTTP/1.1 502");
+            assertThat(users.between(wrong, System.nanoTime()).failed().get(0).text())
+                    .contains("BAD_STATUS", "HTTP/1.1 502");
         }
     }
 
@@ -81,8 +82,26 @@ class TrafficGeneratorTest {
             while (users.between(begun, System.nanoTime()).failed().isEmpty()) {
                 assertThat(System.nanoTime() - begun).isLessThan(TIMEOUT.toNanos());
             }
-            assertThat(users.between(begun, System.nanoTime()).failed().get(0).failure())
-                    .isEqualTo("page.test has no address");
+            assertThat(users.between(begun, System.nanoTime()).failed().get(0).text())
+                    .contains("NO_ADDRESS", "page.test has no address");
+        }
+    }
+
+    @Test
+    void reportsPortAndTargetOfRefusedConnection() {
+        CompletableFuture<RequestResult> first = new CompletableFuture<>();
+        try (TrafficGenerator users = users("127.0.0.2")) {
+            users.onFailure(first::complete);
+
+            assertThat(first)
+                    .succeedsWithin(TIMEOUT)
+                    .extracting(RequestResult::failure)
+                    .satisfies(failure -> {
+                        assertThat(failure.kind()).isEqualTo(RequestFailure.Kind.REFUSED);
+                        assertThat(failure.target())
+                                .isEqualTo("127.0.0.2:" + server.getAddress().getPort());
+                        assertThat(failure.sourcePort()).isPositive();
+                    });
         }
     }
 }
