@@ -210,6 +210,11 @@ public final class RealNode {
         link.lower().run("sh", "-c", "conntrack -D -p tcp --state SYN_SENT || conntrack -C");
     }
 
+    /** Runs a command in the node's network namespace, such as {@code conntrack -L}, and returns its output. */
+    public String runInNetwork(String... command) {
+        return link.lower().run(command);
+    }
+
     /** Kills all processes on the node at once, its pods included, as a power cut would. Stored data is kept. */
     public synchronized void kill() {
         link.lower().kill();
