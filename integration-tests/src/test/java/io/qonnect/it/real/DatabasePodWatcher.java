@@ -3,6 +3,7 @@ package io.qonnect.it.real;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.testbed.federation.Federation;
 import io.qonnect.testbed.kubernetes.ApiResource;
+import io.qonnect.testbed.kubernetes.ClusterApiClient;
 import io.qonnect.testbed.kubernetes.RecordedChange;
 import io.qonnect.testbed.kubernetes.WatchRecorder;
 import java.time.Duration;
@@ -23,8 +24,16 @@ final class DatabasePodWatcher implements AutoCloseable {
     private final List<WatchRecorder> watches;
 
     DatabasePodWatcher(Federation federation, String namespace) {
-        watches = federation.clusterNames().stream()
-                .map(cluster -> federation.member(cluster).view().watch(ApiResource.PODS, namespace, "app=db"))
+        this(
+                federation.clusterNames().stream()
+                        .map(cluster -> federation.member(cluster).view())
+                        .toList(),
+                namespace);
+    }
+
+    DatabasePodWatcher(List<ClusterApiClient> clusters, String namespace) {
+        watches = clusters.stream()
+                .map(cluster -> cluster.watch(ApiResource.PODS, namespace, "app=db"))
                 .toList();
     }
 

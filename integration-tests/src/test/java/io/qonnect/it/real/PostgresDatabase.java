@@ -28,6 +28,7 @@ final class PostgresDatabase implements Database {
                         containers:
                         - name: db
                           image: postgres:15
+                          resources: {requests: {cpu: 100m, memory: 128Mi}}
                           env:
                           - {name: POSTGRES_HOST_AUTH_METHOD, value: trust}
                           - {name: POSTGRES_INITDB_ARGS, value: --data-checksums}

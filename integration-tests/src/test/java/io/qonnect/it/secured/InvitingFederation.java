@@ -124,7 +124,8 @@ public final class InvitingFederation implements AutoCloseable {
                                 authority
                                         .identityAt("ingress", location.address())
                                         .both()
-                                        .toString()),
+                                        .toString(),
+                                "127.0.0.1"),
                 Map.of(),
                 location);
         ReadinessWaiter.await(ingress, PATIENCE, () -> PortAllocator.isListening(location.address(), tlsPort));

@@ -10,11 +10,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import javax.net.ssl.SSLContext;
 
-/** A process that ends TLS in front of a gateway on the loopback interface, as an ingress controller does. */
+/** A process that ends TLS in front of a gateway, as an ingress controller does. */
 public final class TlsIngress {
     private TlsIngress() {}
 
-    /** Arguments: the own address and port, the gateway's port, and a file with key and certificate. */
+    /** Arguments: the own address and port, the gateway's port, a file with key and certificate, and the gateway's address. */
     public static void main(String[] args) throws Exception {
         byte[] pem = Files.readAllBytes(Path.of(args[3]));
         byte[] certificate = new String(pem, StandardCharsets.US_ASCII)
@@ -26,7 +26,7 @@ public final class TlsIngress {
                 .createServerSocket(Integer.parseInt(args[1]), 0, InetAddress.getByName(args[0]))) {
             while (true) {
                 Socket client = server.accept();
-                Socket gateway = new Socket(InetAddress.getLoopbackAddress(), Integer.parseInt(args[2]));
+                Socket gateway = new Socket(args[4], Integer.parseInt(args[2]));
                 new Thread(() -> copy(client, gateway)).start();
                 new Thread(() -> copy(gateway, client)).start();
             }

@@ -47,7 +47,7 @@ public final class ObjectStore extends ManagedChildProcess {
      * @param weed the program of SeaweedFS
      * @param location where the S3 port listens; all other ports listen on the loopback interface there
      */
-    static ObjectStore start(Path weed, Path folder, ServerLocation location) {
+    public static ObjectStore start(Path weed, Path folder, ServerLocation location) {
         Folders.delete(folder);
         Path data = Folders.create(folder.resolve("data"));
         int port = PortAllocator.free();
