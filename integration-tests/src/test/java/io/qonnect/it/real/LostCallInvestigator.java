@@ -1,44 +1,34 @@
 package io.qonnect.it.real;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.qonnect.it.real.LostCall.Cause;
 import io.qonnect.it.real.LostCall.TrackedConnection;
 import io.qonnect.testbed.kubernetes.ApiResource;
 import io.qonnect.testbed.kubernetes.RecordedChange;
 import io.qonnect.testbed.kubernetes.WatchRecorder;
 import io.qonnect.testbed.real.RealCluster;
 import io.qonnect.testbed.real.RealNode;
-import io.qonnect.testbed.traffic.RequestFailure;
 import io.qonnect.testbed.traffic.RequestResult;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the cause of each failed call to a Service, from the conntrack table, the iptables rules and the endpoints of the node
+ * Collects the evidence for each failed call to a Service: the conntrack table, the iptables rules and the endpoints of the node
  * at which the calls arrive. The cluster must have only that node.
  */
 final class LostCallInvestigator implements AutoCloseable {
     static final ApiResource SLICES = new ApiResource("discovery.k8s.io/v1", "endpointslices");
-
-    /** How long Linux remembers an unanswered connection by default. */
-    private static final Duration MEMORY = Duration.ofMinutes(2);
 
     /** Matches an entry's state, its source port, and the source of its replies. */
     private static final Pattern ENTRY = Pattern.compile("(\\S+) src=\\S+ dst=\\S+ sport=(\\d+) .*? src=(\\S+)");
@@ -47,9 +37,8 @@ final class LostCallInvestigator implements AutoCloseable {
     private final int port;
     private final Pattern rule;
     private final WatchRecorder slices;
-    private final Map<String, Long> killedAt = new ConcurrentHashMap<>();
+    private final LostCallClassifier classifier = new LostCallClassifier();
     private final BlockingQueue<RequestResult> waiting = new LinkedBlockingQueue<>();
-    private final List<LostCall> lost = new CopyOnWriteArrayList<>();
     private final ExecutorService thread = Executors.newSingleThreadExecutor();
 
     /**
@@ -66,13 +55,13 @@ final class LostCallInvestigator implements AutoCloseable {
 
     /** Notes that the test kills the pods with these addresses now. */
     void expectDead(Collection<String> addresses) {
-        addresses.forEach(address -> killedAt.put(address, System.nanoTime()));
+        addresses.forEach(address -> classifier.killed(address, System.nanoTime()));
     }
 
     /** Ends {@link #expectDead}, since new pods may get the same addresses. */
     void expectNoneDead() {
         lostCalls();
-        killedAt.clear();
+        classifier.forgetKilledPods();
     }
 
     /** Collects the evidence for a request that has just failed. */
@@ -84,7 +73,7 @@ final class LostCallInvestigator implements AutoCloseable {
     /** Returns the calls that have failed so far, in the order of their failures. */
     List<LostCall> lostCalls() {
         CompletableFuture.runAsync(this::investigateWaiting, thread).join();
-        return List.copyOf(lost);
+        return classifier.lostCalls();
     }
 
     /** Reads the node's tables once for all calls that wait, since calls fail in bursts. */
@@ -100,50 +89,10 @@ final class LostCallInvestigator implements AutoCloseable {
                         Integer.valueOf(entry.group(2)), new TrackedConnection(entry.group(1), entry.group(3))));
         Set<String> rules = rules();
         for (RequestResult request : failed) {
-            TrackedConnection connection = connections.get(failureOf(request).sourcePort());
-            Set<String> endpoints = endpointsAt(request.at());
-            lost.add(new LostCall(request, cause(request, connection, endpoints, rules), connection, endpoints, rules));
+            TrackedConnection connection =
+                    connections.get(LostCallClassifier.failureOf(request).sourcePort());
+            classifier.classify(request, connection, endpointsAt(request.at()), rules);
         }
-    }
-
-    private Cause cause(
-            RequestResult request, @Nullable TrackedConnection connection, Set<String> endpoints, Set<String> rules) {
-        if (connection != null
-                && !endpoints.contains(connection.destination())
-                && !rules.contains(connection.destination())
-                && followsLostCall(request, connection)) {
-            return Cause.REMEMBERED_CONNECTION;
-        }
-        if (connection != null && wasDead(connection.destination(), request)) {
-            return endpoints.contains(connection.destination()) ? Cause.DEAD_ENDPOINT : Cause.LATE_PROXY;
-        }
-        // a refusal deletes the entry
-        if (connection == null
-                && !endpoints.isEmpty()
-                && endpoints.stream().allMatch(address -> wasDead(address, request))) {
-            return Cause.DEAD_ENDPOINT;
-        }
-        boolean mostlyStalled = 2 * request.stalled().toNanos() > request.nanos();
-        return failureOf(request).kind().isTimeout() && mostlyStalled ? Cause.STALLED_CLIENT : Cause.UNKNOWN;
-    }
-
-    /** Returns whether a recent lost call has left this unanswered entry. */
-    private boolean followsLostCall(RequestResult request, TrackedConnection connection) {
-        return connection.state().equals("SYN_SENT")
-                && lost.stream()
-                        .anyMatch(earlier -> connection.equals(earlier.connection())
-                                && failureOf(earlier.request()).sourcePort()
-                                        == failureOf(request).sourcePort()
-                                && request.at() - earlier.request().end() < MEMORY.toNanos());
-    }
-
-    private boolean wasDead(String address, RequestResult request) {
-        Long killed = killedAt.get(address);
-        return killed != null && request.end() - killed > 0;
-    }
-
-    private static RequestFailure failureOf(RequestResult request) {
-        return Objects.requireNonNull(request.failure());
     }
 
     /** Returns the addresses to which kube-proxy's rules lead now. */

@@ -1,0 +1,84 @@
+package io.qonnect.it.real;
+
+import io.qonnect.it.real.LostCall.Cause;
+import io.qonnect.it.real.LostCall.TrackedConnection;
+import io.qonnect.testbed.traffic.RequestFailure;
+import io.qonnect.testbed.traffic.RequestResult;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Names the cause of each failed call from its evidence, and from that of earlier calls. */
+final class LostCallClassifier {
+    /** How long Linux remembers an unanswered connection by default. */
+    private static final Duration MEMORY = Duration.ofMinutes(2);
+
+    private final Map<String, Long> killedAt = new HashMap<>();
+    private final List<LostCall> lost = new ArrayList<>();
+
+    /** Notes that the pod with an address was killed at a {@link System#nanoTime}. */
+    synchronized void killed(String address, long nanos) {
+        killedAt.put(address, nanos);
+    }
+
+    synchronized void forgetKilledPods() {
+        killedAt.clear();
+    }
+
+    synchronized List<LostCall> lostCalls() {
+        return List.copyOf(lost);
+    }
+
+    /** Records a failed call with the evidence that {@link LostCall} describes, and returns its cause. */
+    synchronized Cause classify(
+            RequestResult request, @Nullable TrackedConnection connection, Set<String> endpoints, Set<String> rules) {
+        boolean remembered = rememberedDestination(request, connection)
+                .filter(address -> !endpoints.contains(address) && !rules.contains(address))
+                .isPresent();
+        Cause cause = remembered ? Cause.REMEMBERED_CONNECTION : otherCause(request, connection, endpoints);
+        lost.add(new LostCall(request, cause, connection, endpoints, rules));
+        return cause;
+    }
+
+    /** Returns where the call went if it met the entry that the last lost call with its source port has left. */
+    private Optional<String> rememberedDestination(RequestResult request, @Nullable TrackedConnection connection) {
+        RequestFailure failure = failureOf(request);
+        // a refusal deletes the entry, as when the dead pod's address has a new pod that does not listen
+        boolean entryDeleted = connection == null && failure.kind() == RequestFailure.Kind.REFUSED;
+        return lost.stream()
+                .filter(earlier -> failureOf(earlier.request()).sourcePort() == failure.sourcePort())
+                .reduce((older, newer) -> newer)
+                .filter(earlier -> request.at() - earlier.request().end() < MEMORY.toNanos())
+                .map(LostCall::connection)
+                .filter(entry -> entry.state().equals("SYN_SENT") && (entryDeleted || entry.equals(connection)))
+                .map(TrackedConnection::destination);
+    }
+
+    private Cause otherCause(RequestResult request, @Nullable TrackedConnection connection, Set<String> endpoints) {
+        if (connection != null && wasDead(connection.destination(), request)) {
+            return endpoints.contains(connection.destination()) ? Cause.DEAD_ENDPOINT : Cause.LATE_PROXY;
+        }
+        if (connection == null
+                && !endpoints.isEmpty()
+                && endpoints.stream().allMatch(address -> wasDead(address, request))) {
+            return Cause.DEAD_ENDPOINT;
+        }
+        boolean mostlyStalled = 2 * request.stalled().toNanos() > request.nanos();
+        return failureOf(request).kind().isTimeout() && mostlyStalled ? Cause.STALLED_CLIENT : Cause.UNKNOWN;
+    }
+
+    private boolean wasDead(String address, RequestResult request) {
+        Long killed = killedAt.get(address);
+        return killed != null && request.end() - killed > 0;
+    }
+
+    static RequestFailure failureOf(RequestResult request) {
+        return Objects.requireNonNull(request.failure());
+    }
+}
