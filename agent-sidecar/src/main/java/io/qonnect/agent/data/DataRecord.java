@@ -17,7 +17,7 @@ import org.immutables.value.Value;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an agent knows of a component's data in its cluster. The record and the permit are stored in one object, so
+ * An agent's record of a component's data in its cluster. The record and the permit are stored in one object, so
  * they cannot disagree after a crash.
  *
  * @param stay see {@link DataTask#stay()}

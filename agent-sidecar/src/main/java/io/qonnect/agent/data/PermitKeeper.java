@@ -28,7 +28,7 @@ public final class PermitKeeper {
     private final Instant now;
 
     /**
-     * What a command has left.
+     * The result of a command for the permit.
      *
      * @param hasData whether the agent must go on looking after the component's data
      * @param refusal why no pod may start although the command asks for that; null = nothing was refused

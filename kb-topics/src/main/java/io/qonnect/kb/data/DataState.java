@@ -2,7 +2,7 @@ package io.qonnect.kb.data;
 
 import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
 
-/** What the claims of a component in one cluster contain. */
+/** The contents of a component's claims in one cluster. */
 public enum DataState {
     /** The cluster has no data of the component. */
     None,

@@ -12,7 +12,7 @@ import org.immutables.value.Value;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a decision says of a component with {@code data}, beside its home. A lead of an earlier release drops this
+ * The stay and the moves of a component with {@code data}, as a decision records them. A lead of an earlier release drops this
  * record, which ends a move; a later lead then takes the stay from the reports.
  *
  * @param stay the number of the stay in the home; 0 = the home has not reported one

@@ -6,7 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a command asks an agent to do with the data of a component. A <i>stay</i> is the time that the data spends in one
+ * The work on a component's data that a command asks of an agent. A <i>stay</i> is the time that the data spends in one
  * cluster; each move raises its number.
  *
  * @param stay the stay that the cluster's claims belong to, or are filled for. 0 = the component starts with what it finds

@@ -1,7 +1,7 @@
 package io.qonnect.kb.data;
 
 /**
- * What the next move of a component's data is expected to take. Score makes the price of the move from it.
+ * The expected size and duration of the next move of a component's data. Score makes the price of the move from it.
  *
  * @param bytes the size of the data, roughly; see {@link DataStatus#bytes()}
  * @param seconds the duration of the whole move

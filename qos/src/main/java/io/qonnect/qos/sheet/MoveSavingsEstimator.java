@@ -31,7 +31,7 @@ final class MoveSavingsEstimator {
     private static final double ROUNDING_TOLERANCE = 1e-9;
 
     /**
-     * What a move costs, and when it must have paid.
+     * The cost of a move, and the time in which it must pay.
      *
      * @param twice for how long the component takes room in both clusters
      * @param pause for how long the component is stopped
@@ -59,13 +59,13 @@ final class MoveSavingsEstimator {
     /** The number of periods for which values are forecast. At most one more follows. */
     private final int forecast;
 
-    /** What one unit of money adds to the cost. */
+    /** The cost that one unit of money adds. */
     private double weightOfMoney;
 
     /** Cost per hour, by period and cluster. */
     private final double[][] hourlyCost;
 
-    /** What leaving a cluster costs apart from traffic, by period and cluster. */
+    /** The cost of leaving a cluster apart from traffic, by period and cluster. */
     private final double[][] leavingCost;
 
     private MoveSavingsEstimator(List<ScoredCluster> clusters, ScoredCluster present, Instant now, Charge charge) {

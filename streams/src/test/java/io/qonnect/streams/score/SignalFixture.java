@@ -73,7 +73,7 @@ final class SignalFixture {
     @Nullable
     DataSpec data;
 
-    /** What the next placement says of a move of that data. */
+    /** The forecast of a move of that data in the next placement. */
     @Nullable
     TransferForecast dataMove;
 

@@ -11,7 +11,7 @@ import java.util.Optional;
 
 /** Aims faults at the steps of moves, and counts which fault has met which step. */
 final class DataFaultInjector {
-    /** What fails. */
+    /** The kinds of faults. */
     enum Fault {
         Lead,
         EarlierLead,

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 
 /** The users and operators of a run. They cause moves, interrupt them, and now and then give data up. */
 final class DataUsers {
-    /** What they do. */
+    /** The actions of the users. */
     enum Action {
         Drain(8),
         Uncordon(7),
