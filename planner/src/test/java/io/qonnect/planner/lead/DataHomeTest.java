@@ -138,10 +138,12 @@ class DataHomeTest {
                         .from(last)
                         .data(Map.of())
                         .copies(withoutTasks)
+                        .failures(Map.of("db", Map.of("b", "Blocked in b: the lead has asked for no permit")))
                         .build());
 
         shop.replaceLead();
 
         assertThat(db.tasks()).contains("db@a:Preparing Keep");
+        assertThat(shop.lead.decision().failures()).isEmpty();
     }
 }

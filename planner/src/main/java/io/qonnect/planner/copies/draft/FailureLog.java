@@ -113,6 +113,12 @@ public final class FailureLog {
         failures.computeIfAbsent(component, none -> new TreeMap<>()).putIfAbsent(cluster, failure);
     }
 
+    /** Forgets where a component has failed, so that all clusters are tried again. */
+    public void forget(String component) {
+        failures.remove(component);
+        abandoned.keySet().removeIf(slot -> slot.component().equals(component));
+    }
+
     /** Marks a component that failed because of its own image or manifest: no other cluster is tried. */
     public void markAtFault(String component) {
         atFault.add(component);

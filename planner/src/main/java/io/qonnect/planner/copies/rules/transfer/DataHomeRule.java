@@ -65,6 +65,9 @@ public final class DataHomeRule {
                 }
                 running.or(() -> reportedHome(reports)).ifPresent(home -> draft.data.setHome(name, home));
             }
+            // a lead of an earlier release may have started copies without permits, which says nothing about their
+            // clusters
+            draft.failures.forget(name);
             draft.data.updateStatus(name, none -> DataStatus.NONE.withFresh(!draft.data.hasHome(name)));
         } else if (current != null && hasLostItsHome(current)) {
             // The home was given up, or claims were handed over. Old copies may be all that is left, so none is
