@@ -94,6 +94,18 @@ class StabilityPeriodTest {
         assertThat(cluster.verdict().condition()).isEqualTo(CopyCondition.Available);
     }
 
+    /** The time that a container ran before its node went down says nothing of when it would crash. */
+    @ParameterizedTest
+    @CsvSource({"255, Unknown, 17, Progressing", "255, Unknown, 18, Available", "255, Error, 18, Progressing"})
+    void waitsOnlyShortlyAfterANodeRestart(int code, String reason, int now, CopyCondition condition) {
+        String last =
+                "terminated: {exitCode: %d, reason: %s, startedAt: '2026-01-01T09:53:00Z', finishedAt: '2026-01-01T10:00:01Z'}"
+                        .formatted(code, reason);
+        cluster.deployment(1).pod(PROBED, running(10, last)).at(now);
+
+        assertThat(cluster.verdict().condition()).isEqualTo(condition);
+    }
+
     /**
      * The agent must count the ready pods itself, because the Deployment's replica counts come from another watch and
      * may be outdated.

@@ -37,8 +37,13 @@ final class PodStabilityReader {
                 : new StabilityPeriod(
                         since,
                         probed,
-                        ContainerExitDescriber.runTime(last),
+                        endedWithNode(last) ? Duration.ZERO : ContainerExitDescriber.runTime(last),
                         ContainerExitDescriber.exitIssue(container, last, false));
+    }
+
+    /** Returns whether the runtime did not see a container end, as containerd reports it after a restart of the node. */
+    private static boolean endedWithNode(JsonNode ended) {
+        return ended.path("reason").asText().equals("Unknown");
     }
 
     private static Instant readySince(JsonNode pod) {
