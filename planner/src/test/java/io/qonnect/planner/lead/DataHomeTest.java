@@ -11,6 +11,7 @@ import io.qonnect.kb.data.Leftover;
 import io.qonnect.kb.data.Transfer;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyBuilder;
+import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.DecisionBuilder;
 import io.qonnect.kb.decision.PendingComponent;
@@ -145,5 +146,45 @@ class DataHomeTest {
 
         assertThat(db.tasks()).contains("db@a:Preparing Keep");
         assertThat(shop.lead.decision().failures()).isEmpty();
+    }
+
+    @Test
+    void movesToAClusterWhereAnEarlierLeadHasStartedACopyWithoutAPermit() {
+        db.serve();
+        shop.publish(DataLead.database("placement: {clusterAffinity: {exclude: [a]}}"), "db b=0.5 a=Excluded");
+        db.runs("db", "a", 1);
+        db.advanceTo(Transfer.Step.Save);
+        shop.reports("db", "b", CopyCondition.Blocked, report -> report);
+        Decision stopped = shop.lead.log.stream()
+                .filter(decision -> decision.data().containsKey("db")
+                        && decision.data()
+                                .get("db")
+                                .openTransfer()
+                                .filter(Transfer::stopsComponent)
+                                .isPresent())
+                .findFirst()
+                .orElseThrow();
+        List<Copy> started = stopped.copies().stream()
+                .map(copy -> new CopyBuilder()
+                        .from(copy)
+                        .data(null)
+                        .state(copy.cluster().equals("b") ? CopyState.Preparing : CopyState.Retired)
+                        .build())
+                .toList();
+        shop.lead
+                .log
+                .subList(shop.lead.log.indexOf(stopped), shop.lead.log.size())
+                .clear();
+        shop.lead.log.add(new DecisionBuilder()
+                .from(stopped)
+                .data(Map.of())
+                .copies(started)
+                .build());
+
+        shop.replaceLead();
+        shop.lead.says("db", "b", CopyCondition.Gone);
+        db.runs("db", "a", 1);
+
+        assertThat(db.move().destination()).isEqualTo("b");
     }
 }

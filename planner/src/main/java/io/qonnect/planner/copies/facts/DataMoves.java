@@ -93,4 +93,9 @@ public final class DataMoves {
     public static boolean mayDeleteOldData(DecisionDraft draft, String name) {
         return draft.serves(Slot.first(name)) && draft.input.pause() == null;
     }
+
+    /** Whether a copy needs a permit that nobody has asked for, as under a lead of an earlier release. Its cluster is not at fault. */
+    public static boolean lacksPermit(DecisionDraft draft, CopyDraft copy) {
+        return draft.data.hasStatus(copy.component) && copy.dataTask() == null;
+    }
 }

@@ -14,6 +14,7 @@ import io.qonnect.planner.copies.facts.ApplicationFaultDetector;
 import io.qonnect.planner.copies.facts.CallReadiness;
 import io.qonnect.planner.copies.facts.ComponentData;
 import io.qonnect.planner.copies.facts.CopyJobs;
+import io.qonnect.planner.copies.facts.DataMoves;
 import io.qonnect.planner.copies.facts.RecentState;
 import io.qonnect.planner.copies.input.ObservedCopy;
 import java.util.Optional;
@@ -31,7 +32,7 @@ public final class CopyDeadlineRule {
     public static void apply(DecisionDraft draft) {
         for (CopyDraft copy : draft.all()) {
             Copy before = copy.before;
-            if (before == null || copy.changed() || copy.slot().isSite()) {
+            if (before == null || copy.changed() || copy.slot().isSite() || DataMoves.lacksPermit(draft, copy)) {
                 continue;
             }
             if (copy.is(CopyState.Preparing)) {
