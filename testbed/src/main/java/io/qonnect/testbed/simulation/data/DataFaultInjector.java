@@ -97,9 +97,19 @@ final class DataFaultInjector {
                         new Target(CLEAN_UP, copy.cluster(), decision.homes().getOrDefault(component, copy.cluster())));
     }
 
+    /** Whether {@code restore} would go ahead: it waits for all clusters, and refuses a stopped component that has lost the field {@code data}. */
+    private boolean mayRestore() {
+        return federation.clusters.stream().allMatch(one -> one.isHeard() || one.registration.forgotten())
+                && federation.applications.stream()
+                        .filter(application -> application.exists)
+                        .allMatch(application -> application.components.values().stream()
+                                .allMatch(component -> component.data() != null
+                                        || application.ledger(component.name()).sites().stream()
+                                                .anyMatch(site -> site.pods.canWrite())));
+    }
+
     private void inject(Fault fault, Target target) {
-        if (fault == Fault.EmptyKafka
-                && !federation.clusters.stream().allMatch(one -> one.isHeard() || one.registration.forgotten())) {
+        if (fault == Fault.EmptyKafka && !mayRestore()) {
             return;
         }
         int ticks = world.dice.oneOf(List.of(1, 2, 5, 15, 30));
