@@ -194,7 +194,7 @@ public final class ErrorCodes {
 
     @Doc(
             meaning =
-                    "A component with `data` has a claim, a workload or a store with which its data could not move safely, or a version takes its claims or workloads.",
+                    "A component with `data` has a claim, a workload or a store with which its data could not move safely, or a version takes its claims or workloads, or removes `data` together with a cluster.",
             remedy = "Change what the message names, or remove `data`, so that the component stays with its claims.")
     public static final String CANNOT_MOVE_DATA = "CANNOT_MOVE_DATA";
 
