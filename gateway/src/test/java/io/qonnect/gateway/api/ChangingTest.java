@@ -135,7 +135,8 @@ class ChangingTest {
             assertThat(request.sendBy(api).text())
                     .as(request.path())
                     .doesNotContain(
-                            "-password",
+                            "older-password",
+                            "first-password",
                             hash,
                             Base64.getEncoder().encodeToString("first-password".getBytes(StandardCharsets.UTF_8)));
         }

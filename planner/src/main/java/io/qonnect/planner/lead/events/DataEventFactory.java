@@ -16,12 +16,14 @@ import io.qonnect.kb.event.EventReasons;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Describes what has happened to the data of one component between two decisions, as events. */
 final class DataEventFactory {
     private final DecisionEventFactory factory;
+    private final Decision old;
     private final Decision next;
     private final String name;
     private final DataStatus before;
@@ -30,6 +32,7 @@ final class DataEventFactory {
 
     private DataEventFactory(DecisionEventFactory factory, Decision old, Decision next, String name) {
         this.factory = factory;
+        this.old = old;
         this.next = next;
         this.name = name;
         this.before = old.data().getOrDefault(name, DataStatus.NONE);
@@ -77,6 +80,7 @@ final class DataEventFactory {
                             + MoveEstimate.of(move).describe() + "): " + move.cause());
         }
         before.leftovers().stream()
+                .filter(left -> left.failures() == 0)
                 .flatMap(left -> Stream.ofNullable(left.cluster()))
                 .forEach(this::addExpiry);
         return events;
@@ -132,11 +136,7 @@ final class DataEventFactory {
     }
 
     private void addExpiry(String cluster) {
-        Copy copy = next.copy(name, cluster);
-        DataTask task = copy == null ? null : copy.data();
-        if (task != null
-                && task.kind() == DataTask.Kind.Discard
-                && now.leftovers().stream().noneMatch(left -> cluster.equals(left.cluster()))) {
+        if (discards(next, cluster) && !discards(old, cluster)) {
             add(
                     Severity.Normal,
                     EventReasons.OLD_CLAIMS_EXPIRED,
@@ -144,6 +144,13 @@ final class DataEventFactory {
                     "the old claims of " + name + " in " + cluster
                             + " have been kept for keepOld, and are being deleted");
         }
+    }
+
+    private boolean discards(Decision decision, String cluster) {
+        return Optional.ofNullable(decision.copy(name, cluster))
+                .map(Copy::data)
+                .filter(task -> task.kind() == DataTask.Kind.Discard)
+                .isPresent();
     }
 
     private void add(Severity severity, String reason, String cluster, String message) {
