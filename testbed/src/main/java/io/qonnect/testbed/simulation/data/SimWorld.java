@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What all parts of a run share: its dice, its clock, its trace, and the object store. */
+/** The shared parts of a run: its dice, its clock, its trace, and the object store. */
 final class SimWorld {
     static final Instant START = Instant.parse("2026-05-04T00:00:00Z");
     static final Duration TICK = Duration.ofSeconds(5);
