@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.qonnect.client.dryrun.simulation.DataFederation;
 import io.qonnect.client.view.AppStatus;
 import io.qonnect.client.view.FederationView;
+import io.qonnect.kb.cluster.DataSupport;
 import io.qonnect.kb.data.Transfer.Step;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -15,6 +16,10 @@ class DataChecksTest {
     private final DataFederation federation = new DataFederation("");
 
     private List<Finding> findings(long secondsLater) {
+        return findings(federation, secondsLater);
+    }
+
+    private static List<Finding> findings(DataFederation federation, long secondsLater) {
         DiagnosisInput other = Fixture.healthy().input();
         FederationView view = federation.view();
         DiagnosisInput input = new DiagnosisInput(
@@ -66,5 +71,29 @@ class DataChecksTest {
         federation.drain().runUntil(Step.Seed).declare(open -> open).run(1).fail("Access denied.");
 
         assertThat(findings(0)).extracting(Finding::runbook).containsExactly(RunbookEntry.SNAPSHOTS_KEPT);
+    }
+
+    @Test
+    void asksForAnUpgradeIfNoAgentCanMoveData() {
+        assertThat(findings(new DataFederation("", null), 600))
+                .extracting(Finding::runbook)
+                .containsExactly(RunbookEntry.NO_DATA_MOVER);
+    }
+
+    @Test
+    void asksForAStorageClassIfNoClusterHasOne() {
+        assertThat(findings(new DataFederation("", new DataSupport(List.of("fast"), false)), 600))
+                .extracting(Finding::runbook)
+                .containsExactly(RunbookEntry.NO_STORAGE_CLASS);
+    }
+
+    @Test
+    void aCleanUpThatDoesNotEndIsStuck() {
+        federation.drain().runUntil(Step.Prefill).fail("The disk is full.");
+
+        assertThat(findings(3600))
+                .filteredOn(finding -> finding.runbook() == RunbookEntry.COPY_STUCK)
+                .extracting(Finding::found)
+                .containsOnlyOnce("shop/db in fog-cost has been cleaning up after a move for 60 min.");
     }
 }

@@ -75,9 +75,14 @@ public final class DataFederation {
 
     /** Lets db serve in {@link #HOME}, with further settings such as {@code maxPause: 5s}. */
     public DataFederation(String settings) {
+        this(settings, new DataSupport(null, true));
+    }
+
+    /** Publishes db to clusters with the given storage; null = their agents cannot move data. */
+    public DataFederation(String settings, @Nullable DataSupport storage) {
         Heartbeat heartbeat = new Heartbeat(1000, true, false);
         ServedApi api = new ServedApi("v1.33.0", Map.of("v1", List.of("Secret"), "apps/v1", List.of("StatefulSet")))
-                .withData(new DataSupport(null, true));
+                .withData(storage);
         for (ClusterProfile profile : profiles) {
             String name = profile.cluster();
             lead.cluster(name);
