@@ -81,8 +81,8 @@ public final class DataFederation {
     /** Publishes db to clusters with the given storage; null = their agents cannot move data. */
     public DataFederation(String settings, @Nullable DataSupport storage) {
         Heartbeat heartbeat = new Heartbeat(1000, true, false);
-        ServedApi api = new ServedApi("v1.33.0", Map.of("v1", List.of("Secret"), "apps/v1", List.of("StatefulSet")))
-                .withData(storage);
+        ServedApi kinds = new ServedApi("v1.33.0", Map.of("v1", List.of("Secret"), "apps/v1", List.of("StatefulSet")));
+        ServedApi api = storage == null ? kinds : kinds.withData(storage);
         for (ClusterProfile profile : profiles) {
             String name = profile.cluster();
             lead.cluster(name);
