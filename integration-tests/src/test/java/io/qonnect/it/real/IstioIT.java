@@ -12,12 +12,14 @@ import io.qonnect.testbed.kafka.FederationTopicInitializer;
 import io.qonnect.testbed.kubernetes.ApiResource;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -50,26 +52,42 @@ class IstioIT {
             place(real, 0);
             List<String> consumers = consumers(real);
             try (Istiod istiod = new Istiod(
-                            real.federation().member(CALLER).kubeconfig(),
-                            driver == ConnectivityDriverType.ISTIO ? List.of() : otherClusters(real.federation()),
-                            real.folder().resolve("istiod.log"));
-                    MeshCaller caller = new MeshCaller(istiod, services())) {
-                caller.start(CALLS_PER_SECOND);
-                IntStream.rangeClosed(1, rounds).forEach(round -> place(real, round));
+                    real.federation().member(CALLER).kubeconfig(),
+                    driver == ConnectivityDriverType.ISTIO ? List.of() : otherClusters(real.federation()),
+                    real.folder().resolve("istiod.log"))) {
+                assertThat(failedCalls(
+                                istiod,
+                                driver.id() + ", " + rounds * MOVES_PER_ROUND + " moves",
+                                caller -> IntStream.rangeClosed(1, rounds).forEach(round -> place(real, round))))
+                        .isEmpty();
 
-                List<CallResult> calls = caller.finish();
-                List<CallResult> failed =
-                        calls.stream().filter(CallResult::failed).toList();
-                Duration slowest = calls.stream()
-                        .map(CallResult::duration)
-                        .max(Duration::compareTo)
-                        .orElseThrow();
-                System.out.println(
-                        "[" + driver.id() + "] " + failed.size() + " of " + calls.size() + " calls failed in "
-                                + rounds * MOVES_PER_ROUND + " moves; the slowest took " + slowest.toMillis() + " ms");
-                assertThat(failed).isEmpty();
+                // Nothing moves now, so the stall alone makes calls to all clusters time out together.
+                List<CallResult> lost = failedCalls(istiod, driver.id() + ", a stall", MeshCaller::stall);
+                assertThat(lost).allMatch(CallResult::lostInStall);
+                assertThat(lost).extracting(CallResult::service).containsAll(services());
             }
             assertThat(consumers(real)).hasSameSizeAs(APPLICATIONS).isEqualTo(consumers);
+        }
+    }
+
+    /** Calls all providers while something happens, and returns the calls that fail. */
+    private static List<CallResult> failedCalls(Istiod istiod, String phase, Consumer<MeshCaller> meanwhile)
+            throws InterruptedException {
+        try (MeshCaller caller = new MeshCaller(istiod, services())) {
+            caller.start(CALLS_PER_SECOND);
+            meanwhile.accept(caller);
+            List<CallResult> calls = caller.finish();
+            List<CallResult> failed = calls.stream().filter(CallResult::failed).toList();
+            CallResult slowest = Collections.max(calls, Comparator.comparing(CallResult::duration));
+            UserShell.print(
+                    "%s: %s of %s calls failed; the slowest took %s ms, and the client stalled for %s ms of them"
+                            .formatted(
+                                    phase,
+                                    failed.size(),
+                                    calls.size(),
+                                    slowest.duration().toMillis(),
+                                    slowest.stalled().toMillis()));
+            return failed;
         }
     }
 

@@ -5,14 +5,18 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.Empty;
 import io.grpc.CallOptions;
-import io.grpc.Grpc;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
+import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.protobuf.ProtoUtils;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.StreamObserver;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.nio.NioSocketChannel;
 import io.qonnect.testbed.traffic.StallMeter;
 import java.time.Duration;
 import java.time.Instant;
@@ -42,13 +46,20 @@ final class MeshCaller implements AutoCloseable {
     private final List<ManagedChannel> channels;
     private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor();
     private final Queue<CompletableFuture<CallResult>> calls = new ConcurrentLinkedQueue<>();
-    private final StallMeter stalls = StallMeter.start();
+    private final EventLoopGroup eventLoop = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
+    private final StallMeter stalls = StallMeter.of(eventLoop);
     private final AtomicInteger turn = new AtomicInteger();
 
-    /** The outcome of one call, with the time from its start to its end, and the part of that time in which this client stalled. */
+    /** The outcome of one call, with the time from its start to its end, and the part of that time in which this client's event loop stalled. */
     record CallResult(String service, Instant started, Duration duration, Duration stalled, Status status) {
         boolean failed() {
             return !status.isOk();
+        }
+
+        /** Whether the call timed out, and the event loop did not run for most of that time. */
+        boolean lostInStall() {
+            return status.getCode() == Status.Code.DEADLINE_EXCEEDED
+                    && stalled.multipliedBy(2).compareTo(duration) > 0;
         }
     }
 
@@ -60,7 +71,9 @@ final class MeshCaller implements AutoCloseable {
     MeshCaller(Istiod istiod, List<String> services) {
         System.setProperty("io.grpc.xds.bootstrapConfig", istiod.bootstrap());
         channels = services.stream()
-                .map(service -> Grpc.newChannelBuilder("xds:///" + service, InsecureChannelCredentials.create())
+                .map(service -> NettyChannelBuilder.forTarget("xds:///" + service, InsecureChannelCredentials.create())
+                        .eventLoopGroup(eventLoop)
+                        .channelType(NioSocketChannel.class)
                         .build())
                 .toList();
     }
@@ -112,6 +125,17 @@ final class MeshCaller implements AutoCloseable {
                 status));
     }
 
+    /** Keeps the event loop from running until calls have passed their deadline, as a machine without a free processor does. */
+    void stall() {
+        long until = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS + 1);
+        eventLoop
+                .submit(() -> {
+                    TimeUnit.NANOSECONDS.sleep(until - System.nanoTime());
+                    return until;
+                })
+                .syncUninterruptibly();
+    }
+
     /** Ends the calls, waits for those under way, and returns the results of all. */
     List<CallResult> finish() throws InterruptedException {
         clock.shutdown();
@@ -127,5 +151,6 @@ final class MeshCaller implements AutoCloseable {
         clock.shutdownNow();
         stalls.close();
         channels.forEach(ManagedChannel::shutdownNow);
+        eventLoop.shutdownGracefully().syncUninterruptibly();
     }
 }
