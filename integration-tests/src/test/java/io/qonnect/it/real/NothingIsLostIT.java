@@ -259,7 +259,7 @@ class NothingIsLostIT {
         BusyboxApplication renamed = new BusyboxApplication(real, "renamed", "archive");
         renamed.publish(TO_CLOUD + ", adopt: true", manifests);
         renamed.awaitServing(EDGE);
-        real.run("delete", "app", old.key(), "--timeout", "3m");
+        real.await("the old application has ended", () -> old.status().isMissingNode());
 
         holds(
                 "pod and claim are the same",
