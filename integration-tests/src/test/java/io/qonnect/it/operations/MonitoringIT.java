@@ -25,7 +25,6 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.awaitility.Awaitility;
@@ -156,17 +155,37 @@ class MonitoringIT {
     @Test
     @Order(4)
     void referenceListsEveryMetric() throws Exception {
-        new Operator(federation.bootstrapServers()).run("publish-reading", "--all", "water.usage", "1.8 l/kWh");
-        Operator.eventually(
-                () -> assertThat(prometheus.query("qonnect_source_silent == 0")).hasSize(1));
-        Set<String> served = prometheus.query("group by (__name__) ({__name__=~'qonnect_.*'})").stream()
-                .map(series -> series.at("/metric/__name__").asText().replaceFirst("_(bucket|count|sum|max)$", ""))
-                .collect(Collectors.toSet());
-        assertThat(Pattern.compile("\n\\| `(qonnect_(?!hub_|sealing_)\\w+)")
-                        .matcher(Files.readString(Path.of("../docs/monitoring.md")))
-                        .results()
-                        .map(row -> row.group(1)))
-                .containsExactlyInAnyOrderElementsOf(served);
+        operator.run("publish-reading", "--all", "water.usage", "1.8 l/kWh");
+        beginRolloutToSites();
+        List<String> listed = Pattern.compile("\n\\| `(qonnect_(?!hub_|sealing_)\\w+)")
+                .matcher(Files.readString(Path.of("../docs/monitoring.md")))
+                .results()
+                .map(row -> row.group(1))
+                .toList();
+
+        eventually(() -> assertThat(prometheus.query("group by (__name__) ({__name__=~'qonnect_.*'})").stream()
+                        .map(series ->
+                                series.at("/metric/__name__").asText().replaceFirst("_(bucket|count|sum|max)$", ""))
+                        .collect(Collectors.toSet()))
+                .containsExactlyInAnyOrderElementsOf(listed));
+        assertThat(prometheus.query("qonnect_source_silent == 0")).hasSize(1);
+
+        // the loss of a mere site raises no alert
+        operator.run("delete", "app", "till", "--wait");
+    }
+
+    /** Leaves a roll-out in its first wave, and one cluster with nothing but a site. Some metrics exist only then. */
+    private static void beginRolloutToSites() throws IOException {
+        federation.clusters().forEach(cluster -> operator.run("uncordon", cluster.name()));
+        String till = Operator.application("till")
+                .replace("\n  components:", "\n  rollout: {waves: [1], soak: 1h}\n  components:")
+                .replace("\n    manifests:", "\n    spread: {clusters: All}\n    manifests:");
+        operator.run(
+                "publish",
+                "-f",
+                Files.writeString(folder.resolve("till.yaml"), till).toString(),
+                "--wait");
+        Operator.publish(sender, "till", till.replace("cpu: 100m", "cpu: 200m"));
     }
 
     @Test
