@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import java.util.stream.LongStream;
 
 /**
@@ -52,11 +53,16 @@ public final class MutantSearch {
 
     /** Runs the simulation with the planted bug for each seed until a run exposes the bug; empty if none does. */
     public Optional<Detection> findDetectingSeed(Mutant mutant, LongStream seeds) {
+        return findDetectingSeed(mutant, seeds, any -> true);
+    }
+
+    /** Like {@link #findDetectingSeed(Mutant, LongStream)}, but goes on after a run that ends with another finding than the wanted one. */
+    Optional<Detection> findDetectingSeed(Mutant mutant, LongStream seeds, Predicate<SimulationFinding> wanted) {
         SeedRunner simulation = simulations.apply(mutant.scenario(), compile(mutant));
         int tried = 0;
         for (long seed : (Iterable<Long>) seeds::iterator) {
             tried++;
-            Optional<SimulationFinding> found = simulation.run(seed);
+            Optional<SimulationFinding> found = simulation.run(seed).filter(wanted);
             if (found.isPresent() && passesUnmutated(mutant.scenario(), seed)) {
                 return Optional.of(new Detection(seed, tried, found.get()));
             }

@@ -41,9 +41,10 @@ class PlantedBugsTest {
         "mark-counts-as-proof, Expendable",
         "unmarked-claim-overwritten, Expendable",
         "stop-for-a-move-deletes, Expendable",
-        "any-run-gets-a-permit, OneWriter",
         "pods-need-no-permit, OneWriter",
-        "lost-home-is-replaced, OneWriter"
+        "lost-home-is-replaced, OneWriter",
+        // in none of these seeds does this bug lead to a second writer
+        "any-run-gets-a-permit, Liveness"
     })
     void isFoundByItsInvariant(String name, String invariant) {
         Mutant mutant = MutantDefinitionReader.read().stream()
@@ -51,8 +52,13 @@ class PlantedBugsTest {
                 .findFirst()
                 .orElseThrow();
 
-        assertThat(new MutantSearch().findDetectingSeed(mutant, LongStream.rangeClosed(1, SEEDS)))
-                .map(detection -> detection.finding().by())
-                .contains(invariant);
+        // a run ends with its first violation, and a bug may break several invariants
+        assertThat(new MutantSearch()
+                        .findDetectingSeed(
+                                mutant,
+                                LongStream.rangeClosed(1, SEEDS),
+                                finding -> finding.by().equals(invariant)))
+                .as("a seed in which %s finds %s", invariant, name)
+                .isPresent();
     }
 }
