@@ -61,7 +61,7 @@ class IstioIT {
                                 caller -> IntStream.rangeClosed(1, rounds).forEach(round -> place(real, round))))
                         .isEmpty();
 
-                // Nothing moves now, so the stall alone makes calls to several Services time out together.
+                // The stall alone makes calls to several Services time out together, because the moves are over.
                 List<CallResult> lost = failedCalls(istiod, driver.id() + ", a stall", MeshCaller::stall);
                 assertThat(lost).allMatch(CallResult::lostInStall);
                 assertThat(lost.stream().map(CallResult::service).distinct()).hasSizeGreaterThan(1);

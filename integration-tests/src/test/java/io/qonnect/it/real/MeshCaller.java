@@ -127,11 +127,11 @@ final class MeshCaller implements AutoCloseable {
 
     /** Keeps the event loop from running until calls have passed their deadline, as a machine without a free processor does. */
     void stall() {
-        long until = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS + 1);
         eventLoop
                 .submit(() -> {
-                    TimeUnit.NANOSECONDS.sleep(until - System.nanoTime());
-                    return until;
+                    // The sleep is the fault that the test injects, and awaits nothing.
+                    TimeUnit.SECONDS.sleep(TIMEOUT_SECONDS + 1);
+                    return null;
                 })
                 .syncUninterruptibly();
     }
