@@ -13,6 +13,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests that the lead makes only the moves that Score offers, if Score has evaluated the moves of a component. */
 class JudgedOfferTest {
@@ -39,9 +41,13 @@ class JudgedOfferTest {
                         .map(cluster -> new MoveProposals.Offer(cluster, 40))
                         .toList(),
                 null);
+        sheet(1, candidates, offers);
+    }
+
+    private void sheet(long generation, List<CandidateCluster> candidates, MoveProposals offers) {
         ComponentScores scores = new ComponentScores("front", candidates, 3, Map.of(), List.of(), offers);
-        lead.give(new LeadInput.SheetRead(
-                new ScoreSheet(LeadFixture.APP, 1, ++profileOffset, RankingAlgorithm.Borda, false, List.of(scores))));
+        lead.give(new LeadInput.SheetRead(new ScoreSheet(
+                LeadFixture.APP, generation, ++profileOffset, RankingAlgorithm.Borda, false, List.of(scores))));
         lead.drain();
     }
 
@@ -57,7 +63,9 @@ class JudgedOfferTest {
         offers("a", "c", "b");
         assertThat(lead.states()).containsExactly("front@a:Serving", "front@c:Preparing");
         assertThat(lead.decision().choices().get(0).why())
-                .contains("Worth a move: c is better than a, for a gain of 40.0 %.");
+                .contains(
+                        "front -> c: it is better than a, for a gain of 40.0 %.",
+                        "Worth a move: c is better than a, for a gain of 40.0 %.");
     }
 
     @Test
@@ -65,5 +73,29 @@ class JudgedOfferTest {
         lead.declare("c", ClusterRegistration::asCordoned);
         offers("a", "c", "b");
         assertThat(lead.states()).containsExactly("front@a:Serving", "front@b:Preparing");
+    }
+
+    /** A changed application moves by its scores, so a proposal of Score is no reason for the move. */
+    @ParameterizedTest
+    @MethodSource("proposals")
+    void explainsTheMoveOfAChangedApplicationByItsScores(MoveProposals proposals) {
+        lead.wish(ShopWishes.wish(ShopWishes.one(200), 2));
+        sheet(
+                2,
+                List.of(new CandidateCluster("b", 1, 0, List.of()), new CandidateCluster("a", 0.5, 0, List.of())),
+                proposals);
+
+        assertThat(lead.states()).contains("front@b:Preparing");
+        assertThat(lead.decision().choices().get(0).why())
+                .contains("Worth a move: b is better than a.")
+                .noneMatch(sentence -> sentence.contains("40.0 %"));
+    }
+
+    static Stream<MoveProposals> proposals() {
+        return Stream.of(
+                new MoveProposals("a", List.of(new MoveProposals.Offer("b", 40)), null),
+                new MoveProposals(
+                        "a", List.of(new MoveProposals.Offer("c", 60), new MoveProposals.Offer("b", 40)), null),
+                new MoveProposals("a", List.of(new MoveProposals.Offer("b", 40, "moving 1 GiB")), null));
     }
 }

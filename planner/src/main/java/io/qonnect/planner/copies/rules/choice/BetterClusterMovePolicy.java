@@ -38,11 +38,12 @@ final class BetterClusterMovePolicy {
                 || awaitOffer.contains(component.name())) {
             return false;
         }
-        return newWish(present) || failedMove(present) || settled(present);
+        return newWish(draft, present) || failedMove(present) || settled(present);
     }
 
-    boolean newWish(CopyDraft present) {
-        return input.newGeneration() || draft.isOutdated(present);
+    /** Whether the application has changed since the copy's cluster was chosen. */
+    static boolean newWish(DecisionDraft draft, CopyDraft present) {
+        return draft.input.newGeneration() || draft.isOutdated(present);
     }
 
     private boolean failedMove(CopyDraft present) {
@@ -65,7 +66,8 @@ final class BetterClusterMovePolicy {
      * new wish are not delayed.
      */
     SelectionResult afterCooldown(CopyDraft present, SelectionResult pick) {
-        boolean waits = pick.kind() == SelectionResult.Kind.Offer && !newWish(present) && draft.isTarget(present);
+        boolean waits =
+                pick.kind() == SelectionResult.Kind.Offer && !newWish(draft, present) && draft.isTarget(present);
         String destination = pick.cluster();
         if (!waits || destination == null) {
             return pick;

@@ -186,8 +186,11 @@ final class ClusterChoiceRecorder {
             passed.remove(draft.target(open.slot()));
         }
         passed.putAll(draft.failures.messagesOf(component.name()));
+        // A changed application moves by its scores alone, so the proposals of Score must not explain its move.
+        CopyDraft present = open.present();
+        boolean newWish = present != null && BetterClusterMovePolicy.newWish(draft, present);
         return ClusterChoiceExplainer.of(
-                open.scores(),
+                newWish ? open.scores().with(null) : open.scores(),
                 pick,
                 Departure.of(draft, open, pick),
                 passed,

@@ -254,7 +254,7 @@ final class ComponentClusterChooser {
                 holds.request(),
                 holds.replicas(),
                 offers && offerPolicy.mayMove(component, present),
-                offerPolicy.newWish(present),
+                BetterClusterMovePolicy.newWish(draft, present),
                 leave);
     }
 
