@@ -152,7 +152,7 @@ public final class Federation implements AutoCloseable {
         if (real != null) {
             servers.addAll(real.startTasks(clusters, members::put, progress));
         } else if (options.clusterKind() == ClusterKind.sim) {
-            progress.step("starting Kafka, etcd and " + specs.size() + " simulated clusters");
+            progress.step("starting Kafka, etcd and " + DisplayFormatter.count(specs.size(), "simulated cluster"));
             servers.add(() -> startSimulated(progress));
         } else {
             servers.addAll(controlPlanes(tools, progress));
@@ -174,7 +174,7 @@ public final class Federation implements AutoCloseable {
 
     private List<Runnable> controlPlanes(ExternalToolProvider tools, ProgressListener progress) {
         ExternalToolProvider.Kubernetes kubernetes = tools.kubernetes(progress);
-        progress.step("starting Kafka, etcd and " + clusters.size() + " Kubernetes clusters");
+        progress.step("starting Kafka, etcd and " + DisplayFormatter.count(clusters.size(), "Kubernetes cluster"));
         Etcd objects = closeAtEnd(Etcd.start(
                 "members-etcd", kubernetes.etcd(), options.folder().resolve("members-etcd"), Etcd.Options.TEST));
         membersEtcd = objects;
@@ -199,7 +199,7 @@ public final class Federation implements AutoCloseable {
             cluster.nodes().forEach(member::setNode);
             members.put(cluster.name(), member);
         }
-        progress.step(specs.size() + " clusters answer after " + seconds(startedAtNanos));
+        progress.step(DisplayFormatter.count(specs.size(), "cluster") + " answered after " + seconds(startedAtNanos));
     }
 
     static String seconds(long startNanos) {

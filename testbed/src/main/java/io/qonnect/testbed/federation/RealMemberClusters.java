@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.client.keys.FileKeyringStore;
 import io.qonnect.client.keys.KeyringEditor;
 import io.qonnect.client.keys.kubernetes.SecretKeyringStore;
+import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.link.ConnectivityDriverType;
@@ -135,7 +136,8 @@ public final class RealMemberClusters implements AutoCloseable {
             List<TestbedClusterSpec> wanted,
             BiConsumer<String, ? super RealCluster> started,
             ProgressListener progress) {
-        progress.step("starting Kafka, etcd and " + wanted.size() + " clusters with real nodes");
+        progress.step(
+                "starting Kafka, etcd and " + DisplayFormatter.count(wanted.size(), "cluster") + " with real nodes");
         List<Runnable> starts = new ArrayList<>();
         for (TestbedClusterSpec cluster : wanted) {
             boolean withLead = wanted.indexOf(cluster) < options.leads();
@@ -243,7 +245,7 @@ public final class RealMemberClusters implements AutoCloseable {
     public void installCamelK(String bootstrapServers, ProgressListener progress) {
         CamelKInstaller setup = new CamelKInstaller(
                 new CamelImages(progress), helm, core(), options.folder().resolve("camel-k"));
-        progress.step("installing Camel K and KEDA in " + clusters.size() + " clusters");
+        progress.step("installing Camel K and KEDA in " + DisplayFormatter.count(clusters.size(), "cluster"));
         long startNanos = System.nanoTime();
         addedValues.put("kamelets.namespace", CamelKInstaller.NAMESPACE);
         List<Runnable> installs = new ArrayList<>();

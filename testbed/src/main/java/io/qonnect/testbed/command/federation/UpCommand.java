@@ -184,7 +184,8 @@ public final class UpCommand extends TestbedCommand.Up {
         awaitClusters(running, options.members(), console);
         console.data("The federation \"" + name + "\" runs ("
                 + DisplayFormatter.span(Duration.ofNanos(System.nanoTime() - startNanos))
-                + "): " + options.members() + " clusters, " + DisplayFormatter.count(options.leads(), "lead")
+                + "): " + DisplayFormatter.count(options.members(), "cluster") + ", "
+                + DisplayFormatter.count(options.leads(), "lead")
                 + ". Context: "
                 + file);
         makeCurrent(name, console);
