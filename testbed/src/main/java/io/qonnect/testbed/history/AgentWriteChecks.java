@@ -1,6 +1,7 @@
 package io.qonnect.testbed.history;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.client.rights.AgentRbacManifests;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
@@ -26,9 +27,6 @@ final class AgentWriteChecks {
     private static final String APPLICATION = "/metadata/labels/qonnect.io~1application";
     private static final String COMPONENT = "/metadata/labels/qonnect.io~1component";
     private static final String FENCED = "/metadata/annotations/qonnect.io~1fenced";
-
-    /** ConfigMap that names the active agent of a cluster. */
-    private static final String HOLDER = "qonnect-agent-holder";
 
     private static final String COMPONENT_PREFIX = "component.";
     private static final String INVENTORY = "/metadata/labels/qonnect.io~1inventory";
@@ -88,9 +86,14 @@ final class AgentWriteChecks {
                 && write.body().at(FENCED).isTextual()
                 && write.body().at(STAMP).isMissingNode()) {
             violations.count("workloads stopped by watchdogs", 1);
-        } else if (!write.name().equals(HOLDER)) {
+        } else if (!isAgentState(write)) {
             checkWrite(write);
         }
+    }
+
+    /** Whether the agent wrote its own state, such as its key, which no decision causes. */
+    private static boolean isAgentState(ApiWrite write) {
+        return write.namespace().equals(AgentRbacManifests.NAMESPACE) && owner(write) == null;
     }
 
     static boolean isInventory(ApiWrite write) {

@@ -228,6 +228,42 @@ final class HistoryCheckerTest {
     }
 
     @Test
+    void c6AcceptsTheStateThatAnAgentKeepsInItsNamespace() {
+        story.write(
+                "create",
+                "secrets",
+                "qonnect-system",
+                "qonnect-agent-key",
+                Json.mapper().createObjectNode());
+        story.write(
+                "update",
+                "secrets",
+                "qonnect-system",
+                "qonnect-agent-membership",
+                Json.mapper().createObjectNode());
+        story.write(
+                "update",
+                "configmaps",
+                "qonnect-system",
+                "qonnect-agent-holder",
+                Json.mapper().createObjectNode());
+
+        assertThat(story.verdict().violations()).isEmpty();
+    }
+
+    @Test
+    void c6FindsWriteWithoutOwnerInAnotherNamespace() {
+        story.write(
+                "create",
+                "configmaps",
+                "shop",
+                "qonnect-agent-holder",
+                Json.mapper().createObjectNode());
+
+        assertFound(CheckedGuarantee.C6, Impact.Other, "does not say whose it is");
+    }
+
+    @Test
     void c6FindsDeletionWithoutCause() {
         story.delete(STAYS);
 
