@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 final class Corpus {
     private static final Path FOLDER = Path.of("src", "test", "resources", "fuzz");
     private static final Path GOLDEN = Path.of("..", "kb-topics", "src", "test", "resources", "golden");
-    private static final Path SHOP = Path.of("src", "test", "resources", "application", "shop.yaml");
+    private static final Path APPLICATIONS = Path.of("src", "test", "resources", "application");
 
     private Corpus() {}
 
@@ -22,10 +22,14 @@ final class Corpus {
         return FOLDER.resolve(decoder.name());
     }
 
+    /** Returns the folder with valid inputs for a decoder. */
+    static Path examples(Decoder decoder) {
+        return decoder == Decoder.record ? GOLDEN : APPLICATIONS;
+    }
+
     /** Returns the starting points of mutations: the stored corpus and valid examples. */
     static List<byte[]> of(Decoder decoder) {
-        Stream<Path> wellWritten = decoder == Decoder.record ? files(GOLDEN).stream() : Stream.of(SHOP);
-        return Stream.concat(files(folder(decoder)).stream(), wellWritten)
+        return Stream.concat(files(folder(decoder)).stream(), files(examples(decoder)).stream())
                 .map(Corpus::bytes)
                 .toList();
     }

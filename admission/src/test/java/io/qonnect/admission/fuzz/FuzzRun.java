@@ -30,7 +30,7 @@ class FuzzRun {
         Path work = Files.createDirectories(Path.of("target", "fuzz", decoder.name()));
         Path found = Files.createDirectories(work.resolve("corpus"));
         Path log = work.resolve("log");
-        Path goldens = Path.of("src", "test", "resources", decoder == Decoder.record ? "golden" : "application");
+
         Process fuzzer = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-Xmx512m",
@@ -50,7 +50,7 @@ class FuzzRun {
                         "-artifact_prefix=" + work + "/",
                         found.toString(),
                         Corpus.folder(decoder).toString(),
-                        goldens.toString())
+                        Corpus.examples(decoder).toString())
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile())
                 .start();
