@@ -55,8 +55,9 @@ public final class FailoverBenchmark {
                 specs.put(apps.key(9 * i), apps.spec(9 * i));
             }
             for (int run = 0; run < runs; run++) {
-                require(members.await(TIMEOUT, () -> settled(members)), "the applications are not settled");
                 idleWaiter.await();
+                // This check comes last, because components may start to move back to a cluster that has returned.
+                require(members.await(TIMEOUT, () -> settled(members)), "the applications are not settled");
                 nanos.add(measureLoss(members, run));
             }
             for (int i = 0; i < APPS; i++) {
