@@ -21,7 +21,8 @@ public final class PermitKeeper {
     /** How long after the start of a stay the data is first measured. */
     static final Duration FIRST_MEASUREMENT = Duration.ofSeconds(20);
 
-    private static final String WAY_OUT = "To start on the claims as they are, publish a version without data";
+    private static final String WAY_OUT =
+            "To start on the claims as they are, publish a version without data, which deletes only incomplete copies";
 
     private final DataCluster cluster;
     private final Command command;
@@ -65,7 +66,8 @@ public final class PermitKeeper {
                 next = stopForSave(record, task);
                 refusal = Optional.ofNullable(next.result()).map(TaskResult::failure);
             } else {
-                refusal = record.permitted()
+                // any other task says that the home is elsewhere, so pods that ran on would be a second writer
+                refusal = task == null && record.permitted()
                         ? MoveObstacle.ofDeletion(mountedClaims()).map(MoveObstacle::message)
                         : Optional.empty();
                 next = record.withPermitted(refusal.isPresent());

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests what the source of a move proves about its claims before it stops a pod. */
@@ -173,5 +174,18 @@ class MoveObstacleTest {
                                 "Secret/by-hand",
                                 List.of("p")),
                         Map.of(CLAIM, 5L << 30)));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"Release", "Discard", "Prefill"})
+    void stopsForATaskThatOnlyOtherClustersThanTheHomeGet(DataTask.Kind kind) {
+        deleteClaimInUse();
+        cluster.stop(null);
+        assertKeepsRunning();
+
+        cluster.stop(kind.cleansUp() ? DataTask.cleanUp(kind) : task(kind, 2));
+
+        assertThat(cluster.hasPermit()).isFalse();
+        assertThat(cluster.api.writes).anyMatch(write -> write.startsWith("delete StatefulSet"));
     }
 }

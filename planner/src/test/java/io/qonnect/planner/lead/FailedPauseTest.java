@@ -1,5 +1,8 @@
 package io.qonnect.planner.lead;
 
+import static io.qonnect.admission.fixture.Documents.claim;
+import static io.qonnect.admission.fixture.Documents.component;
+import static io.qonnect.admission.fixture.Documents.deployment;
 import static io.qonnect.admission.fixture.Documents.spec;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -113,5 +116,26 @@ class FailedPauseTest {
 
         shop.lead.pass(shop.lead.blip().plusSeconds(1));
         assertThat(db.move().step()).isEqualTo(Transfer.Step.Seed);
+    }
+
+    @Test
+    void endsARefusalToStopOnceAVersionHasGivenTheDataUp() {
+        db.serve();
+        shop.publish(
+                spec(
+                        "",
+                        component(
+                                "db",
+                                "placement: {clusterAffinity: {exclude: [a]}}",
+                                deployment("db", "db-data"),
+                                claim("db-data"))),
+                "db b=0.5 a=Excluded");
+        shop.lead.says("db", "b", CopyCondition.Available);
+        shop.lead.pass(Duration.ofMinutes(1));
+        assertThat(db.tasks()).containsExactly("db@a:Retired", "db@b:Serving");
+
+        db.says("db", "a", CopyCondition.Progressing, ComponentReport.STOP_REFUSED, DataLead.current(1, null, null));
+
+        assertThat(db.tasks()).containsExactly("db@a:Retired Release", "db@b:Serving");
     }
 }

@@ -142,6 +142,10 @@ public final class DataMoveRule {
                     name + " stays in " + home.cluster + " " + hold.get().duration());
         } else if (waitsAfterFailure()) {
             explainRefusal(PendingComponent.DATA_MOVE_FAILED, status.describeFailure(name, home.cluster));
+        } else if (hasNoDestination()) {
+            explainRefusal(
+                    PendingComponent.DATA_KEPT,
+                    "it has not started there. To try again, resume or change the application");
         } else {
             choose();
         }
@@ -167,11 +171,16 @@ public final class DataMoveRule {
         Instant retryAt = status.retryAt();
         boolean recovers =
                 hasFailedPause(status) && home.is(CopyState.Preparing) && !draft.failures.hasFailed(name, home.cluster);
-        // a move by hand has no other destination than the one in which the component has not started
-        boolean hasNoDestination =
-                need == null && component.movedTo() != null && draft.failures.hasFailed(name, component.movedTo());
+
         return !status.failures().isEmpty()
-                && (retryAt == null || recovers || hasNoDestination || !draft.triggers.hasPassed(retryAt));
+                && (retryAt == null || recovers || hasNoDestination() || !draft.triggers.hasPassed(retryAt));
+    }
+
+    /** Whether the component has failed in the only destination that a move by hand has. */
+    private boolean hasNoDestination() {
+        return need == null
+                && isMovedByHand()
+                && draft.failures.hasFailed(name, Objects.requireNonNull(component.movedTo()));
     }
 
     private void choose() {

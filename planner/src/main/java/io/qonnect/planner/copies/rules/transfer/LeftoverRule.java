@@ -26,6 +26,7 @@ public final class LeftoverRule {
             DataMoves.result(draft, copy)
                     .filter(result -> !awaitsEndOfMove(draft, copy))
                     .ifPresent(result -> recordCleanUp(draft, copy, result));
+            releaseIfGivenUp(draft, copy);
         }
         if (draft.input.wish().deleted() || draft.input.usableSheet() != null) {
             draft.data.statuses().forEach((name, status) -> {
@@ -35,6 +36,20 @@ public final class LeftoverRule {
                     status.leftovers().forEach(left -> discardIfDue(draft, name, left));
                 }
             });
+        }
+    }
+
+    /** Tells an agent that keeps pods running for the sake of their data that the user has given this data up. */
+    private static void releaseIfGivenUp(DecisionDraft draft, CopyDraft copy) {
+        String home = draft.data.home(copy.component);
+        if (home != null
+                && !home.equals(copy.cluster)
+                && copy.dataTask() == null
+                && DataMoves.refusesToStop(draft, copy)) {
+            copy.setDataTask(DataTask.cleanUp(DataTask.Kind.Release));
+            draft.addCause(
+                    DecisionCause.CopyReported,
+                    copy.component + " stops in " + copy.cluster + ", because its data there was given up");
         }
     }
 
