@@ -84,7 +84,7 @@ final class ObstacleInjector {
             volume.mistake = SimVolume.Mistake.WhileStopped;
             world.note(DELETED_IN_PAUSE, volume.name + " of " + site);
         } else if (move != null && volume.mark != null && site.cluster.name.equals(move.destination())) {
-            volume.mistake = SimVolume.Mistake.WhileStopped;
+            volume.mistake = move.stoppedAt() == null ? SimVolume.Mistake.EarlyCopy : SimVolume.Mistake.WhileStopped;
             world.note(COPY_DELETED, volume.name + " of " + site);
         }
         volume.deleting = volume.mistake != null;

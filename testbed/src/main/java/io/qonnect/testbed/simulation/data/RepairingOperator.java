@@ -49,7 +49,9 @@ final class RepairingOperator {
                 acceptLossIfAsked(application, site);
             }
             PendingComponent pending = decision.pending(component);
-            if (federation.hasForgottenStays && pending != null && pending.has(PendingComponent.SECRETS_WITHHELD)) {
+            if ((federation.hasForgottenStays || hasEmptyHomeWithoutStay(ledger, status))
+                    && pending != null
+                    && pending.has(PendingComponent.SECRETS_WITHHELD)) {
                 // no decision says that the data is there, and a report clears no cluster for Secrets
                 world.note(ALLOWED_HOME, application.key.component(component));
                 users.publish(
@@ -66,6 +68,13 @@ final class RepairingOperator {
                 federation.resume(application);
             }
         }
+    }
+
+    /** Whether a lead of an earlier release has dropped the stay of a home whose claims a user has all deleted. */
+    private static boolean hasEmptyHomeWithoutStay(WriteLedger ledger, DataStatus status) {
+        return status.stay() == 0
+                && ledger.sites().stream()
+                        .anyMatch(site -> site.cluster.name.equals(ledger.home()) && site.volumes.isEmpty());
     }
 
     /** Binds the volume of each claim that is being deleted by mistake to a new claim. */

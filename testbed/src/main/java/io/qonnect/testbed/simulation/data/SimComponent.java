@@ -187,7 +187,7 @@ final class SimComponent {
         }
     }
 
-    private void applyObjects(Command command) {
+    private void applyObjects(Command command) throws ApiFailure {
         cluster.beforeWrite();
         if (command.action() != Command.Action.Run) {
             if (hasData) {
@@ -202,7 +202,10 @@ final class SimComponent {
         for (JsonNode object : command.objects()) {
             String kind = object.path("kind").asText();
             if (kind.equals("PersistentVolumeClaim")) {
-                ensureVolume(object.at("/metadata/name").asText());
+                SimVolume listed = ensureVolume(object.at("/metadata/name").asText());
+                if (listed.deleting && listed.mistake == null) {
+                    throw ApiFailure.stillTerminating(listed.name);
+                }
             } else if (kind.equals("Deployment") || kind.equals("StatefulSet")) {
                 pods.apply(object);
             }

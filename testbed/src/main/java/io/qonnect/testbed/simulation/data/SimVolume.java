@@ -35,7 +35,9 @@ final class SimVolume {
         /** Kubernetes replaces the claim with an empty one when its pod ends. No move may cause that. */
         WhileRunning,
         /** No pod may start without the claim's data. */
-        WhileStopped
+        WhileStopped,
+        /** The claim is a copy from a round before the stop, so its original has all writes. */
+        EarlyCopy
     }
 
     SimVolume(String name, String uid) {

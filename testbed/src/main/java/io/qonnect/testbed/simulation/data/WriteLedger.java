@@ -119,6 +119,10 @@ final class WriteLedger {
 
     /** Checks a component with {@code data} whose pods a command is about to stop. */
     void onStop(SimComponent site) {
+        if (givenUp && sites.stream().anyMatch(other -> other != site && !other.pods.isGone())) {
+            // the component has started afresh elsewhere, as its user has asked
+            return;
+        }
         site.volumes
                 .values()
                 .forEach(volume -> InvariantViolation.unless(
