@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -89,15 +88,6 @@ public record ObjectDeletion(
             return what + " would be left in its cluster, because it is marked to be kept.";
         }
         return what + " would be deleted" + (destroysData() ? ", with its data." : ".");
-    }
-
-    /** Returns one line that names the volume claims whose data is destroyed; empty = there are none. */
-    public static Optional<String> dataWarning(List<ObjectDeletion> deletions) {
-        List<String> claims = destroyedClaims(deletions);
-        return claims.isEmpty()
-                ? Optional.empty()
-                : Optional.of("Warning: this deletes the " + (claims.size() == 1 ? "claim " : "claims ")
-                        + String.join(", ", claims) + ", with the data.");
     }
 
     /** Returns the names of the volume claims that are deleted with their data. */

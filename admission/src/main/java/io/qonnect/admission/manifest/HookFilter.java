@@ -41,7 +41,7 @@ public final class HookFilter {
         String name = ToolMarks.describe(object, mark);
         if (mark.effect() == Effect.InstallHook) {
             // The notes are part of a version's hash. Released versions have one for Helm's hooks alone, so the hooks
-            // of other tools are named by ToolMarkRemarks.
+            // of other tools are named by UnfollowedMark.
             if (mark.tool().equals(HELM)) {
                 helmInstallHooks.add(name);
             }

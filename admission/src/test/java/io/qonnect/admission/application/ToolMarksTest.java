@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ObjectIds;
 import io.qonnect.kb.application.manifest.ToolMarks;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -56,7 +57,10 @@ class ToolMarksTest {
         assertThat(spec.converted())
                 .as("a note would change the hash of released versions")
                 .isNull();
-        assertThat(ToolMarkRemarks.of(spec)).singleElement().asString().contains("asks for an order: Job migrate.");
+        assertThat(UnfollowedMark.in(spec))
+                .singleElement()
+                .returns(true, UnfollowedMark::asksForOrder)
+                .returns(List.of("Job migrate"), UnfollowedMark::objects);
     }
 
     @ParameterizedTest
@@ -89,10 +93,11 @@ class ToolMarksTest {
                 "helm.toolkit.fluxcd.io/driftDetection: disabled"
             })
     void namesMarksThatItDoesNotFollow(String mark) {
-        assertThat(ToolMarkRemarks.of(withWeb(withMetadata(job("seed"), "annotations: {" + mark + "}"))))
+        assertThat(UnfollowedMark.in(withWeb(withMetadata(job("seed"), "annotations: {" + mark + "}"))))
                 .singleElement()
-                .asString()
-                .contains("does not follow", mark.substring(0, mark.indexOf(':')), "Job seed");
+                .returns(false, UnfollowedMark::asksForOrder)
+                .returns(List.of("Job seed"), UnfollowedMark::objects)
+                .matches(found -> found.written().startsWith(mark.substring(0, mark.indexOf(':'))));
     }
 
     @Test
@@ -100,8 +105,7 @@ class ToolMarksTest {
         String marks =
                 "labels: {helm.sh/chart: web-1, kustomize.toolkit.fluxcd.io/name: shop}, annotations: {argocd.argoproj.io/tracking-id: 'shop:a'}";
 
-        assertThat(ToolMarkRemarks.of(withWeb(withMetadata(job("seed"), marks))))
-                .isEmpty();
+        assertThat(UnfollowedMark.in(withWeb(withMetadata(job("seed"), marks)))).isEmpty();
     }
 
     private static ApplicationSpec withWeb(String manifest) {

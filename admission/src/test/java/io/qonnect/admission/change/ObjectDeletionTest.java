@@ -39,8 +39,7 @@ class ObjectDeletionTest {
                         "Deployment web of web would be deleted.",
                         "PersistentVolumeClaim cache of web would be left in its cluster, because it is marked to be kept.",
                         "StatefulSet db of db would be deleted.");
-        assertThat(ObjectDeletion.dataWarning(deletions))
-                .contains("Warning: this deletes the claims disk, data-db-*, with the data.");
+        assertThat(ObjectDeletion.destroyedClaims(deletions)).containsExactly("disk", "data-db-*");
     }
 
     @Test
@@ -50,6 +49,6 @@ class ObjectDeletionTest {
                 spec(component("web", deployment("web")), component("db", claim("disk")))
                         .build());
 
-        assertThat(ObjectDeletion.dataWarning(deletions)).isEmpty();
+        assertThat(ObjectDeletion.destroyedClaims(deletions)).isEmpty();
     }
 }

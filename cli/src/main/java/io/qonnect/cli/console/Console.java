@@ -3,6 +3,7 @@ package io.qonnect.cli.console;
 import io.qonnect.cli.render.Colours;
 import io.qonnect.cli.render.LineWrapper;
 import io.qonnect.client.SuggestedCommandFormatter;
+import io.qonnect.client.reason.Warning;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -78,6 +79,10 @@ public record Console(PrintWriter out, PrintWriter err, SuggestedCommandFormatte
     public void message(String line) {
         err.println(line);
         err.flush();
+    }
+
+    public void message(Warning warning) {
+        message(warning.text());
     }
 
     /** Suggests the next command. */

@@ -12,6 +12,7 @@ import io.qonnect.cli.page.PlacementExplanationFormatter;
 import io.qonnect.client.change.ApplicationChangeService;
 import io.qonnect.client.dryrun.DryRunSnapshot;
 import io.qonnect.client.dryrun.ServerDryRun;
+import io.qonnect.client.reason.WarningCode;
 import io.qonnect.client.view.DryRunResult;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.PublishWarnings;
@@ -100,7 +101,7 @@ class ServerDryRunTest {
                 Service old of details would be deleted.
                 """);
         assertThat(PublishWarnings.ofChange(Bookinfo.KEY, renamed, Map.of(Bookinfo.KEY, wish)))
-                .containsExactly("Warning: this deletes the claim data, with the data.");
+                .containsExactly(WarningCode.CLAIMS_DELETED.of("claim", "data"));
     }
 
     @Test

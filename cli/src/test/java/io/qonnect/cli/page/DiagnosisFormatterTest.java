@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.qonnect.client.doctor.Diagnosis;
 import io.qonnect.client.doctor.Finding;
 import io.qonnect.client.doctor.Harm;
-import io.qonnect.client.doctor.RunbookEntry;
+import io.qonnect.client.reason.RunbookEntry;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;

@@ -102,7 +102,7 @@ record IdleWeightQuestion(Objective objective) implements AdviceQuestion {
         QosSpec alone = new QosSpec(
                 Map.of(objective, 1.0), qos.algorithm(), qos.constraints(), qos.whenUnknown(), qos.moreIsBetter());
         return IdleWeightFinder.find(spec.withQos(alone), clusters).stream()
-                .anyMatch(idle -> idle.cause() == IdleWeightFinder.Cause.NoValue);
+                .anyMatch(idle -> idle.missingMetric().isPresent());
     }
 
     private boolean hasValue(ApplicationSpec spec, ClusterProfile cluster) {

@@ -6,6 +6,8 @@ import io.qonnect.admission.change.ChangeAdmission;
 import io.qonnect.admission.change.ChangeRequest;
 import io.qonnect.admission.change.NamespaceState;
 import io.qonnect.client.RequestFailed;
+import io.qonnect.client.reason.Warning;
+import io.qonnect.client.reason.WarningCode;
 import io.qonnect.client.seal.DocumentSealer;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.FederationView;
@@ -46,7 +48,7 @@ public record RestorePlan(
         List<AppKey> deleted,
         Map<AppKey, List<String>> refused,
         boolean rebuilds,
-        List<String> warnings) {
+        List<Warning> warnings) {
     /**
      * Compares a backup with the applications in Kafka to decide which of them to publish again.
      *
@@ -98,7 +100,7 @@ public record RestorePlan(
     public RestorePlan withReports(FederationView view, List<AppKey> named) {
         Map<AppKey, JsonNode> still = new TreeMap<>(published);
         Map<AppKey, List<String>> allRefused = new TreeMap<>(refused);
-        List<String> allWarnings = new ArrayList<>(warnings);
+        List<Warning> allWarnings = new ArrayList<>(warnings);
         published.forEach((key, document) -> {
             Application application =
                     ApplicationReader.read(Json.bytes(document)).orElseThrow();
@@ -126,7 +128,7 @@ public record RestorePlan(
                                 "Publish the repaired application from its own file, or end the pause with --app "
                                         + name + "."));
             } else if (!surplus.isEmpty()) {
-                allWarnings.add(name + ": " + found + " The other copies are stopped.");
+                allWarnings.add(WarningCode.SURPLUS_COPIES.of(name, found));
             }
         });
         return new RestorePlan(still, existing, deleted, allRefused, rebuilds, allWarnings);
@@ -255,7 +257,7 @@ public record RestorePlan(
         }
         Map<AppKey, JsonNode> sealed = new TreeMap<>(published);
         Map<AppKey, List<String>> tooLarge = new TreeMap<>();
-        List<String> allWarnings = new ArrayList<>(warnings);
+        List<Warning> allWarnings = new ArrayList<>(warnings);
         published.forEach((key, document) -> {
             ReadResult<byte[]> result = DocumentSealer.seal(Json.bytes(document), key.namespace(), status.publicKey());
             if (!result.isOk()) {
@@ -265,8 +267,7 @@ public record RestorePlan(
             sealed.put(key, Json.tryRead(result.orElseThrow(), JsonNode.class).orElseThrow());
             UnfinishedRollout rollout = backup.rollouts().get(key);
             if (rollout != null && SecretSealer.hasClearValues(rollout.baseline())) {
-                allWarnings.add(DisplayFormatter.app(key)
-                        + ": the Secrets of its last good version stay in clear until its roll-out has ended.");
+                allWarnings.add(WarningCode.BASELINE_IN_CLEAR.of(DisplayFormatter.app(key)));
             }
         });
         return new RestorePlan(sealed, existing, deleted, refused, rebuilds, allWarnings).refusing(tooLarge);

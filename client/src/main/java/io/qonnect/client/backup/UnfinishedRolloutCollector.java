@@ -1,6 +1,8 @@
 package io.qonnect.client.backup;
 
 import io.qonnect.client.publish.ApplicationExporter;
+import io.qonnect.client.reason.Warning;
+import io.qonnect.client.reason.WarningCode;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.TopicRecord;
@@ -29,7 +31,7 @@ public final class UnfinishedRolloutCollector {
      *
      * @param warnings one sentence for each roll-out whose baseline is not stored
      */
-    public record Result(Map<AppKey, UnfinishedRollout> rollouts, List<String> warnings) {}
+    public record Result(Map<AppKey, UnfinishedRollout> rollouts, List<Warning> warnings) {}
 
     /** Whether any application gets new versions in waves. If none does, a backup needs neither baselines nor decisions. */
     public static boolean isNeeded(FederationView view) {
@@ -51,7 +53,7 @@ public final class UnfinishedRolloutCollector {
      */
     public Result find(FederationView view, DecisionLogReducer decisions) {
         Map<AppKey, UnfinishedRollout> rollouts = new TreeMap<>();
-        List<String> warnings = new ArrayList<>();
+        List<Warning> warnings = new ArrayList<>();
         for (Wish wish : view.wishes().values()) {
             AppKey key = wish.application();
             Decision decision = decisions.decision(key).orElse(null);
@@ -67,10 +69,7 @@ public final class UnfinishedRolloutCollector {
                         .ifPresentOrElse(
                                 baseline -> rollouts.put(key, of(view, wish, baseline, rollout)),
                                 () -> warnings.add(
-                                        DisplayFormatter.app(key)
-                                                + " is being rolled out, and its last good version is missing from "
-                                                + Topics.BASELINES
-                                                + ". A restore of this backup gives the newest version to all copies at once."));
+                                        WarningCode.BASELINE_MISSING.of(DisplayFormatter.app(key), Topics.BASELINES)));
             }
         }
         return new Result(rollouts, warnings);

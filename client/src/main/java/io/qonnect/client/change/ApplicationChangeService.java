@@ -15,6 +15,8 @@ import io.qonnect.client.RequestFailed;
 import io.qonnect.client.dryrun.DryRunSnapshot;
 import io.qonnect.client.dryrun.ServerDryRun;
 import io.qonnect.client.publish.generated.GeneratedValueNotes;
+import io.qonnect.client.reason.Warning;
+import io.qonnect.client.reason.WarningCode;
 import io.qonnect.client.seal.DocumentSealer;
 import io.qonnect.client.seal.SealedKeyCheck;
 import io.qonnect.client.view.DataWarnings;
@@ -112,7 +114,7 @@ public final class ApplicationChangeService {
      *
      * @param notes receives what the user should know about those values
      */
-    public ReadResult<ApplicationChange> keepGeneratedValues(ApplicationChange change, Consumer<String> notes) {
+    public ReadResult<ApplicationChange> keepGeneratedValues(ApplicationChange change, Consumer<Warning> notes) {
         LocatedValue document = change.documentWithGeneratedValues().orElse(null);
         ApplicationSpec spec = change.request().spec();
         if (document == null || spec == null) {
@@ -210,20 +212,19 @@ public final class ApplicationChangeService {
      *
      * @param admitted the result of a check that has passed
      */
-    public List<String> warnings(AdmissionResult admitted) {
-        List<String> warnings = new ArrayList<>(federation.read(view -> ChangeWarnings.of(admitted, view)));
+    public List<Warning> warnings(AdmissionResult admitted) {
+        List<Warning> warnings = new ArrayList<>(federation.read(view -> ChangeWarnings.of(admitted, view)));
         warnings.addAll(siteWarnings(admitted.wish()));
         warnings.addAll(dataWarnings(admitted));
         if (admitted.wish().wanted().filter(SealedSpecs::hasSealedValues).isPresent()
                 && federation.sealing().isEmpty()) {
-            warnings.add("Warning: the application has sealed values, and no public key of this federation can be read."
-                    + " If the federation does not seal, the application is refused.");
+            warnings.add(WarningCode.NO_PUBLIC_KEY.of());
         }
         return warnings;
     }
 
     /** Returns the part of the {@link #warnings} that is about data. A dry run shows that part too. */
-    public List<String> dataWarnings(AdmissionResult admitted) {
+    public List<Warning> dataWarnings(AdmissionResult admitted) {
         Wish wish = admitted.wish();
         if (wish.wanted().filter(DataWarnings::concern).isEmpty()) {
             return List.of();
@@ -315,7 +316,7 @@ public final class ApplicationChangeService {
     }
 
     /** Names the sites that a version empties. The decisions are read only for an application that is spread. */
-    private List<String> siteWarnings(Wish wish) {
+    private List<Warning> siteWarnings(Wish wish) {
         AppKey key = wish.application();
         boolean isSpread = federation
                 .read(view -> PublishWarnings.currentSpec(key, view.wishes()))

@@ -4,6 +4,8 @@ import io.qonnect.admission.change.AdmissionResult;
 import io.qonnect.admission.change.CurrentVersion;
 import io.qonnect.admission.change.ObjectDeletion;
 import io.qonnect.admission.change.SecretValue;
+import io.qonnect.client.reason.Warning;
+import io.qonnect.client.reason.WarningCode;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.IgnoredInput;
@@ -26,16 +28,16 @@ import java.util.Set;
 public final class ChangeWarnings {
     private ChangeWarnings() {}
 
-    static List<String> of(AdmissionResult admitted, FederationView view) {
+    static List<Warning> of(AdmissionResult admitted, FederationView view) {
         Wish wish = admitted.wish();
         ApplicationSpec spec = wish.spec();
         if (spec == null) {
             return wish.orphan() ? List.of() : PublishWarnings.ofDeletion(wish.application(), view.wishes());
         }
-        List<String> warnings = new ArrayList<>(PublishWarnings.ofChange(wish.application(), spec, view.wishes()));
+        List<Warning> warnings = new ArrayList<>(PublishWarnings.ofChange(wish.application(), spec, view.wishes()));
         for (Wish giver : admitted.givers()) {
             PublishWarnings.currentSpec(giver.application(), view.wishes())
-                    .flatMap(before -> ObjectDeletion.dataWarning(ObjectDeletion.ofGiver(before, giver)))
+                    .flatMap(before -> PublishWarnings.ofDestroyedClaims(ObjectDeletion.ofGiver(before, giver)))
                     .ifPresent(warnings::add);
         }
         warnings.addAll(ofHandovers(admitted));
@@ -45,27 +47,25 @@ public final class ChangeWarnings {
     }
 
     /**
-     * Returns a sentence for each application from which a change takes objects, and for each object that the taker's
+     * Returns a warning for each application from which a change takes objects, and for each object that the taker's
      * pods need but leave behind.
      */
-    public static List<String> ofHandovers(AdmissionResult admitted) {
-        List<String> sentences = new ArrayList<>();
+    public static List<Warning> ofHandovers(AdmissionResult admitted) {
+        List<Warning> warnings = new ArrayList<>();
         Wish taker = admitted.wish();
         for (Wish giver : admitted.givers()) {
             List<String> objects = taker.transfersOrNone().from().entrySet().stream()
                     .filter(one -> one.getValue().equals(giver.application().name()))
                     .map(Map.Entry::getKey)
                     .toList();
-            sentences.add("This takes over from " + DisplayFormatter.app(giver.application()) + ": "
-                    + String.join(", ", objects) + "."
-                    + (giver.deleted() ? " Nothing is left of that application, so it is deleted." : ""));
+            warnings.add((giver.deleted() ? WarningCode.APPLICATION_TAKEN : WarningCode.OBJECTS_TAKEN)
+                    .of(DisplayFormatter.app(giver.application()), objects));
             giver.wanted()
                     .ifPresent(rest -> leftBehind(taker.wanted().orElseThrow(), rest)
-                            .forEach(object -> sentences.add("Warning: pods use " + object + ", which stays with "
-                                    + DisplayFormatter.app(giver.application())
-                                    + " and no longer goes where they run. Give them a copy under another name.")));
+                            .forEach(object -> warnings.add(WarningCode.OBJECT_STAYS_BEHIND.of(
+                                    object, DisplayFormatter.app(giver.application())))));
         }
-        return sentences;
+        return warnings;
     }
 
     private static List<String> leftBehind(ApplicationSpec taker, ApplicationSpec rest) {
@@ -91,19 +91,16 @@ public final class ChangeWarnings {
     }
 
     /** Returns the note for a diff or a dry run that cannot tell whether the values of Secrets change. */
-    public static Optional<String> ofSealedValues(AdmissionResult admitted, FederationView view) {
+    public static Optional<Warning> ofSealedValues(AdmissionResult admitted, FederationView view) {
         Wish wish = admitted.wish();
         return wish.wanted()
                 .flatMap(next -> PublishWarnings.currentSpec(wish.application(), view.wishes())
                         .filter(current -> hasValues(current)
                                 && hasValues(next)
                                 && !SealedSpecComparison.isDecidable(current, next))
-                        .map(current ->
-                                "Sealed values cannot be compared without the private key, so they count as changed here."
-                                        + (SealedSpecComparison.mayBeSame(current, next)
-                                                        && current.hasSameMetadata(next)
-                                                ? " Nothing else differs: if they are the same, publishing changes nothing."
-                                                : "")));
+                        .map(current -> SealedSpecComparison.mayBeSame(current, next) && current.hasSameMetadata(next)
+                                ? WarningCode.ONLY_SEALED_MAY_DIFFER.of()
+                                : WarningCode.SEALED_NOT_COMPARED.of()));
     }
 
     private static boolean hasValues(ApplicationSpec spec) {

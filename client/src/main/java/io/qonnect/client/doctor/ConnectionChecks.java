@@ -1,6 +1,7 @@
 package io.qonnect.client.doctor;
 
 import io.qonnect.client.doctor.Finding.Area;
+import io.qonnect.client.reason.RunbookEntry;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.AppStatus;
 import io.qonnect.client.view.ClusterStatus;
@@ -133,12 +134,12 @@ final class ConnectionChecks {
     }
 
     private void checkBalancers(ClusterRegistration cluster) {
-        ConnectivityHints.openBalancers(cluster)
-                .ifPresent(found -> findings.add(Finding.warning(
+        ConnectivityHints.warning(cluster, snapshot.commands())
+                .ifPresent(open -> findings.add(Finding.warning(
                                 Area.connections,
-                                found,
-                                ConnectivityHints.limitSources(cluster, snapshot.commands()),
-                                RunbookEntry.OPEN_LOAD_BALANCERS)
+                                open.summary(),
+                                open.remedy(),
+                                open.code().runbook())
                         .withHarm(Harm.atRisk)
                         .withSubjects(Subject.cluster(cluster.name()))));
     }

@@ -2,6 +2,8 @@ package io.qonnect.client.doctor;
 
 import io.qonnect.client.SuggestedCommandFormatter;
 import io.qonnect.client.publish.ClusterConnectivityEditor;
+import io.qonnect.client.reason.Warning;
+import io.qonnect.client.reason.WarningCode;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.link.Connectivity;
 import io.qonnect.kb.link.ConnectivityDriverType;
@@ -20,18 +22,10 @@ public final class ConnectivityHints {
     private ConnectivityHints() {}
 
     /**
-     * Returns a warning about load balancers that anybody can reach, with the remedy; empty = the cluster has no such
-     * load balancers.
-     */
-    public static Optional<String> warning(ClusterRegistration cluster, SuggestedCommandFormatter commands) {
-        return openBalancers(cluster).map(found -> "Warning: " + found + " " + limitSources(cluster, commands));
-    }
-
-    /**
      * Returns a warning that anybody can reach a cluster's load balancers; empty = the cluster has no load balancers,
      * or only restricted or internal ones.
      */
-    static Optional<String> openBalancers(ClusterRegistration cluster) {
+    public static Optional<Warning> warning(ClusterRegistration cluster, SuggestedCommandFormatter commands) {
         Connectivity declared = cluster.connectivityOrNone();
         LoadBalancerSettings settings = declared.loadBalancerOrNone();
         boolean limited = settings.limitsSources() || isInternal(settings);
@@ -39,8 +33,10 @@ public final class ConnectivityHints {
                         || declared.expose() != ServiceExposureMode.LOAD_BALANCER
                         || limited
                 ? Optional.empty()
-                : Optional.of("The load balancers of " + cluster.name() + " are open: anybody can reach the Services"
-                        + " that other clusters call there, in most clouds from the Internet.");
+                : Optional.of(WarningCode.BALANCERS_OPEN.of(
+                        cluster.name(),
+                        commands.of("set cluster " + cluster.name() + " " + ClusterConnectivityEditor.SOURCE_RANGES
+                                + "=CIDR,CIDR")));
     }
 
     /**
@@ -58,13 +54,6 @@ public final class ConnectivityHints {
                 .map(annotation -> annotation.getValue().equals("true") ? annotation.getKey() : annotation.getValue());
         return Stream.concat(words, Stream.ofNullable(settings.className()))
                 .anyMatch(word -> word.toLowerCase(Locale.ROOT).contains("internal"));
-    }
-
-    static String limitSources(ClusterRegistration cluster, SuggestedCommandFormatter commands) {
-        return "Admit only the other clusters: `"
-                + commands.of(
-                        "set cluster " + cluster.name() + " " + ClusterConnectivityEditor.SOURCE_RANGES + "=CIDR,CIDR")
-                + "`.";
     }
 
     /**

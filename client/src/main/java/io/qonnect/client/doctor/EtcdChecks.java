@@ -1,6 +1,7 @@
 package io.qonnect.client.doctor;
 
 import io.qonnect.client.doctor.Finding.Area;
+import io.qonnect.client.reason.RunbookEntry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -1,6 +1,7 @@
 package io.qonnect.client.doctor;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.qonnect.client.reason.RunbookEntry;
 import io.qonnect.kb.builder.RecordStyle;
 import java.time.Instant;
 import java.util.Comparator;

@@ -1,6 +1,7 @@
 package io.qonnect.client.doctor;
 
 import io.qonnect.client.health.Health;
+import io.qonnect.client.reason.RunbookEntry;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.AppState;
 import io.qonnect.client.view.AppStatus;

@@ -3,6 +3,7 @@ package io.qonnect.client.doctor;
 import io.qonnect.admission.change.OwnerRelease;
 import io.qonnect.client.change.HeldDeletions;
 import io.qonnect.client.doctor.Finding.Area;
+import io.qonnect.client.reason.RunbookEntry;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.kb.name.AppKey;
 import java.util.Map;

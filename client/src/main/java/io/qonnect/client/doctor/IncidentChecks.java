@@ -2,6 +2,7 @@ package io.qonnect.client.doctor;
 
 import io.qonnect.client.incident.Incident;
 import io.qonnect.client.incident.IncidentFinder;
+import io.qonnect.client.reason.RunbookEntry;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.Tier;

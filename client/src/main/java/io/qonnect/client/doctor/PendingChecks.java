@@ -1,5 +1,6 @@
 package io.qonnect.client.doctor;
 
+import io.qonnect.client.reason.RunbookEntry;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.ComponentDataStatus;
 import io.qonnect.client.view.HoldKind;

@@ -2,6 +2,7 @@ package io.qonnect.client.doctor;
 
 import io.qonnect.client.doctor.Finding.Area;
 import io.qonnect.client.keys.KeyUsage;
+import io.qonnect.client.reason.RunbookEntry;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.kb.application.Wish;

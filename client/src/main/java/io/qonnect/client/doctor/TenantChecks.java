@@ -10,6 +10,7 @@ import io.qonnect.admission.tenant.TenantDocumentCodec;
 import io.qonnect.admission.tenant.TenantViolation;
 import io.qonnect.client.SuggestedCommandFormatter;
 import io.qonnect.client.doctor.Finding.Area;
+import io.qonnect.client.reason.RunbookEntry;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.TenantLimitPredictor;
 import io.qonnect.kb.application.Wish;

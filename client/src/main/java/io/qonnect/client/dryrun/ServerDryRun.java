@@ -5,6 +5,8 @@ import io.qonnect.client.RequestFailed;
 import io.qonnect.client.dryrun.simulation.ClusterRecords;
 import io.qonnect.client.dryrun.simulation.DryRunInput;
 import io.qonnect.client.dryrun.simulation.DryRunLead;
+import io.qonnect.client.reason.Warning;
+import io.qonnect.client.reason.WarningCode;
 import io.qonnect.client.view.DryRunResult;
 import io.qonnect.client.view.PublishWarnings;
 import io.qonnect.client.view.UnroutedCallDetector;
@@ -46,7 +48,10 @@ public final class ServerDryRun {
      * @param uncheckedKinds a sentence on custom kinds of which it is not known where they are served
      */
     public record Result(
-            DryRunResult outlook, List<String> replacements, List<String> unlinked, Optional<String> uncheckedKinds) {}
+            DryRunResult outlook,
+            List<String> replacements,
+            List<Warning> unlinked,
+            Optional<Warning> uncheckedKinds) {}
 
     public ServerDryRun(DryRunSnapshot state) {
         this.state = state;
@@ -103,7 +108,7 @@ public final class ServerDryRun {
      * Returns a note that lists the custom kinds in the spec, if the agent of some cluster does not report which kinds
      * it serves. The dry run takes such a cluster to serve them.
      */
-    static Optional<String> uncheckedKinds(ApplicationSpec wanted, Collection<ClusterRecords> clusters) {
+    static Optional<Warning> uncheckedKinds(ApplicationSpec wanted, Collection<ClusterRecords> clusters) {
         if (clusters.stream()
                 .allMatch(cluster ->
                         cluster.reports().stream().anyMatch(one -> one.report().api() != null))) {
@@ -115,10 +120,7 @@ public final class ServerDryRun {
                 .filter(object -> object.path("apiVersion").asText().matches("[^/]+\\.[^/]+/.*")
                         && !object.path("apiVersion").asText().contains(".k8s.io/"))
                 .forEach(object -> kinds.add(object.path("kind").asText()));
-        return kinds.isEmpty()
-                ? Optional.empty()
-                : Optional.of("Not looked at: which clusters serve " + String.join(", ", kinds)
-                        + ". Name them under placement.clusterAffinity where not all do.");
+        return kinds.isEmpty() ? Optional.empty() : Optional.of(WarningCode.KINDS_NOT_CHECKED.of(kinds));
     }
 
     /**

@@ -1,6 +1,8 @@
 package io.qonnect.client.publish;
 
 import io.qonnect.client.RequestFailed;
+import io.qonnect.client.reason.Warning;
+import io.qonnect.client.reason.WarningCode;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.IgnoredInput;
@@ -26,12 +28,12 @@ public final class MetricReadingWarnings {
     private MetricReadingWarnings() {}
 
     /**
-     * Returns the remarks, a sentence each.
+     * Returns the warnings.
      *
      * @param view has the clusters and their profiles; for the reading of a component, also the applications
      * @throws RequestFailed when the reading names a cluster that has not joined
      */
-    public static List<String> of(Reading reading, FederationView view) {
+    public static List<Warning> of(Reading reading, FederationView view) {
         if (reading.isWithdrawal()) {
             return List.of();
         }
@@ -47,33 +49,33 @@ public final class MetricReadingWarnings {
                     .isPresent();
             return exists
                     ? List.of()
-                    : List.of("The reading has no effect, because " + DisplayFormatter.app(component.application())
-                            + " with a component " + component.component() + " is not published.");
+                    : List.of(WarningCode.READING_WITHOUT_COMPONENT.of(
+                            DisplayFormatter.app(component.application()), component.component()));
         }
         List<ClusterProfile> clusters = view.profiles().values().stream()
                 .filter(reading.subject()::matches)
                 .toList();
         if (clusters.isEmpty() && reading.subject().selector() != null) {
-            return List.of("No cluster has these labels now.");
+            return List.of(WarningCode.READING_WITHOUT_CLUSTER.of());
         }
         if (!clusters.isEmpty() && clusters.stream().noneMatch(reading.subject()::reaches)) {
-            return List.of("The reading has no effect, because no node there has these labels now.");
+            return List.of(WarningCode.READING_WITHOUT_NODE.of());
         }
-        List<String> remarks = new ArrayList<>(IgnoredInput.ofMetric(reading.metric(), view));
+        List<Warning> warnings = new ArrayList<>(IgnoredInput.ofMetric(reading.metric(), view));
         List<String> declaring = clusters.stream()
                 .filter(cluster -> isDeclared(reading, cluster))
                 .map(ClusterProfile::cluster)
                 .sorted()
                 .toList();
         if (!declaring.isEmpty()) {
-            remarks.add(IgnoredInput.hiddenReadings(reading.source(), reading.metric(), declaring));
+            warnings.add(IgnoredInput.hiddenReadings(reading.source(), reading.metric(), declaring));
         }
         clusters.stream()
                 .filter(cluster -> !isDeclared(reading, cluster))
                 .forEach(cluster -> fact(reading, cluster)
                         .flatMap(fact -> jump(reading, cluster.cluster(), fact))
-                        .ifPresent(remarks::add));
-        return remarks;
+                        .ifPresent(warnings::add));
+        return warnings;
     }
 
     private static boolean isDeclared(Reading reading, ClusterProfile cluster) {
@@ -92,7 +94,7 @@ public final class MetricReadingWarnings {
                         .map(pool -> pool.facts().get(reading.metric()));
     }
 
-    private static Optional<String> jump(Reading reading, String cluster, Fact fact) {
+    private static Optional<Warning> jump(Reading reading, String cluster, Fact fact) {
         Double last = fact.value();
         if (reading.intervals().isEmpty() || last == null) {
             return Optional.empty();
@@ -108,9 +110,7 @@ public final class MetricReadingWarnings {
                                 reading.metric(),
                                 last,
                                 reading.intervals().get(0).value())
-                ? Optional.of(
-                        "It differs much from the last value of " + cluster
-                                + ". If that was measured for the same subject, this one waits for a second measurement: publish it again, or with --calendar.")
+                ? Optional.of(WarningCode.READING_JUMPS.of(cluster))
                 : Optional.empty();
     }
 }

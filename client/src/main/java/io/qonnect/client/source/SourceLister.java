@@ -181,7 +181,8 @@ public final class SourceLister {
                                     .add(profile.cluster())));
         }
         return clustersByMetric.entrySet().stream()
-                .map(hidden -> IgnoredInput.hiddenReadings(source, hidden.getKey(), hidden.getValue()))
+                .map(hidden -> IgnoredInput.hiddenReadings(source, hidden.getKey(), hidden.getValue())
+                        .text())
                 .toList();
     }
 }

@@ -2,6 +2,7 @@ package io.qonnect.client.view;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.qonnect.client.dryrun.simulation.ClusterRecords;
+import io.qonnect.client.reason.Warning;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.FormatConversion;
@@ -127,7 +128,8 @@ public record AppExplanation(
                 sheet.map(ScoreSheet::generation).orElse(-1L),
                 all,
                 wanted.map(ApplicationSpec::converted).orElse(null),
-                wanted.map(spec -> IgnoredInput.ofApplication(spec, view)).orElse(List.of()));
+                wanted.map(spec -> Warning.texts(IgnoredInput.ofApplication(spec, view)))
+                        .orElse(List.of()));
     }
 
     /** Explains a decision that may be hypothetical, with the cluster scores that it is based on. */

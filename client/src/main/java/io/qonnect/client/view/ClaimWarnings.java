@@ -1,6 +1,8 @@
 package io.qonnect.client.view;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.client.reason.Warning;
+import io.qonnect.client.reason.WarningCode;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ClaimUsage;
@@ -26,8 +28,8 @@ final class ClaimWarnings {
         this.usage = new ClaimUsage(spec);
     }
 
-    /** Returns the remarks that follow from the document alone. */
-    List<String> ofDocument() {
+    /** Returns the warnings that follow from the document alone. */
+    List<Warning> ofDocument() {
         return Stream.of(unlistedClaims(), splitClaims(), emptyDirStores())
                 .flatMap(List::stream)
                 .toList();
@@ -42,7 +44,7 @@ final class ClaimWarnings {
                         .anyMatch(spec::pins);
     }
 
-    private List<String> unlistedClaims() {
+    private List<Warning> unlistedClaims() {
         Map<String, List<String>> users = new TreeMap<>();
         for (ComponentSpec component : spec.components()) {
             usage.unlisted(component.name()).stream()
@@ -51,42 +53,33 @@ final class ClaimWarnings {
                             .add(component.name()));
         }
         return users.entrySet().stream()
-                .map(
-                        use -> "No component lists the claim " + use.getKey() + ", so it must exist where "
-                                + String.join(" and ", use.getValue())
-                                + " will run, and its pods then stay in that cluster."
-                                + " Say what the claim holds under spec.claims: `" + use.getKey()
-                                + ": Pinned` (data of one"
-                                + " cluster), `SameEverywhere` or `Disposable` (the pods may move). To move the data with the pods, list the claim and give the component `data`.")
+                .map(use -> WarningCode.CLAIM_UNLISTED.of(use.getKey(), String.join(" and ", use.getValue())))
                 .toList();
     }
 
-    private List<String> splitClaims() {
+    private List<Warning> splitClaims() {
         return SharedClaimFinder.apart(
                         spec, usage, (one, other) -> usage.groupOf(one).contains(other))
                 .stream()
-                .map(split -> split.component() + " and " + split.other() + " use the claim " + split.claim()
-                        + ", but their tiers or clusters exclude each other. " + split.component()
-                        + " needs a claim of that name in its own cluster, and will not see the data of "
-                        + split.other() + ". To share the claim, allow both in one cluster.")
+                .map(split -> WarningCode.CLAIM_SPLIT.of(split.component(), split.other(), split.claim()))
                 .toList();
     }
 
-    private List<String> emptyDirStores() {
-        List<String> remarks = new ArrayList<>();
+    private List<Warning> emptyDirStores() {
+        List<Warning> warnings = new ArrayList<>();
         for (ComponentSpec component : spec.components()) {
             for (JsonNode manifest : component.manifests()) {
                 String id = ObjectIds.of(manifest);
                 for (EmptyDirStoreFinder.Store store : EmptyDirStoreFinder.of(manifest)) {
-                    remarks.add(ObjectIds.kind(id) + " " + ObjectIds.name(id) + " seems to keep data at "
-                            + DisplayFormatter.plain(store.path()) + ", in the emptyDir "
-                            + DisplayFormatter.plain(store.volume()) + ". That data is lost whenever a pod is"
-                            + " replaced, as in a move. To keep it, use a PersistentVolumeClaim; most charts have a"
-                            + " value `persistence.enabled`.");
+                    warnings.add(WarningCode.DATA_IN_EMPTY_DIR.of(
+                            ObjectIds.kind(id),
+                            ObjectIds.name(id),
+                            DisplayFormatter.plain(store.path()),
+                            DisplayFormatter.plain(store.volume())));
                 }
             }
         }
-        return remarks;
+        return warnings;
     }
 
     /** Returns the component that lists a claim, which may be one of a StatefulSet's; empty = none lists it. */
@@ -97,15 +90,16 @@ final class ClaimWarnings {
                 .findFirst();
     }
 
-    /** Returns the remark for an expiring claim whose data this version would get; empty = it would not. */
-    Optional<String> ofExpiring(AppKey application, String cluster, ExpiringClaim claim) {
+    /** Returns the warning for an expiring claim whose data this version would get; empty = it would not. */
+    Optional<Warning> ofExpiring(AppKey application, String cluster, ExpiringClaim claim) {
         return componentListing(claim.name())
                 .filter(component -> claim.application().namespace().equals(application.namespace()))
-                .map(component -> "Warning: the claim " + DisplayFormatter.plain(claim.name()) + " that "
-                        + DisplayFormatter.app(claim.application()) + " had is kept in " + cluster + " until "
-                        + claim.expires().truncatedTo(ChronoUnit.SECONDS)
-                        + ". Unless its tiers, its clusterAffinity or spec.claims let it start elsewhere, " + component
-                        + " gets the claim with its old data. To start empty, first run in that cluster: kubectl delete pvc -n "
-                        + application.namespace() + " " + DisplayFormatter.plain(claim.name()));
+                .map(component -> WarningCode.OLD_CLAIM_REUSED.of(
+                        DisplayFormatter.plain(claim.name()),
+                        DisplayFormatter.app(claim.application()),
+                        cluster,
+                        claim.expires().truncatedTo(ChronoUnit.SECONDS),
+                        component,
+                        application.namespace()));
     }
 }

@@ -1,5 +1,7 @@
 package io.qonnect.client.view;
 
+import io.qonnect.client.reason.Warning;
+import io.qonnect.client.reason.WarningCode;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.ComponentStatus.CopyStatus;
 import io.qonnect.kb.cluster.ClusterRegistration;
@@ -125,16 +127,12 @@ public final class ClusterDrainStatus {
     }
 
     /** Returns a warning if a drain would stop copies instead of moving them, because the cluster is their site. */
-    public Optional<String> siteWarning() {
+    public Optional<Warning> siteWarning() {
         List<String> names = entries.stream()
                 .filter(e -> e.copy.slot().isSite() && e.copy.state().runs())
                 .map(PlacedCopy::name)
                 .toList();
-        return names.isEmpty()
-                ? Optional.empty()
-                : Optional.of(
-                        cluster + " is a site of " + String.join(", ", names)
-                                + ". The copy of a site is stopped, not moved. Its claims stay, and it starts again after uncordon.");
+        return names.isEmpty() ? Optional.empty() : Optional.of(WarningCode.SITE_DRAINED.of(cluster, names));
     }
 
     /** Returns the progress of a drain. */

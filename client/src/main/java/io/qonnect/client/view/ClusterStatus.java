@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.qonnect.client.health.Silence;
+import io.qonnect.client.reason.Warning;
 import io.qonnect.kb.cluster.Capacity;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.ClusterRegistration;
@@ -231,6 +232,6 @@ public record ClusterStatus(
     @JsonProperty(access = JsonProperty.Access.READ_ONLY)
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     public List<String> ignored() {
-        return IgnoredInput.ofValues(cluster, facts);
+        return Warning.texts(IgnoredInput.ofValues(cluster, facts));
     }
 }

@@ -1,5 +1,7 @@
 package io.qonnect.client.view;
 
+import io.qonnect.client.reason.Warning;
+import io.qonnect.client.reason.WarningCode;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.DataSpec;
 import io.qonnect.kb.application.Wish;
@@ -16,9 +18,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
-import java.util.stream.Stream;
 
-/** Finds what can make the next move of a component's data fail or do harm. Statuses, previews and drains share its sentences. */
+/** Finds what can make the next move of a component's data fail or do harm. Statuses, previews and drains share its warnings. */
 public final class DataMoveRisks {
     private final Map<AppKey, Wish> wishes;
     private final Map<AppKey, Decision> decisions;
@@ -51,44 +52,46 @@ public final class DataMoveRisks {
         String name = component.name();
         ComponentKey key = application.component(name);
         List<PlacementRisk> risks = new ArrayList<>();
-        homeReport(key)
-                .map(ComponentDataStatus::obstacleOf)
+        obstacle(key)
                 .ifPresent(obstacle -> risks.add(new PlacementRisk(
                         PlacementRisk.Kind.DataCannotMove,
                         name,
                         "Cluster/" + home(key).orElseThrow(),
-                        name + " cannot move with its data: " + obstacle + ".")));
+                        obstacle.message())));
         ForeignClaimUser.of(application, component, wishes)
                 .forEach(user -> risks.add(new PlacementRisk(
                         PlacementRisk.Kind.ForeignClaimUser,
                         name,
                         "PersistentVolumeClaim/" + user.claim(),
-                        user.describe(decisions))));
+                        user.warning(decisions).message())));
         return risks;
     }
 
     /** Returns what to know before a component moves: its faults, and whether a slow shutdown could end the move. */
-    public List<String> sentences(AppKey application, ComponentSpec component) {
-        return Stream.concat(
-                        of(application, component).stream().map(PlacementRisk::message),
-                        slowShutdown(application, component).stream())
-                .toList();
+    public List<Warning> warnings(AppKey application, ComponentSpec component) {
+        List<Warning> warnings = new ArrayList<>();
+        if (component.data() != null) {
+            obstacle(application.component(component.name())).ifPresent(warnings::add);
+            ForeignClaimUser.of(application, component, wishes).forEach(user -> warnings.add(user.warning(decisions)));
+            slowShutdown(application, component).ifPresent(warnings::add);
+        }
+        return warnings;
     }
 
-    /** Returns a sentence for each workload of an application that mounts a claim of another application's component with {@code data}. */
-    List<String> causedBy(AppKey application) {
+    /** Returns a warning for each workload of an application that mounts a claim of another application's component with {@code data}. */
+    List<Warning> causedBy(AppKey application) {
         return wishes.values().stream()
                 .flatMap(wish -> wish.wanted().stream()
                         .flatMap(spec -> spec.components().stream())
                         .filter(component -> component.data() != null)
                         .flatMap(owner -> ForeignClaimUser.of(wish.application(), owner, wishes).stream()))
                 .filter(foreign -> foreign.user().application().equals(application))
-                .map(foreign -> foreign.describe(decisions))
+                .map(foreign -> foreign.warning(decisions))
                 .toList();
     }
 
     /** Compares the worst case with {@code maxPause}. The result is no fault, because most pods stop long before their grace period ends. */
-    private Optional<String> slowShutdown(AppKey application, ComponentSpec component) {
+    private Optional<Warning> slowShutdown(AppKey application, ComponentSpec component) {
         DataSpec settings = component.data();
         if (settings == null) {
             return Optional.empty();
@@ -103,12 +106,14 @@ public final class DataMoveRisks {
         long grace = PodGracePeriodCalculator.seconds(component);
         return grace + pause <= settings.maxPauseSeconds()
                 ? Optional.empty()
-                : Optional.of(component.name() + " may take " + grace
-                        + " s to stop (terminationGracePeriodSeconds). With the predicted pause of "
-                        + pause + " s, that exceeds its maxPause of " + settings.maxPauseSeconds()
-                        + " s, so a move may stop the pods and then be given up. Raise maxPause to at least "
-                        + (grace + pause)
-                        + "s, or shorten the grace period.");
+                : Optional.of(WarningCode.SLOW_SHUTDOWN.of(
+                        component.name(), grace, pause, settings.maxPauseSeconds(), grace + pause));
+    }
+
+    private Optional<Warning> obstacle(ComponentKey key) {
+        return homeReport(key)
+                .map(ComponentDataStatus::obstacleOf)
+                .map(cause -> WarningCode.DATA_OBSTACLE.of(key.component(), cause));
     }
 
     private Optional<String> home(ComponentKey key) {

@@ -1,5 +1,7 @@
 package io.qonnect.client.view;
 
+import io.qonnect.client.reason.Warning;
+import io.qonnect.client.reason.WarningCode;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSpec;
@@ -47,13 +49,13 @@ public final class DataWarnings {
      * @param keptVersions the application's versions so far, newest first
      * @param view has the applications, decisions and reports, as far as the user may read them
      */
-    public static List<String> ofVersion(
+    public static List<Warning> ofVersion(
             Wish version, List<Wish> givers, List<Wish> keptVersions, FederationView view) {
         AppKey application = version.application();
         ApplicationSpec spec = version.wanted().orElseThrow();
-        List<String> remarks = new ArrayList<>(PublishWarnings.ofExpiringClaims(application, spec, view));
+        List<Warning> remarks = new ArrayList<>(PublishWarnings.ofExpiringClaims(application, spec, view));
         StaleStartFinder starts = new StaleStartFinder(application, spec, view);
-        List<String> warnings = new ArrayList<>(starts.ofUnmanagedClaims(keptVersions));
+        List<Warning> warnings = new ArrayList<>(starts.ofUnmanagedClaims(keptVersions));
         PublishWarnings.currentSpec(application, view.wishes()).ifPresent(inForce -> {
             remarks.addAll(ofChange(inForce, spec));
             view.decisionState()
@@ -67,58 +69,51 @@ public final class DataWarnings {
         givers.forEach(giver -> afterwards.put(giver.application(), giver));
         afterwards.put(application, version);
         DataMoveRisks risks = new DataMoveRisks(afterwards, view.decisionState().decisions(), view::report);
-        spec.components().forEach(component -> warnings.addAll(risks.sentences(application, component)));
+        spec.components().forEach(component -> warnings.addAll(risks.warnings(application, component)));
         warnings.addAll(risks.causedBy(application));
 
-        warnings.forEach(warning -> remarks.add("Warning: " + warning));
+        remarks.addAll(warnings);
         return remarks;
     }
 
     /** Returns the warnings for a drain, on the components whose data is in the cluster. */
-    public static List<String> ofDrain(FederationView view, String cluster) {
+    public static List<Warning> ofDrain(FederationView view, String cluster) {
         DataMoveRisks risks = DataMoveRisks.in(view);
-        List<String> warnings = new ArrayList<>();
+        List<Warning> warnings = new ArrayList<>();
         view.decisionState()
                 .decisions()
                 .forEach((application, decision) -> PublishWarnings.currentSpec(application, view.wishes()).stream()
                         .flatMap(spec -> spec.components().stream())
                         .filter(component -> cluster.equals(decision.homes().get(component.name())))
-                        .flatMap(component -> risks.sentences(application, component).stream())
-                        .forEach(sentence ->
-                                warnings.add("Warning for " + DisplayFormatter.app(application) + ": " + sentence)));
+                        .flatMap(component -> risks.warnings(application, component).stream())
+                        .forEach(warning -> warnings.add(warning.about(DisplayFormatter.app(application)))));
         return warnings;
     }
 
     /** Returns a remark for each component whose store the application does not provide. */
-    static List<String> ofDocument(ApplicationSpec spec) {
-        List<String> remarks = new ArrayList<>();
+    static List<Warning> ofDocument(ApplicationSpec spec) {
+        List<Warning> remarks = new ArrayList<>();
         for (ComponentSpec component : spec.components()) {
             DataSpec data = component.data();
             if (data != null
                     && DataObjects.of(spec, component).stream()
                             .map(DataObjects::secretOf)
                             .noneMatch(Optional.of(data.store())::equals)) {
-                remarks.add("No component lists the Secret " + data.store() + ", so each cluster that the data of "
-                        + component.name()
-                        + " moves from or to must have it in the application's namespace, with the keys "
-                        + String.join(", ", DataSpec.REQUIRED_KEYS) + ".");
+                remarks.add(WarningCode.STORE_UNLISTED.of(data.store(), component.name(), DataSpec.REQUIRED_KEYS));
             }
         }
         return remarks;
     }
 
     /** Returns a remark for each running component that gains or loses {@code data}. */
-    static List<String> ofChange(ApplicationSpec before, ApplicationSpec after) {
-        List<String> remarks = new ArrayList<>();
+    static List<Warning> ofChange(ApplicationSpec before, ApplicationSpec after) {
+        List<Warning> remarks = new ArrayList<>();
         for (ComponentSpec next : after.components()) {
             before.component(next.name()).ifPresent(current -> {
                 if (current.data() == null && next.data() != null) {
-                    remarks.add("Adding data restarts the pods of " + next.name()
-                            + " once: from then on they start only where their data is current.");
+                    remarks.add(WarningCode.DATA_ADDED.of(next.name()));
                 } else if (current.data() != null && next.data() == null) {
-                    remarks.add(
-                            "Removing data restarts the pods of " + next.name()
-                                    + " once. Its data no longer follows it, and excluding its cluster by name gives the data up.");
+                    remarks.add(WarningCode.DATA_REMOVED.of(next.name()));
                 }
             });
         }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.qonnect.admission.change.ObjectDeletion;
 import io.qonnect.client.dryrun.simulation.ClusterRecords;
 import io.qonnect.client.dryrun.simulation.DryRunLead;
+import io.qonnect.client.reason.Warning;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.decision.ClusterChoice;
 import io.qonnect.kb.decision.CopyState;
@@ -56,7 +57,7 @@ public record DryRunResult(
                 places,
                 explanation,
                 ObjectDeletion.of(inForce, wanted),
-                UnroutedCallDetector.ended(inForce, wanted),
+                Warning.texts(UnroutedCallDetector.ended(inForce, wanted)),
                 waves);
     }
 

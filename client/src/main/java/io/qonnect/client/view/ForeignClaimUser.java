@@ -1,6 +1,8 @@
 package io.qonnect.client.view;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.client.reason.Warning;
+import io.qonnect.client.reason.WarningCode;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSpec;
@@ -58,8 +60,8 @@ record ForeignClaimUser(String workload, ComponentKey user, List<String> named, 
         return users;
     }
 
-    /** Returns sentences with the harm, which depends on where both components are, and with the remedy. */
-    String describe(Map<AppKey, Decision> decisions) {
+    /** Returns the warning, which depends on where both components are. */
+    Warning warning(Map<AppKey, Decision> decisions) {
         Optional<String> home = Optional.ofNullable(decisions.get(owner.application()))
                 .map(decision -> decision.homes().get(owner.component()));
         List<String> running = Stream.ofNullable(decisions.get(user.application()))
@@ -73,13 +75,20 @@ record ForeignClaimUser(String workload, ComponentKey user, List<String> named, 
                         .filter(cluster -> !home.orElse(cluster).equals(cluster))
                         .toList();
         String kind = ObjectIds.kind(workload);
-        String harm = apart.isEmpty()
-                ? ", and would not follow the data in a move"
-                : " in " + DisplayFormatter.firstNames(apart) + ", but the current data is in " + home.orElseThrow()
-                        + ", so the " + kind + " sees outdated data or none";
-        return kind + " " + ObjectIds.name(workload) + " of " + DisplayFormatter.app(user.application())
-                + " mounts the claim " + DisplayFormatter.plain(claim) + " of "
-                + DisplayFormatter.app(owner.application()) + "/" + owner.component() + harm
-                + ". List the " + kind + " in the component " + owner.component() + ", so that both move together.";
+        String name = ObjectIds.name(workload);
+        String using = DisplayFormatter.app(user.application());
+        String owning = DisplayFormatter.app(owner.application());
+        String shown = DisplayFormatter.plain(claim);
+        return apart.isEmpty()
+                ? WarningCode.CLAIM_USER_STAYS.of(kind, name, using, shown, owning, owner.component())
+                : WarningCode.CLAIM_USER_APART.of(
+                        kind,
+                        name,
+                        using,
+                        shown,
+                        owning,
+                        owner.component(),
+                        DisplayFormatter.firstNames(apart),
+                        home.orElseThrow());
     }
 }

@@ -1,6 +1,8 @@
 package io.qonnect.client.view;
 
 import io.qonnect.client.SuggestedCommandFormatter;
+import io.qonnect.client.reason.Warning;
+import io.qonnect.client.reason.WarningCode;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ClusterAffinity;
@@ -28,7 +30,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Says which valid input has no effect in a federation as it is now, a sentence each, with what would give it one. */
+/** Says which valid input has no effect in a federation as it is now, with what would give it one. */
 public final class IgnoredInput {
     private static final int MAX_NAMED = 5;
     private static final Set<Objective> DEFAULT_OBJECTIVES =
@@ -41,21 +43,24 @@ public final class IgnoredInput {
      *
      * @param view has the clusters and their profiles; without them nothing is said
      */
-    public static List<String> ofApplication(ApplicationSpec spec, FederationView view) {
-        List<String> sentences = new ArrayList<>();
+    public static List<Warning> ofApplication(ApplicationSpec spec, FederationView view) {
+        List<Warning> warnings = new ArrayList<>();
         if (!hasDefaultWeights(spec.qos())) {
-            IdleWeightFinder.find(spec, view.profiles().values()).forEach(idle -> sentences.add(idle.sentence()));
+            IdleWeightFinder.find(spec, view.profiles().values())
+                    .forEach(idle -> warnings.add(idle.missingMetric()
+                            .map(metric -> WarningCode.WEIGHT_WITHOUT_VALUES.of(idle.objective(), metric))
+                            .orElseGet(() -> WarningCode.WEIGHT_OF_EQUAL_VALUES.of(idle.objective()))));
         }
-        sentences.addAll(idleLimits(spec.qos(), view));
+        warnings.addAll(idleLimits(spec.qos(), view));
         Set<String> named = new TreeSet<>();
         for (ComponentSpec component : spec.components()) {
             ClusterAffinity written = component.affinity().asWritten();
             named.addAll(written.clusterNames());
             named.addAll(written.exclude());
         }
-        sentences.addAll(unknownClusters("clusterAffinity", named, view));
-        sentences.addAll(SpreadFitWarnings.of(spec, view));
-        return sentences;
+        warnings.addAll(unknownClusters("clusterAffinity", named, view));
+        warnings.addAll(SpreadFitWarnings.of(spec, view));
+        return warnings;
     }
 
     /** Whether the weights are those of a document that names none, so that its author has asked for nothing. */
@@ -66,7 +71,7 @@ public final class IgnoredInput {
     }
 
     /** Returns the Preferred limits that every cluster breaks alike, because none has the value. */
-    private static List<String> idleLimits(QosSpec qos, FederationView view) {
+    private static List<Warning> idleLimits(QosSpec qos, FederationView view) {
         List<ClusterProfile> ready =
                 view.profiles().values().stream().filter(ClusterProfile::ready).toList();
         return qos.constraints().stream()
@@ -74,8 +79,7 @@ public final class IgnoredInput {
                 .map(Constraint::metric)
                 .distinct()
                 .filter(metric -> !ready.isEmpty() && ready.stream().noneMatch(cluster -> has(cluster, metric)))
-                .map(metric -> "The preferred limit on " + metric
-                        + " has no effect, because no cluster has that value. Publish or declare it.")
+                .map(WarningCode.LIMIT_WITHOUT_VALUES::of)
                 .toList();
     }
 
@@ -89,30 +93,30 @@ public final class IgnoredInput {
      *
      * @param view has the clusters and their profiles
      */
-    public static List<String> ofDeclaration(
+    public static List<Warning> ofDeclaration(
             ClusterRegistration before, ClusterRegistration after, FederationView view) {
-        List<String> sentences = new ArrayList<>();
+        List<Warning> warnings = new ArrayList<>();
         Set<String> distant =
                 new TreeSet<>(after.connectivityOrNone().distances().keySet());
         distant.removeAll(before.connectivityOrNone().distances().keySet());
-        sentences.addAll(unknownClusters("A distance", distant, view));
+        warnings.addAll(unknownClusters("A distance", distant, view));
         ClusterProfile profile = view.profiles().get(after.name());
         new TreeMap<>(after.facts()).forEach((metric, value) -> {
             if (value.equals(before.facts().get(metric))) {
                 return;
             }
-            sentences.addAll(ofMetric(metric, view));
+            warnings.addAll(ofMetric(metric, view));
             Stream.ofNullable(profile)
                     .map(known -> known.fact(metric))
                     .flatMap(fact -> Stream.concat(Stream.of(fact), Stream.ofNullable(fact.hidden())))
                     .filter(Fact::isReading)
-                    .forEach(reading -> sentences.add(hiddenReadings(reading.source(), metric, List.of(after.name()))));
+                    .forEach(reading -> warnings.add(hiddenReadings(reading.source(), metric, List.of(after.name()))));
         });
-        return sentences;
+        return warnings;
     }
 
     /** Says that a metric is the price of traffic to a place that does not exist; empty = it is not. */
-    public static List<String> ofMetric(String metric, FederationView view) {
+    public static List<Warning> ofMetric(String metric, FederationView view) {
         String prefix = Metric.EGRESS.id() + ".";
         if (!metric.startsWith(prefix)) {
             return List.of();
@@ -120,19 +124,17 @@ public final class IgnoredInput {
         String place = metric.substring(prefix.length());
         boolean exists = view.clusters().containsKey(place)
                 || view.profiles().values().stream().anyMatch(cluster -> place.equalsIgnoreCase(cluster.region()));
-        return exists || view.clusters().isEmpty()
-                ? List.of()
-                : List.of(metric + " has no effect, because no cluster or region is named " + place + ".");
+        return exists || view.clusters().isEmpty() ? List.of() : List.of(WarningCode.PLACE_UNKNOWN.of(metric, place));
     }
 
     /** Returns the readings of a cluster that its declared values hide. */
-    public static List<String> ofValues(String cluster, Map<String, Fact> facts) {
-        List<String> sentences = new ArrayList<>();
+    public static List<Warning> ofValues(String cluster, Map<String, Fact> facts) {
+        List<Warning> warnings = new ArrayList<>();
         new TreeMap<>(facts)
                 .forEach((metric, fact) -> hiddenReading(fact)
                         .ifPresent(
-                                reading -> sentences.add(hiddenReadings(reading.source(), metric, List.of(cluster)))));
-        return sentences;
+                                reading -> warnings.add(hiddenReadings(reading.source(), metric, List.of(cluster)))));
+        return warnings;
     }
 
     /** Returns the reading that a declared value hides; empty = there is none, or the value is not declared. */
@@ -142,25 +144,26 @@ public final class IgnoredInput {
     }
 
     /** Says that a source's readings of a metric are ignored in some clusters, and how to have them used. */
-    public static String hiddenReadings(String source, String metric, List<String> clusters) {
+    public static Warning hiddenReadings(String source, String metric, List<String> clusters) {
         boolean one = clusters.size() == 1;
-        return "The " + MetricNames.of(metric) + " from source " + source + " is ignored in "
-                + DisplayFormatter.firstNames(clusters)
-                + ", because a declared value wins over readings. To use the readings: `"
-                + SuggestedCommandFormatter.programName() + " set cluster " + (one ? clusters.get(0) : "NAME") + " "
-                + metric
-                + "=`.";
+        return WarningCode.READINGS_HIDDEN.of(
+                MetricNames.of(metric),
+                source,
+                DisplayFormatter.firstNames(clusters),
+                SuggestedCommandFormatter.programName(),
+                one ? clusters.get(0) : "NAME",
+                metric);
     }
 
-    private static List<String> unknownClusters(String where, Collection<String> names, FederationView view) {
+    private static List<Warning> unknownClusters(String where, Collection<String> names, FederationView view) {
         Set<String> joined = view.clusters().keySet();
         return names.stream()
                 .filter(name -> !joined.isEmpty() && !joined.contains(name))
                 .limit(MAX_NAMED)
-                .map(name -> where + " names " + SafeText.plain(name) + ", but no cluster of that name has joined."
-                        + DidYouMean.nearest(name, joined)
-                                .map(near -> " Did you mean " + near + "?")
-                                .orElse(""))
+                .map(name -> WarningCode.CLUSTER_UNKNOWN.of(
+                        where,
+                        SafeText.plain(name),
+                        DidYouMean.nearest(name, joined).orElse("")))
                 .toList();
     }
 }

@@ -1,5 +1,7 @@
 package io.qonnect.client.view;
 
+import io.qonnect.client.reason.Warning;
+import io.qonnect.client.reason.WarningCode;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.Spread;
@@ -15,7 +17,7 @@ public final class IngressAddressWarnings {
      * Returns a warning for each component whose Ingress or load balancer would lose its address in a move. Components
      * that set {@code entry}, or are pinned to one cluster, get no warning.
      */
-    public static List<String> of(ApplicationSpec spec) {
+    public static List<Warning> of(ApplicationSpec spec) {
         return spec.components().stream()
                 .filter(component -> component.entry() == null
                         && component.affinity().clusterNames().size() != 1
@@ -24,17 +26,15 @@ public final class IngressAddressWarnings {
                 .toList();
     }
 
-    private static String warning(ComponentSpec component) {
+    private static Warning warning(ComponentSpec component) {
         String objects = component.manifests().stream()
                 .filter(EntryObjectFinder::isEntryPoint)
                 .map(EntryObjectFinder::title)
                 .collect(Collectors.joining(", "));
         Spread spread = component.spread();
         if (spread != null && spread.clusters() > 1) {
-            return "Each copy of " + component.name() + " has an entry (" + objects
-                    + ") with an address of its own, which is lost when the copy moves. Put a global load balancer in front of them, or write `entry: Follows` to have one DNS name for all.";
+            return WarningCode.ADDRESS_PER_COPY.of(component.name(), objects);
         }
-        return "When " + component.name() + " moves, users lose the address of its entry (" + objects
-                + "). Give the component `entry: Stays` to keep the address, or `entry: Follows` to move its DNS name.";
+        return WarningCode.ADDRESS_LOST.of(component.name(), objects);
     }
 }

@@ -1,13 +1,17 @@
 package io.qonnect.client.view;
 
-import io.qonnect.admission.application.ToolMarkRemarks;
+import io.qonnect.admission.application.UnfollowedMark;
 import io.qonnect.admission.change.ObjectDeletion;
+import io.qonnect.client.reason.Warning;
+import io.qonnect.client.reason.WarningCode;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.ObjectIds;
 import io.qonnect.kb.application.SharedObjectFinder;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.reader.SafeText;
+import io.qonnect.kb.text.Phrases;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,33 +23,45 @@ public final class PublishWarnings {
     /** Matches the schedules that are the same in every hour, for which the time zone hardly matters. */
     private static final Pattern EVERY_HOUR = Pattern.compile("@hourly|@every .*|\\S+(\\s+[*?]){4}");
 
+    private static final int MAX_NAMED = 3;
+
     private PublishWarnings() {}
 
-    /** Returns the remarks that follow from the document alone. */
-    public static List<String> ofDocument(ApplicationSpec spec) {
+    /** Returns the warnings that follow from the document alone. */
+    public static List<Warning> ofDocument(ApplicationSpec spec) {
         ClaimWarnings claims = new ClaimWarnings(spec);
         List<ComponentSpec> unpinned = spec.components().stream()
                 .filter(component -> !claims.isPinned(component.name()) && !component.runsAtAllSites())
                 .toList();
-        List<String> remarks = new ArrayList<>(IngressAddressWarnings.of(spec.withComponents(unpinned)));
-        remarks.addAll(claims.ofDocument());
-        remarks.addAll(DataWarnings.ofDocument(spec));
-        remarks.addAll(SpreadWarnings.ofDocument(spec));
-        remarks.addAll(ToolMarkRemarks.of(spec));
-        missingTimeZones(unpinned).ifPresent(remarks::add);
+        List<Warning> warnings = new ArrayList<>(IngressAddressWarnings.of(spec.withComponents(unpinned)));
+        warnings.addAll(claims.ofDocument());
+        warnings.addAll(DataWarnings.ofDocument(spec));
+        warnings.addAll(SpreadWarnings.ofDocument(spec));
+        UnfollowedMark.in(spec)
+                .forEach(mark -> warnings.add((mark.asksForOrder()
+                                ? WarningCode.ORDER_NOT_FOLLOWED
+                                : WarningCode.MARK_NOT_FOLLOWED)
+                        .of(mark.tool(), SafeText.quoted(mark.written()), Phrases.firstOf(mark.objects(), MAX_NAMED))));
+        missingTimeZones(unpinned).ifPresent(warnings::add);
         SharedObjectFinder shared = new SharedObjectFinder(spec.components());
         for (ComponentSpec component : spec.components()) {
             for (String id : shared.unshareable(component)) {
-                remarks.add(component.name() + " uses " + ObjectIds.kind(id) + " " + ObjectIds.name(id)
-                        + ", which has placeholders and therefore" + " stays with the component that lists it. Give "
-                        + component.name() + " one of its own.");
+                warnings.add(
+                        WarningCode.OBJECT_NOT_SHAREABLE.of(component.name(), ObjectIds.kind(id), ObjectIds.name(id)));
             }
         }
-        return remarks;
+        return warnings;
     }
 
-    /** Returns one remark on the CronJobs whose schedules follow the clock of whichever cluster they run in. */
-    private static Optional<String> missingTimeZones(List<ComponentSpec> unpinned) {
+    /** Names the claims whose data is destroyed; empty = there are none. */
+    public static Optional<Warning> ofDestroyedClaims(List<ObjectDeletion> deletions) {
+        return Optional.of(ObjectDeletion.destroyedClaims(deletions))
+                .filter(claims -> !claims.isEmpty())
+                .map(claims -> WarningCode.CLAIMS_DELETED.of(claims.size() == 1 ? "claim" : "claims", claims));
+    }
+
+    /** Returns one warning on the CronJobs whose schedules follow the clock of whichever cluster they run in. */
+    private static Optional<Warning> missingTimeZones(List<ComponentSpec> unpinned) {
         List<String> cronJobs = unpinned.stream()
                 .filter(component -> component.affinity().clusterNames().size() != 1)
                 .flatMap(component -> component.manifests().stream())
@@ -56,11 +72,7 @@ public final class PublishWarnings {
                                 .matches())
                 .map(manifest -> manifest.at("/metadata/name").asText())
                 .toList();
-        return cronJobs.isEmpty()
-                ? Optional.empty()
-                : Optional.of(
-                        "The schedule of CronJob " + String.join(", ", cronJobs)
-                                + " is in the time zone of its cluster, so a move may shift the runs. Set spec.timeZone, such as Etc/UTC.");
+        return cronJobs.isEmpty() ? Optional.empty() : Optional.of(WarningCode.NO_TIME_ZONE.of(cronJobs));
     }
 
     /**
@@ -69,18 +81,18 @@ public final class PublishWarnings {
      *
      * @param view has the applications and the agents' reports
      */
-    static List<String> ofExpiringClaims(AppKey application, ApplicationSpec spec, FederationView view) {
+    static List<Warning> ofExpiringClaims(AppKey application, ApplicationSpec spec, FederationView view) {
         ClaimWarnings wanted = new ClaimWarnings(spec);
         Optional<ClaimWarnings> inForce =
                 currentSpec(application, view.wishes()).map(ClaimWarnings::new);
-        List<String> remarks = new ArrayList<>();
+        List<Warning> warnings = new ArrayList<>();
         view.expiringClaims()
                 .forEach((cluster, claims) -> claims.stream()
                         .filter(claim -> inForce.flatMap(before -> before.componentListing(claim.name()))
                                 .isEmpty())
                         .forEach(claim ->
-                                wanted.ofExpiring(application, cluster, claim).ifPresent(remarks::add)));
-        return remarks;
+                                wanted.ofExpiring(application, cluster, claim).ifPresent(warnings::add)));
+        return warnings;
     }
 
     /**
@@ -89,43 +101,41 @@ public final class PublishWarnings {
      *
      * @param wishes the newest versions of all applications
      */
-    public static List<String> ofChange(AppKey application, ApplicationSpec spec, Map<AppKey, Wish> wishes) {
-        List<String> remarks = new ArrayList<>();
+    public static List<Warning> ofChange(AppKey application, ApplicationSpec spec, Map<AppKey, Wish> wishes) {
+        List<Warning> warnings = new ArrayList<>();
         currentSpec(application, wishes).ifPresent(before -> {
-            ObjectDeletion.dataWarning(ObjectDeletion.of(before, spec)).ifPresent(remarks::add);
-            remarks.addAll(UnroutedCallDetector.ended(before, spec));
-            remarks.addAll(SpreadWarnings.ofChange(before, spec));
+            ofDestroyedClaims(ObjectDeletion.of(before, spec)).ifPresent(warnings::add);
+            warnings.addAll(UnroutedCallDetector.ended(before, spec));
+            warnings.addAll(SpreadWarnings.ofChange(before, spec));
             before.movesByHand().forEach((component, cluster) -> {
                 if (spec.component(component)
                         .filter(next -> next.movedTo() == null)
                         .isPresent()) {
-                    remarks.add("This hands back " + component + ", which was moved to " + cluster
-                            + " by hand: QONNECT chooses its cluster again.");
+                    warnings.add(WarningCode.HANDED_BACK.of(component, cluster));
                 }
             });
         });
-        return remarks;
+        return warnings;
     }
 
     /**
      * Returns lines that name the volume claims that deleting an application destroys, and the objects that it leaves
      * in place.
      */
-    public static List<String> ofDeletion(AppKey application, Map<AppKey, Wish> wishes) {
+    public static List<Warning> ofDeletion(AppKey application, Map<AppKey, Wish> wishes) {
         List<ObjectDeletion> deletions = currentSpec(application, wishes)
                 .map(before -> ObjectDeletion.of(before, null))
                 .orElse(List.of());
-        List<String> remarks = new ArrayList<>();
-        ObjectDeletion.dataWarning(deletions).ifPresent(remarks::add);
+        List<Warning> warnings = new ArrayList<>();
+        ofDestroyedClaims(deletions).ifPresent(warnings::add);
         List<String> kept = deletions.stream()
                 .filter(ObjectDeletion::kept)
                 .map(ObjectDeletion::object)
                 .toList();
         if (!kept.isEmpty()) {
-            remarks.add("Left in the cluster, as their annotations ask, and no longer managed: "
-                    + String.join(", ", kept) + ".");
+            warnings.add(WarningCode.OBJECTS_LEFT.of(kept));
         }
-        return remarks;
+        return warnings;
     }
 
     public static Optional<ApplicationSpec> currentSpec(AppKey application, Map<AppKey, Wish> wishes) {

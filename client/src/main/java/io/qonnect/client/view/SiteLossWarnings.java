@@ -1,5 +1,7 @@
 package io.qonnect.client.view;
 
+import io.qonnect.client.reason.Warning;
+import io.qonnect.client.reason.WarningCode;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSpec;
@@ -9,6 +11,7 @@ import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.text.Phrases;
 import io.qonnect.qos.filter.ClusterAttributes;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -30,7 +33,7 @@ public final class SiteLossWarnings {
      *
      * @param view has the applications and the clusters' profiles. Without decisions, every cluster that matches counts as having a copy
      */
-    public static List<String> of(AppKey application, ApplicationSpec after, FederationView view) {
+    public static List<Warning> of(AppKey application, ApplicationSpec after, FederationView view) {
         List<ClusterAttributes> clusters = view.profiles().values().stream()
                 .filter(ClusterProfile::registered)
                 .map(ClusterAttributes::of)
@@ -48,12 +51,12 @@ public final class SiteLossWarnings {
                 .orElse(List.of());
     }
 
-    static List<String> of(
+    static List<Warning> of(
             ApplicationSpec before,
             ApplicationSpec after,
             List<ClusterAttributes> clusters,
             @Nullable Decision decision) {
-        List<String> warnings = new ArrayList<>();
+        List<Warning> warnings = new ArrayList<>();
         for (ComponentSpec old : before.components()) {
             Set<String> running = SlotPlace.sites(decision, old.name());
             List<String> sites = clusters.stream()
@@ -66,26 +69,31 @@ public final class SiteLossWarnings {
             if (sites.isEmpty()) {
                 continue;
             }
-            Optional<String> loss = next == null
-                    ? Optional.of("all its sites: " + names(sites))
-                    : next.runsAtAllSites()
-                            ? ofSelector(next, sites, clusters, decision)
-                            : old.runsAtAllSites()
-                                    ? ofNumber(next, sites)
-                                    : Optional.of("its remaining sites: " + names(sites));
             boolean inWaves = next != null
                     && next.spread() != null
                     && after.rollout() != null
                     && sites.stream().noneMatch(next.affinity()::isForbiddenByTenant)
                     && !ObjectPassingDetector.passesObjects(before, after, old.name());
-            loss.ifPresent(text -> warnings.add(
-                    "This removes " + old.name() + (inWaves ? " in waves" : " at once") + " from " + text + "."));
+            String pace = inWaves ? "in waves" : "at once";
+            if (next == null) {
+                warnings.add(WarningCode.ALL_SITES_LOST.of(old.name(), pace, names(sites)));
+            } else if (next.runsAtAllSites()) {
+                ofSelector(next, pace, sites, clusters, decision).ifPresent(warnings::add);
+            } else if (old.runsAtAllSites()) {
+                ofNumber(next, pace, sites).ifPresent(warnings::add);
+            } else {
+                warnings.add(WarningCode.REMAINING_SITES_LOST.of(old.name(), pace, names(sites)));
+            }
         }
         return warnings;
     }
 
-    private static Optional<String> ofSelector(
-            ComponentSpec next, List<String> sites, List<ClusterAttributes> clusters, @Nullable Decision decision) {
+    private static Optional<Warning> ofSelector(
+            ComponentSpec next,
+            String pace,
+            List<String> sites,
+            List<ClusterAttributes> clusters,
+            @Nullable Decision decision) {
         Set<String> matching = clusters.stream()
                 .filter(cluster -> {
                     Copy copy = decision == null ? null : decision.copy(next.name(), cluster.name());
@@ -97,19 +105,25 @@ public final class SiteLossWarnings {
                 sites.stream().filter(site -> !matching.contains(site)).toList();
         return losing.isEmpty()
                 ? Optional.empty()
-                : Optional.of(losing.size() + " of its " + DisplayFormatter.count(sites.size(), "site")
-                        + (matching.isEmpty() ? ", as soon as any cluster matches: " : ": ") + names(losing));
+                : Optional.of((matching.isEmpty() ? WarningCode.SITES_LOST_LATER : WarningCode.UNMATCHED_SITES_LOST)
+                        .of(
+                                next.name(),
+                                pace,
+                                losing.size(),
+                                DisplayFormatter.count(sites.size(), "site"),
+                                names(losing)));
     }
 
     /** Describes a change to a number of clusters. Which sites stay depends on scores that do not exist yet. */
-    private static Optional<String> ofNumber(ComponentSpec next, List<String> sites) {
+    private static Optional<Warning> ofNumber(ComponentSpec next, String pace, List<String> sites) {
         Spread spread = next.spread();
         int losing = sites.size() - (spread == null ? 1 : spread.clusters());
-        return losing <= 0 ? Optional.empty() : Optional.of("at least " + losing + " of these sites: " + names(sites));
+        return losing <= 0
+                ? Optional.empty()
+                : Optional.of(WarningCode.SURPLUS_SITES_LOST.of(next.name(), pace, losing, names(sites)));
     }
 
     private static String names(List<String> sites) {
-        return sites.stream().limit(MAX_NAMED).collect(Collectors.joining(", "))
-                + (sites.size() > MAX_NAMED ? " and " + (sites.size() - MAX_NAMED) + " more" : "");
+        return Phrases.firstOf(sites, MAX_NAMED);
     }
 }

@@ -1,5 +1,7 @@
 package io.qonnect.client.view;
 
+import io.qonnect.client.reason.Warning;
+import io.qonnect.client.reason.WarningCode;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ClusterPlaceholders;
@@ -24,7 +26,7 @@ final class SpreadFitWarnings {
     private final ComponentSpec component;
     private final Spread spread;
     private final List<ClusterAttributes> allowed;
-    private final List<String> sentences = new ArrayList<>();
+    private final List<Warning> warnings = new ArrayList<>();
 
     private SpreadFitWarnings(ComponentSpec component, Spread spread, List<ClusterAttributes> clusters) {
         this.component = component;
@@ -39,7 +41,7 @@ final class SpreadFitWarnings {
      *
      * @param view has the clusters' profiles; without them nothing is said
      */
-    static List<String> of(ApplicationSpec spec, FederationView view) {
+    static List<Warning> of(ApplicationSpec spec, FederationView view) {
         if (!spec.hasSpread() || view.profiles().isEmpty()) {
             return List.of();
         }
@@ -51,29 +53,28 @@ final class SpreadFitWarnings {
                         .toList());
     }
 
-    static List<String> of(ApplicationSpec spec, List<ClusterAttributes> clusters) {
-        List<String> sentences = new ArrayList<>();
+    static List<Warning> of(ApplicationSpec spec, List<ClusterAttributes> clusters) {
+        List<Warning> warnings = new ArrayList<>();
         for (ComponentSpec component : spec.components()) {
             Spread spread = component.spread();
             if (spread != null) {
-                sentences.addAll(new SpreadFitWarnings(component, spread, clusters).check(spec));
+                warnings.addAll(new SpreadFitWarnings(component, spread, clusters).check(spec));
             }
         }
-        return sentences;
+        return warnings;
     }
 
-    private List<String> check(ApplicationSpec spec) {
+    private List<Warning> check(ApplicationSpec spec) {
         if (allowed.isEmpty()) {
-            return List.of("No cluster matches the tier and clusterAffinity of " + component.name()
-                    + ", so it starts nowhere until one does.");
+            return List.of(WarningCode.NO_CLUSTER_MATCHES.of(component.name()));
         }
         checkNumber();
         spread.overrides().stream()
                 .map(Spread.ReplicaOverride::matchLabels)
                 .filter(labels -> allowed.stream()
                         .noneMatch(site -> site.labels().entrySet().containsAll(labels.entrySet())))
-                .forEach(labels -> sentences.add("The override of " + component.name() + " for "
-                        + SafeText.plain(labels.toString()) + " has no effect, because no site has these labels."));
+                .forEach(labels -> warnings.add(
+                        WarningCode.OVERRIDE_UNMATCHED.of(component.name(), SafeText.plain(labels.toString()))));
         spec.components().stream()
                 .flatMap(lister -> lister.manifests().stream()
                         .filter(manifest -> lister.name().equals(component.name())
@@ -85,7 +86,7 @@ final class SpreadFitWarnings {
                 .flatMap(call -> spec.component(call.target()).stream())
                 .filter(ComponentSpec::runsAtAllSites)
                 .forEach(this::checkProvider);
-        return sentences;
+        return warnings;
     }
 
     private void checkNumber() {
@@ -99,39 +100,40 @@ final class SpreadFitWarnings {
         if (values >= spread.clusters()) {
             return;
         }
-        String asked = component.name() + " asks for " + spread.clusters()
-                + (spread.clusters() == 1 ? " cluster" : " clusters");
+        String asked = DisplayFormatter.count(spread.clusters(), "cluster");
         if (across == null) {
-            sentences.add(asked + ", but its tier and clusterAffinity allow only " + values + ".");
+            warnings.add(WarningCode.FEW_CLUSTERS_MATCH.of(component.name(), asked, values));
         } else if (values == 0) {
-            sentences.add(asked + " across " + across + ", but none of its clusters has that label." + guess(across));
+            warnings.add(WarningCode.ACROSS_LABEL_UNKNOWN.of(component.name(), asked, across, guess(across)));
         } else {
-            sentences.add(asked + " across " + across + ", but its clusters have only " + values
-                    + (values == 1 ? " value" : " values") + " of that label.");
+            warnings.add(WarningCode.FEW_LABEL_VALUES.of(
+                    component.name(), asked, across, DisplayFormatter.count(values, "value")));
         }
     }
 
     private void checkValues(String name, String label) {
-        String empty = ClusterPlaceholders.written(name) + " of " + component.name() + " is empty in ";
+        String placeholder = ClusterPlaceholders.written(name);
         List<String> lacking = named(cluster -> !cluster.labels().containsKey(label));
         if (!lacking.isEmpty()) {
-            sentences.add(empty + DisplayFormatter.firstNames(lacking) + ", where that label is not set."
-                    + (lacking.size() == allowed.size() ? guess(label) : ""));
+            warnings.add(WarningCode.PLACEHOLDER_UNSET.of(
+                    placeholder,
+                    component.name(),
+                    DisplayFormatter.firstNames(lacking),
+                    lacking.size() == allowed.size() ? guess(label) : ""));
         }
         List<String> unsafe = named(
                 cluster -> !ClusterPlaceholders.isInsertable(cluster.labels().getOrDefault(label, "")));
         if (!unsafe.isEmpty()) {
-            sentences.add(empty + DisplayFormatter.firstNames(unsafe)
-                    + ", because a value is filled in only if it has at most " + LabelSyntax.WORD_RULE + ".");
+            warnings.add(WarningCode.PLACEHOLDER_UNSAFE.of(
+                    placeholder, component.name(), DisplayFormatter.firstNames(unsafe), LabelSyntax.WORD_RULE));
         }
     }
 
     private void checkProvider(ComponentSpec provider) {
         List<String> without = named(site -> !site.isAllowedFor(provider));
         if (!without.isEmpty()) {
-            sentences.add("Calls of " + component.name() + " to " + provider.name() + " lead nowhere in "
-                    + DisplayFormatter.firstNames(without) + ", because " + provider.name()
-                    + " does not run there, and a site's Services can be called only at that site.");
+            warnings.add(WarningCode.PROVIDER_NOT_AT_SITE.of(
+                    component.name(), provider.name(), DisplayFormatter.firstNames(without)));
         }
     }
 
@@ -147,7 +149,7 @@ final class SpreadFitWarnings {
         return DidYouMean.nearest(label, known)
                 .or(() ->
                         known.stream().filter(key -> key.endsWith("/" + label)).findFirst())
-                .map(near -> " Did you mean " + SafeText.plain(near) + "?")
+                .map(SafeText::plain)
                 .orElse("");
     }
 }

@@ -1,6 +1,8 @@
 package io.qonnect.client.view;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.client.reason.Warning;
+import io.qonnect.client.reason.WarningCode;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ClusterPlaceholders;
 import io.qonnect.kb.application.ComponentSpec;
@@ -24,14 +26,14 @@ import java.util.stream.Stream;
 /** Remarks on the spread components of a version, as far as they follow from documents alone. */
 final class SpreadWarnings {
     private final ApplicationSpec spec;
-    private final List<String> remarks = new ArrayList<>();
+    private final List<Warning> remarks = new ArrayList<>();
 
     private SpreadWarnings(ApplicationSpec spec) {
         this.spec = spec;
     }
 
     /** Returns what will work otherwise than its author may expect; empty for an application without spread. */
-    static List<String> ofDocument(ApplicationSpec spec) {
+    static List<Warning> ofDocument(ApplicationSpec spec) {
         SpreadWarnings warnings = new SpreadWarnings(spec);
         if (spec.hasSpread()) {
             spec.components().forEach(warnings::check);
@@ -41,31 +43,26 @@ final class SpreadWarnings {
     }
 
     /** Returns a remark for each component that a new version takes out of clusters, or that gets the version without waves. */
-    static List<String> ofChange(ApplicationSpec before, ApplicationSpec after) {
-        List<String> remarks = new ArrayList<>();
+    static List<Warning> ofChange(ApplicationSpec before, ApplicationSpec after) {
+        List<Warning> remarks = new ArrayList<>();
         for (ComponentSpec old : before.components()) {
             after.component(old.name())
                     .filter(next -> copies(next) < copies(old))
-                    .ifPresent(next -> remarks.add("This takes " + old.name() + " from " + reach(old) + " to "
-                            + reach(next) + ", and stops its other copies."));
+                    .ifPresent(next -> remarks.add(WarningCode.FEWER_COPIES.of(old.name(), reach(old), reach(next))));
         }
         if (before.rollout() != null && after.rollout() == null && after.hasSpread()) {
-            remarks.add("This version has no rollout, so it reaches all copies at once.");
+            remarks.add(WarningCode.ROLLOUT_REMOVED.of());
         }
         after.components().stream()
                 .filter(next -> after.rollout() != null
                         && next.spread() != null
                         && before.component(next.name()).isPresent()
                         && ObjectPassingDetector.passesObjects(before, after, next.name()))
-                .forEach(next -> remarks.add("This version passes objects from or to " + next.name()
-                        + ", so it reaches all copies of " + next.name() + " at once, without waves."));
+                .forEach(next -> remarks.add(WarningCode.OBJECTS_PASSED.of(next.name())));
         after.components().stream()
                 .filter(next -> after.rollout() != null && changesEntryOfSpread(before, after, next))
-                .forEach(
-                        next -> remarks.add(
-                                "This version changes the entry of "
-                                        + Objects.requireNonNull(next.entry()).of()
-                                        + " at once, without waves, and a failed wave does not take that back. The entry must fit the old pods too."));
+                .forEach(next -> remarks.add(WarningCode.ENTRY_CHANGED.of(Objects.requireNonNull(
+                        Objects.requireNonNull(next.entry()).of()))));
         return remarks;
     }
 
@@ -92,10 +89,8 @@ final class SpreadWarnings {
         if (component.spread() == null) {
             ClusterPlaceholders.in(component.manifests().toString()).stream()
                     .findFirst()
-                    .ifPresent(
-                            name -> remarks.add(
-                                    component.name() + " has no spread, so " + ClusterPlaceholders.written(name)
-                                            + " stays in its manifests as it is. To have it filled, write `spread: {clusters: 1}`."));
+                    .ifPresent(name -> remarks.add(WarningCode.PLACEHOLDER_NOT_FILLED.of(
+                            component.name(), ClusterPlaceholders.written(name))));
         } else if (copies(component) > 1) {
             checkJobs(component);
             checkSharedObjects(component);
@@ -119,11 +114,11 @@ final class SpreadWarnings {
                             .anyMatch(service ->
                                     ObjectIds.listedBy(provider).contains(ObjectIds.of("v1", "Service", service)));
             if (leadsThere && copies(provider) > 1 && !provider.runsAtAllSites()) {
-                remarks.add(provider.name() + " runs in " + reach(provider)
-                        + ", but its entry is in one, which is a single point of failure: when that cluster is lost, users reach no copy until "
-                        + (entry == null ? "the entry has failed over" : "that cluster returns")
-                        + ". For an entry beside each copy, "
-                        + (ownEntry ? "write" : "list it in " + provider.name() + " with") + " `entry: Follows`.");
+                remarks.add(WarningCode.SINGLE_ENTRY.of(
+                        provider.name(),
+                        reach(provider),
+                        entry == null ? "the entry has failed over" : "that cluster returns",
+                        ownEntry ? "write" : "list it in " + provider.name() + " with"));
             }
         }
     }
@@ -134,9 +129,7 @@ final class SpreadWarnings {
                 .map(ObjectIds::name)
                 .toList();
         if (!jobs.isEmpty() && !component.runsAtAllSites()) {
-            remarks.add(
-                    "Job " + String.join(", ", jobs) + " runs in each copy of " + component.name()
-                            + ", possibly at the same time, and again in every new copy. Give a Job that must run once, such as a migration, a component without spread.");
+            remarks.add(WarningCode.JOB_IN_EACH_COPY.of(jobs, component.name()));
         }
     }
 
@@ -151,13 +144,8 @@ final class SpreadWarnings {
                 configuration(other).stream()
                         .filter(own::contains)
                         .findFirst()
-                        .ifPresent(
-                                id -> remarks.add(
-                                        component.name() + " shares " + ObjectIds.kind(id) + " " + ObjectIds.name(id)
-                                                + " with " + other.name()
-                                                + ", which changes without waves. A copy in the cluster of "
-                                                + other.name()
-                                                + " may therefore get a new content before its wave. Give each component an object of its own."));
+                        .ifPresent(id -> remarks.add(WarningCode.OBJECT_SKIPS_WAVES.of(
+                                component.name(), ObjectIds.kind(id), ObjectIds.name(id), other.name())));
             }
         }
     }
@@ -173,9 +161,11 @@ final class SpreadWarnings {
                 .filter(Predicate.not(EntrySplitter.entryPointObjects(component.manifests())::contains))
                 .toList());
         if (!operated.isEmpty()) {
-            remarks.add(component.name() + " has " + ObjectIds.kind(operated.get(0)) + " "
-                    + ObjectIds.name(operated.get(0)) + " in each of " + reach(component)
-                    + ". If its operator keeps data, each copy has data of its own, and nothing replicates it.");
+            remarks.add(WarningCode.DATA_IN_EACH_COPY.of(
+                    component.name(),
+                    ObjectIds.kind(operated.get(0)),
+                    ObjectIds.name(operated.get(0)),
+                    reach(component)));
         }
     }
 
@@ -185,8 +175,7 @@ final class SpreadWarnings {
                 .map(ComponentSpec::name)
                 .toList();
         if (!sites.isEmpty() && !spec.qos().constraints().isEmpty()) {
-            remarks.add("qos.constraints do not apply to " + String.join(", ", sites)
-                    + ", because `clusters: All` takes every cluster that tier and clusterAffinity allow.");
+            remarks.add(WarningCode.CONSTRAINTS_IGNORED.of(sites));
         }
     }
 

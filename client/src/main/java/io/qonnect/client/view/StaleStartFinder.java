@@ -1,6 +1,8 @@
 package io.qonnect.client.view;
 
 import io.qonnect.admission.change.ObjectDeletion;
+import io.qonnect.client.reason.Warning;
+import io.qonnect.client.reason.WarningCode;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ClaimUsage;
 import io.qonnect.kb.application.ComponentSpec;
@@ -31,11 +33,11 @@ final class StaleStartFinder {
         this.view = view;
     }
 
-    /** Returns a sentence for each component that leaves the data which the version in force has. */
-    List<String> ofChange(ApplicationSpec inForce, Decision decision) {
+    /** Returns a warning for each component that leaves the data which the version in force has. */
+    List<Warning> ofChange(ApplicationSpec inForce, Decision decision) {
         ClaimUsage claimsInForce = new ClaimUsage(inForce);
         List<String> destroyed = ObjectDeletion.destroyedClaims(ObjectDeletion.of(inForce, wanted));
-        List<String> sentences = new ArrayList<>();
+        List<Warning> warnings = new ArrayList<>();
         for (ComponentSpec next : wanted.singleComponents()) {
             decision.homes().forEach((holder, home) -> {
                 Set<String> held = claimsInForce.listed(holder);
@@ -43,30 +45,27 @@ final class StaleStartFinder {
                 // a home without listed claims has unlisted ones, or those of an operator
                 boolean usesData = held.isEmpty() ? same : pinningClaims(next).anyMatch(held::contains);
                 if (usesData && next.data() == null && !ComponentData.wantsDataIn(next, home)) {
-                    sentences.add(leavesHome(next, holder, home, decision));
+                    warnings.add(leavesHome(next, holder, home, decision));
                 } else if (same) {
-                    replacesClaims(next, held, destroyed).ifPresent(sentences::add);
+                    replacesClaims(next, held, destroyed).ifPresent(warnings::add);
                 }
             });
         }
-        return sentences;
+        return warnings;
     }
 
-    private static String leavesHome(ComponentSpec next, String holder, String home, Decision decision) {
+    private static Warning leavesHome(ComponentSpec next, String holder, String home, Decision decision) {
         List<String> outdated = decision.kept().stream()
                 .filter(left ->
                         left.component().equals(holder) && next.affinity().allows(left.cluster()))
                 .map(RetainedVolumeClaims::cluster)
                 .toList();
-        String onOutdated = "on the outdated data that it left in " + String.join(" or ", outdated);
-        String start =
-                outdated.isEmpty() ? "empty" : isConfinedTo(next, outdated) ? onOutdated : "empty, or " + onOutdated;
-        return next.name() + " starts " + start + ". Its newest data stays in " + home
-                + ", which its clusterAffinity rules out. To take the data along, give the component `data`.";
+        return (isConfinedTo(next, outdated) ? WarningCode.STARTS_OUTDATED : WarningCode.STARTS_EMPTY)
+                .of(next.name(), String.join(" or ", outdated), home);
     }
 
     /** Describes claims that give way to others without being deleted, as when a StatefulSet is renamed. */
-    private Optional<String> replacesClaims(ComponentSpec next, Set<String> held, List<String> destroyed) {
+    private Optional<Warning> replacesClaims(ComponentSpec next, Set<String> held, List<String> destroyed) {
         List<String> unused = held.stream()
                 .filter(claim -> wanted.pins(claim)
                         && !destroyed.contains(claim)
@@ -76,23 +75,21 @@ final class StaleStartFinder {
                 pinningClaims(next).filter(claim -> !held.contains(claim)).toList();
         return unused.isEmpty() || added.isEmpty()
                 ? Optional.empty()
-                : Optional.of(next.name() + " starts without its newest data, which is in " + String.join(", ", unused)
-                        + " and is not copied to " + String.join(", ", added)
-                        + ". To go on with that data, keep the names of the claims.");
+                : Optional.of(WarningCode.CLAIMS_REPLACED.of(next.name(), unused, added));
     }
 
     /**
-     * Returns a sentence for each claim that was left in its cluster unmanaged, and that this version lists again.
+     * Returns a warning for each claim that was left in its cluster unmanaged, and that this version lists again.
      *
      * @param versions the application's kept versions, newest first
      */
-    List<String> ofUnmanagedClaims(List<Wish> versions) {
+    List<Warning> ofUnmanagedClaims(List<Wish> versions) {
         return wanted.singleComponents().stream()
                 .flatMap(next -> pinningClaims(next).flatMap(claim -> ofUnmanagedClaim(next, claim, versions).stream()))
                 .toList();
     }
 
-    private Optional<String> ofUnmanagedClaim(ComponentSpec next, String claim, List<Wish> versions) {
+    private Optional<Warning> ofUnmanagedClaim(ComponentSpec next, String claim, List<Wish> versions) {
         int lastUse = (int) versions.stream()
                 .takeWhile(version -> version.wanted()
                         .filter(spec -> claimsOf(spec).contains(claim))
@@ -112,17 +109,18 @@ final class StaleStartFinder {
                         view.lastHomes().before(application.component(left.component()), removal.generation())));
     }
 
-    private static Optional<String> missesClaim(
+    private static Optional<Warning> missesClaim(
             ComponentSpec next, String claim, Wish removal, Optional<String> cluster) {
         if (cluster.filter(known -> known.equals(next.movedTo()) || isConfinedTo(next, List.of(known)))
                 .isPresent()) {
             return Optional.empty();
         }
-        return Optional.of(next.name() + " may start empty. "
-                + (removal.deleted() ? "The deletion of the application" : "Generation " + removal.generation())
-                + " left the claim " + claim + " in " + cluster.orElse("its cluster")
-                + ", and QONNECT does not look for a claim that it no longer manages. To start on that data, name only "
-                + cluster.orElse("that cluster") + " under placement.clusterAffinity.clusterNames.");
+        return Optional.of(WarningCode.CLAIM_UNMANAGED.of(
+                next.name(),
+                removal.deleted() ? "The deletion of the application" : "Generation " + removal.generation(),
+                claim,
+                cluster.orElse("its cluster"),
+                cluster.orElse("that cluster")));
     }
 
     private Stream<String> pinningClaims(ComponentSpec component) {

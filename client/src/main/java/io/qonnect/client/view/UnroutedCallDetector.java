@@ -1,5 +1,7 @@
 package io.qonnect.client.view;
 
+import io.qonnect.client.reason.Warning;
+import io.qonnect.client.reason.WarningCode;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.CrossAppServiceRef;
@@ -47,23 +49,23 @@ public final class UnroutedCallDetector {
             this(caller, application, host, providers, why, false);
         }
 
-        private String sentence() {
-            String effect = hidden
-                    ? " are not linked"
-                    : providers.isEmpty() ? " lead nowhere" : " work only within one cluster";
-            return calls(List.of(caller), host) + effect + ", because " + why + ".";
+        private Warning warning() {
+            WarningCode code = hidden
+                    ? WarningCode.CALLS_NOT_ALLOWED
+                    : providers.isEmpty() ? WarningCode.CALLS_LEAD_NOWHERE : WarningCode.CALLS_ONLY_LOCAL;
+            return code.of(caller, host, why);
         }
     }
 
     /** Returns a warning for each Service whose calls stop working with a new version of an application. */
-    public static List<String> ended(ApplicationSpec before, ApplicationSpec after) {
+    public static List<Warning> ended(ApplicationSpec before, ApplicationSpec after) {
         CallGraph old = new CallGraph(before);
         CallGraph next = new CallGraph(after);
         List<String> both = after.components().stream()
                 .map(ComponentSpec::name)
                 .filter(name -> before.component(name).isPresent())
                 .toList();
-        List<String> sentences = new ArrayList<>();
+        List<Warning> warnings = new ArrayList<>();
         for (ProvidedService service : old.services()) {
             Optional<ProvidedService> now = listed(after)
                     .filter(one -> one.name().equals(service.name()))
@@ -74,21 +76,21 @@ public final class UnroutedCallDetector {
             if (callers.isEmpty()) {
                 continue;
             }
-            String calls = calls(callers, "Service " + service.name());
-            sentences.add(
+
+            warnings.add(
                     now.isEmpty()
-                            ? calls + " end, because the new version does not have it."
-                            : calls + " end wherever it runs in another cluster, because "
-                                    + CallGraph.whyNeverLinked(now.get()).orElseGet(() -> notNamed(next, now.get()))
-                                    + ".");
+                            ? WarningCode.SERVICE_REMOVED.of(callers, service.name())
+                            : WarningCode.LINK_ENDS.of(
+                                    callers,
+                                    service.name(),
+                                    CallGraph.whyNeverLinked(now.get()).orElseGet(() -> notNamed(next, now.get()))));
         }
         for (String caller : both) {
             old.foreignServices(caller).stream()
                     .filter(service -> !next.foreignServices(caller).contains(service))
-                    .forEach(service -> sentences.add(calls(List.of(caller), service.host())
-                            + " end wherever it runs in another cluster, because connectivity no longer names it."));
+                    .forEach(service -> warnings.add(WarningCode.FOREIGN_LINK_ENDS.of(caller, service.host())));
         }
-        return sentences;
+        return warnings;
     }
 
     /**
@@ -108,14 +110,14 @@ public final class UnroutedCallDetector {
      *
      * @param others the newest versions of all applications
      */
-    public static List<String> unlinked(AppKey application, ApplicationSpec spec, Map<AppKey, Wish> others) {
+    public static List<Warning> unlinked(AppKey application, ApplicationSpec spec, Map<AppKey, Wish> others) {
         return find(application, spec, others, Visibility.ALL).stream()
-                .map(UnlinkedCall::sentence)
+                .map(UnlinkedCall::warning)
                 .toList();
     }
 
     /** Returns the warnings of {@link #unlinkedInPreview} for the reader of a view. */
-    public static List<String> unlinkedInView(AppKey application, ApplicationSpec spec, FederationView view) {
+    public static List<Warning> unlinkedInView(AppKey application, ApplicationSpec spec, FederationView view) {
         return unlinkedInPreview(application, spec, view.withHiddenNamespaces().wishes(), view.visibility());
     }
 
@@ -247,10 +249,6 @@ public final class UnroutedCallDetector {
                         .map(manifest -> new ProvidedService(component, manifest)));
     }
 
-    private static String calls(List<String> callers, String service) {
-        return "Calls of " + String.join(", ", callers) + " to " + service;
-    }
-
     private static String name(AppKey key) {
         return key.namespace().equals(key.name()) ? key.name() : key.toString();
     }
@@ -259,11 +257,11 @@ public final class UnroutedCallDetector {
      * Returns the warnings of {@link #unlinked} for a reader who may not view every namespace. A preview can try any name
      * at no cost, so it says nothing of a hidden Service that needs no consent, not even that it is missing.
      */
-    public static List<String> unlinkedInPreview(
+    public static List<Warning> unlinkedInPreview(
             AppKey application, ApplicationSpec spec, Map<AppKey, Wish> others, Visibility visibility) {
         return find(application, spec, others, visibility).stream()
                 .filter(call -> !call.hidden() || spec.callsNeedingConsent().contains(call.host()))
-                .map(UnlinkedCall::sentence)
+                .map(UnlinkedCall::warning)
                 .toList();
     }
 

@@ -2,6 +2,7 @@ package io.qonnect.client.whatif;
 
 import io.qonnect.client.dryrun.simulation.ClusterRecords;
 import io.qonnect.client.dryrun.simulation.DryRunInput;
+import io.qonnect.client.reason.Warning;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.DataMoveRisks;
 import io.qonnect.client.view.SlotPlace;
@@ -72,7 +73,7 @@ final class MoveExplainer {
                 .map(present.clusters()::get)
                 .flatMap(home -> home.estimateMove(present.decisions().get(key), key.component(component.name())))
                 .ifPresent(estimate -> sentences.add(estimate.sentence("It")));
-        dataRisks.sentences(key, component).forEach(risk -> sentences.add("Warning: " + risk));
+        sentences.addAll(Warning.texts(dataRisks.warnings(key, component)));
         if (today != null && !forced) {
             cooldownLeft(present.decisions().get(key), decision.generation(), spec, place.slot(), now)
                     .ifPresent(left ->

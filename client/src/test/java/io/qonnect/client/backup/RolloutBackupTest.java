@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.qonnect.admission.application.ApplicationReader;
+import io.qonnect.client.reason.Warning;
+import io.qonnect.client.reason.WarningCode;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.TopicRecord;
 import io.qonnect.kb.application.ApplicationSpecHasher;
@@ -157,9 +159,7 @@ class RolloutBackupTest {
         decide(Rollout.State.RolledBack, 4, 7);
 
         assertThat(collector.find(view, decisions).warnings())
-                .singleElement()
-                .asString()
-                .startsWith("shop is being rolled out");
+                .containsExactly(WarningCode.BASELINE_MISSING.of("shop", Topics.BASELINES));
     }
 
     @Test
@@ -183,7 +183,7 @@ class RolloutBackupTest {
 
         reports("b", 7, CopyCondition.Available);
         assertThat(plan().published()).containsOnlyKeys(SHOP);
-        assertThat(plan().warnings()).singleElement().asString().contains("till runs in 2 clusters");
+        assertThat(plan().warnings()).extracting(Warning::code).containsExactly(WarningCode.SURPLUS_COPIES);
 
         reports("c", 7, CopyCondition.Available);
         assertThat(plan().published()).isEmpty();

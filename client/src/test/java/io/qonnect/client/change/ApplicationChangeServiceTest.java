@@ -12,6 +12,7 @@ import io.qonnect.admission.tenant.KeptVersions;
 import io.qonnect.client.backup.Backup;
 import io.qonnect.client.publish.ApplicationExporter;
 import io.qonnect.client.publish.NewestSpecFinder;
+import io.qonnect.client.reason.WarningCode;
 import io.qonnect.client.versions.SpecDiffGenerator;
 import io.qonnect.client.view.ChangeVerdict;
 import io.qonnect.client.view.FederationView;
@@ -209,7 +210,7 @@ class ApplicationChangeServiceTest {
         AdmissionResult result = service.check(
                 ChangeRequest.publishing(read("new", "adopt: true,", component(CLAIM)), ChangeHeaders.NONE));
         assertThat(service.warnings(result))
-                .containsExactly("This takes over from shop/old: PersistentVolumeClaim/data.");
+                .containsExactly(WarningCode.OBJECTS_TAKEN.of("shop/old", "PersistentVolumeClaim/data"));
 
         result.newVersions().forEach(this::store);
         assertThat(service.warnings(
@@ -227,7 +228,7 @@ class ApplicationChangeServiceTest {
         store(read("old", "", component(set)).wish(7));
         assertThat(service.warnings(service.check(ChangeRequest.publishing(
                         read("new", "adopt: true,", component(set.replace("disk", "other"))), ChangeHeaders.NONE))))
-                .contains("Warning: this deletes the claim disk-web-*, with the data.");
+                .contains(WarningCode.CLAIMS_DELETED.of("claim", "disk-web-*"));
     }
 
     @Test

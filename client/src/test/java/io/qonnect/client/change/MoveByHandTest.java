@@ -8,6 +8,8 @@ import io.qonnect.admission.change.ChangeAdmission;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.dryrun.DryRunSnapshot;
 import io.qonnect.client.dryrun.ServerDryRun;
+import io.qonnect.client.reason.Warning;
+import io.qonnect.client.reason.WarningCode;
 import io.qonnect.client.view.AppExplanation;
 import io.qonnect.client.view.DryRunResult;
 import io.qonnect.client.view.FederationView;
@@ -184,9 +186,8 @@ class MoveByHandTest {
         assertThat(republished(new MoveByHand(SHOP, "web", null).applyTo(moved)))
                 .isEqualTo(written);
         assertThat(PublishWarnings.ofChange(SHOP, written, Map.of(SHOP, new Application(SHOP, moved).wish(1))))
-                .singleElement()
-                .asString()
-                .startsWith("This hands back web");
+                .extracting(Warning::code)
+                .containsExactly(WarningCode.HANDED_BACK);
     }
 
     @ParameterizedTest

@@ -7,6 +7,7 @@ import static io.qonnect.admission.fixture.Documents.spec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.client.reason.RunbookEntry;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.cluster.Resources;

@@ -2,6 +2,7 @@ package io.qonnect.client.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.qonnect.client.reason.RunbookEntry;
 import io.qonnect.client.view.TopicRecord;
 import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.application.Wish;

@@ -3,6 +3,7 @@ package io.qonnect.client.doctor;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.qonnect.client.reason.RunbookEntry;
 import io.qonnect.client.view.AppStatus;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.LedFleet;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.admission.application.ApplicationReader;
 import io.qonnect.admission.tenant.TenantDocumentCodec;
+import io.qonnect.client.reason.RunbookEntry;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.reader.StrictDocumentParser;
 import io.qonnect.kb.tenant.Tenant;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.admission.application.ApplicationReader;
 import io.qonnect.client.dryrun.simulation.ClusterRecords;
+import io.qonnect.client.reason.WarningCode;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.cluster.ServedApi;
 import io.qonnect.kb.fixture.Bookinfo;
@@ -34,8 +35,7 @@ class UncheckedKindsTest {
     @Test
     void namesCustomKindsIfAnAgentDoesNotReportWhatItServes() throws IOException {
         assertThat(ServerDryRun.uncheckedKinds(integration(), List.of(SILENT)))
-                .contains(
-                        "Not looked at: which clusters serve Integration. Name them under placement.clusterAffinity where not all do.");
+                .contains(WarningCode.KINDS_NOT_CHECKED.of("Integration"));
         assertThat(ServerDryRun.uncheckedKinds(Bookinfo.spec().build(), List.of(SILENT)))
                 .isEmpty();
     }

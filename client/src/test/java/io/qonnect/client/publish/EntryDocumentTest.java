@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.admission.application.ApplicationReader;
 import io.qonnect.client.backup.Backup;
+import io.qonnect.client.reason.Warning;
 import io.qonnect.client.view.IngressAddressWarnings;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.ApplicationSpec;
@@ -149,7 +150,8 @@ class EntryDocumentTest {
     }
 
     private static List<String> remarks(String document) {
-        return IngressAddressWarnings.of(read(document).orElseThrow().spec());
+        return Warning.texts(
+                IngressAddressWarnings.of(read(document).orElseThrow().spec()));
     }
 
     private static void assertRefused(String document, String message) {

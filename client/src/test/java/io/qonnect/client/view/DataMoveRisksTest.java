@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.client.dryrun.DryRunSnapshot;
 import io.qonnect.client.dryrun.simulation.DataFederation;
+import io.qonnect.client.reason.Warning;
+import io.qonnect.client.reason.WarningCode;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.whatif.WhatIfAnswer;
 import io.qonnect.client.whatif.WhatIfEvaluator;
@@ -44,7 +46,7 @@ class DataMoveRisksTest {
                 """.formatted(claim))).wish(50);
     }
 
-    private List<String> atPublish(Wish version) {
+    private List<Warning> atPublish(Wish version) {
         return DataWarnings.ofVersion(version, List.of(), List.of(), federation.view());
     }
 
@@ -52,26 +54,23 @@ class DataMoveRisksTest {
         return AppStatus.of(federation.view(), APP).risks();
     }
 
-    private void assertEveryPreviewSays(String text) {
+    private void assertEveryPreviewSays(Warning warning) {
         FederationView view = federation.view();
-        assertThat(atPublish(federation.versions().get(0)))
-                .singleElement()
-                .asString()
-                .contains(text);
-        assertThat(DataWarnings.ofDrain(view, HOME)).singleElement().asString().contains(text);
+        assertThat(atPublish(federation.versions().get(0))).containsExactly(warning);
+        assertThat(DataWarnings.ofDrain(view, HOME)).containsExactly(warning.about("shop"));
         assertThat(DataWarnings.ofDrain(view, "fog-cost")).isEmpty();
         WhatIfAnswer answer = WhatIfEvaluator.ifRegistered(
                 DryRunSnapshot.of(view),
                 Objects.requireNonNull(view.clusters().get(HOME)).asDraining(),
                 federation.now());
-        assertThat(DisplayFormatter.json(answer)).contains(text);
+        assertThat(DisplayFormatter.json(answer)).contains(warning.text());
     }
 
     @Test
     void namesAnObstacleUntilItIsGone() {
         federation.measure("the claim data-db-0 is being deleted.");
 
-        assertEveryPreviewSays("the claim data-db-0 is being deleted");
+        assertEveryPreviewSays(WarningCode.DATA_OBSTACLE.of("db", "the claim data-db-0 is being deleted"));
         assertThat(risks()).extracting(PlacementRisk::kind).containsExactly(PlacementRisk.Kind.DataCannotMove);
         assertThat(Objects.requireNonNull(federation.db().data()).obstacle()).endsWith("deleted");
 
@@ -82,8 +81,8 @@ class DataMoveRisksTest {
     @Test
     void namesAnIdleWorkloadToBothApplications() {
         Wish backup = backup("shop", "data-db-0");
-        String use = "CronJob dump of shop/backup mounts the claim data-db-0 of shop/db";
-        assertThat(atPublish(backup)).singleElement().asString().contains(use, "in the component db");
+        Warning use = WarningCode.CLAIM_USER_STAYS.of("CronJob", "dump", "shop/backup", "data-db-0", "shop", "db");
+        assertThat(atPublish(backup)).containsExactly(use);
 
         federation.show(backup);
         assertEveryPreviewSays(use);
@@ -103,9 +102,8 @@ class DataMoveRisksTest {
 
         assertThat(new DataMoveRisks(view.wishes(), Map.of(APP, moved, backup.application(), leftBehind), view::report)
                         .causedBy(backup.application()))
-                .singleElement()
-                .asString()
-                .contains("in fog-energy, but the current data is in fog-cost", "outdated");
+                .containsExactly(WarningCode.CLAIM_USER_APART.of(
+                        "CronJob", "dump", "shop/backup", "data-db-0", "shop", "db", HOME, "fog-cost"));
     }
 
     @Test
@@ -118,10 +116,10 @@ class DataMoveRisksTest {
                 .affinity();
         Wish pinned = backup.withSpec(
                 spec.withComponents(List.of(spec.components().get(0).withAffinity(onlyHome))));
-        assertThat(atPublish(pinned)).singleElement().asString().doesNotContain("outdated");
+        assertThat(atPublish(pinned)).extracting(Warning::code).containsExactly(WarningCode.CLAIM_USER_STAYS);
 
         federation.drain().run(30);
-        assertThat(atPublish(pinned)).singleElement().asString().contains("outdated");
+        assertThat(atPublish(pinned)).extracting(Warning::code).containsExactly(WarningCode.CLAIM_USER_APART);
     }
 
     @ParameterizedTest
@@ -140,7 +138,7 @@ class DataMoveRisksTest {
                         .replace("spec: {containers", "spec: {terminationGracePeriodSeconds: 300, containers")))
                 .run(5);
 
-        assertEveryPreviewSays("at least 320s");
+        assertEveryPreviewSays(WarningCode.SLOW_SHUTDOWN.of("db", 300, 20, 70, 320));
         assertThat(risks()).isEmpty();
     }
 

@@ -6,7 +6,10 @@ import static io.qonnect.admission.fixture.Documents.spec;
 import static io.qonnect.admission.fixture.Documents.statefulSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.qonnect.client.reason.Warning;
+import io.qonnect.client.reason.WarningCode;
 import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.DataSpec;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -16,7 +19,7 @@ class DataWarningsTest {
     private static final String STORE =
             "{apiVersion: external-secrets.io/v1, kind: ExternalSecret, metadata: {name: keys}}";
 
-    private static List<String> ofChange(String before, String after) {
+    private static List<Warning> ofChange(String before, String after) {
         ApplicationSpec current = spec("", component("db", before, DB));
         return DataWarnings.ofChange(current, spec("", component("db", after, DB)));
     }
@@ -24,20 +27,15 @@ class DataWarningsTest {
     @Test
     void namesAStoreThatTheClustersMustHave() {
         assertThat(PublishWarnings.ofDocument(spec("", component("db", DATA, DB))))
-                .singleElement()
-                .asString()
-                .contains("No component lists the Secret keys", "each cluster", "RESTIC_PASSWORD");
+                .containsExactly(WarningCode.STORE_UNLISTED.of("keys", "db", DataSpec.REQUIRED_KEYS));
         assertThat(PublishWarnings.ofDocument(spec("", component("db", DATA, DB, STORE))))
                 .isEmpty();
     }
 
     @Test
     void saysThatOptingInOrOutRestartsThePods() {
-        assertThat(ofChange("", DATA)).singleElement().asString().contains("Adding data restarts the pods of db once");
-        assertThat(ofChange(DATA, ""))
-                .singleElement()
-                .asString()
-                .contains("Removing data restarts the pods of db once");
+        assertThat(ofChange("", DATA)).containsExactly(WarningCode.DATA_ADDED.of("db"));
+        assertThat(ofChange(DATA, "")).containsExactly(WarningCode.DATA_REMOVED.of("db"));
         assertThat(ofChange(DATA, "data: {store: keys, maxPause: 5m}")).isEmpty();
     }
 
@@ -52,8 +50,6 @@ class DataWarningsTest {
     @Test
     void offersDataForAClaimThatPins() {
         assertThat(PublishWarnings.ofDocument(spec("", component("web", "", deployment("web", "files")))))
-                .singleElement()
-                .asString()
-                .contains("give the component `data`");
+                .containsExactly(WarningCode.CLAIM_UNLISTED.of("files", "web"));
     }
 }

@@ -2,9 +2,13 @@ package io.qonnect.client.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.qonnect.client.SuggestedCommandFormatter;
 import io.qonnect.client.publish.ClusterRegistrationEditor;
 import io.qonnect.client.publish.MetricReadingWarnings;
+import io.qonnect.client.reason.Warning;
+import io.qonnect.client.reason.WarningCode;
 import io.qonnect.client.source.SourceLister;
+import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ClusterAffinity;
 import io.qonnect.kb.application.ComponentSpec;
@@ -38,8 +42,7 @@ class IgnoredInputTest {
     @Test
     void weightWithoutAnyValueHasNoEffect() {
         assertThat(IgnoredInput.ofApplication(weighing(Objective.carbon), view(facts -> facts.remove(CARBON))))
-                .containsExactly("The weight of carbon has no effect, because no allowed cluster has a value for it."
-                        + " Publish or declare carbon.intensity.");
+                .containsExactly(WarningCode.WEIGHT_WITHOUT_VALUES.of("carbon", CARBON));
     }
 
     @Test
@@ -48,9 +51,7 @@ class IgnoredInputTest {
         FederationView alike = view(facts -> facts.put(Metric.LATENCY.id(), latency));
 
         assertThat(IgnoredInput.ofApplication(weighing(Objective.latency), alike))
-                .singleElement()
-                .asString()
-                .contains("latency", "do not differ");
+                .containsExactly(WarningCode.WEIGHT_OF_EQUAL_VALUES.of("latency"));
     }
 
     @Test
@@ -76,9 +77,7 @@ class IgnoredInputTest {
                 .build();
 
         assertThat(IgnoredInput.ofApplication(spec, view(facts -> {})))
-                .singleElement()
-                .asString()
-                .startsWith("The preferred limit on water.usage has no effect");
+                .containsExactly(WarningCode.LIMIT_WITHOUT_VALUES.of("water.usage"));
     }
 
     @Test
@@ -88,8 +87,7 @@ class IgnoredInputTest {
                 .build();
 
         assertThat(IgnoredInput.ofApplication(spec, view(facts -> {})))
-                .containsExactly(
-                        "clusterAffinity names fog-cots, but no cluster of that name has joined. Did you mean fog-cost?");
+                .containsExactly(WarningCode.CLUSTER_UNKNOWN.of("clusterAffinity", "fog-cots", "fog-cost"));
     }
 
     @Test
@@ -97,10 +95,7 @@ class IgnoredInputTest {
         FederationView view = view(facts -> facts.put(CARBON, DECLARED.withOverriddenReading(READING)));
 
         assertThat(ClusterStatus.all(view).get(0).ignored())
-                .singleElement()
-                .asString()
-                .startsWith("The carbon intensity from source grid is ignored in cloud-cost,")
-                .endsWith("set cluster cloud-cost carbon.intensity=`.");
+                .containsExactly(hidden("cloud-cost", "cloud-cost").text());
         assertThat(SourceLister.list(view, List.of(), Instant.EPOCH).get(0).ignored())
                 .singleElement()
                 .asString()
@@ -134,10 +129,10 @@ class IgnoredInputTest {
                         "1 EUR/GB"));
 
         assertThat(IgnoredInput.ofDeclaration(before, after, view))
-                .satisfiesExactly(
-                        sentence -> assertThat(sentence).startsWith("A distance names nowhere,"),
-                        sentence -> assertThat(sentence).contains("source grid is ignored in fog-cost"),
-                        sentence -> assertThat(sentence).startsWith("cost.egress.mars has no effect"));
+                .containsExactly(
+                        WarningCode.CLUSTER_UNKNOWN.of("A distance", "nowhere", ""),
+                        hidden("fog-cost", "fog-cost"),
+                        WarningCode.PLACE_UNKNOWN.of("cost.egress.mars", "mars"));
         assertThat(IgnoredInput.ofDeclaration(after, after, view)).isEmpty();
     }
 
@@ -146,22 +141,19 @@ class IgnoredInputTest {
         FederationView view = view(facts -> facts.put(CARBON, DECLARED));
 
         assertThat(warnings("\"metric\":\"carbon.intensity\",\"value\":\"9 g/kWh\",\"selector\":{}", view))
-                .singleElement()
-                .asString()
-                .contains("and 4 more", "set cluster NAME");
+                .containsExactly(hidden(
+                        DisplayFormatter.firstNames(
+                                view.clusters().keySet().stream().sorted().toList()),
+                        "NAME"));
         assertThat(warnings("\"metric\":\"service.latency.p95\",\"value\":\"9 ms\",\"component\":\"shop/web\"", view))
-                .singleElement()
-                .asString()
-                .contains("no effect", "not published");
+                .containsExactly(WarningCode.READING_WITHOUT_COMPONENT.of("shop", "web"));
         assertThat(warnings(
                         "\"metric\":\"cost.node\",\"value\":\"9 EUR/h\",\"cluster\":\"fog-cost\",\"nodes\":{\"size\":\"xl\"}",
                         view))
-                .singleElement()
-                .asString()
-                .contains("no node there");
+                .containsExactly(WarningCode.READING_WITHOUT_NODE.of());
     }
 
-    private static List<String> warnings(String fields, FederationView view) {
+    private static List<Warning> warnings(String fields, FederationView view) {
         byte[] record = ("{\"source\":\"grid\",\"validFor\":\"1h\"," + fields + "}").getBytes(StandardCharsets.UTF_8);
         return MetricReadingWarnings.of(
                 ReadingParser.read(record, Instant.EPOCH).orElseThrow(), view);
@@ -189,5 +181,10 @@ class IgnoredInputTest {
                     Topics.CLUSTER_PROFILES, 0, 0, 0, profile.cluster(), Json.bytes(profile.withFacts(facts))));
         }
         return view;
+    }
+
+    private static Warning hidden(String clusters, String named) {
+        return WarningCode.READINGS_HIDDEN.of(
+                "carbon intensity", "grid", clusters, SuggestedCommandFormatter.PROGRAM, named, CARBON);
     }
 }

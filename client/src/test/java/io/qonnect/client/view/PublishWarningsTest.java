@@ -8,6 +8,8 @@ import static io.qonnect.admission.fixture.Documents.spec;
 import static io.qonnect.admission.fixture.Documents.statefulSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.qonnect.client.reason.Warning;
+import io.qonnect.client.reason.WarningCode;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ClaimPolicy;
 import io.qonnect.kb.fixture.Bookinfo;
@@ -39,9 +41,7 @@ class PublishWarningsTest {
                 component("resize", "", deployment("resize", "media")));
 
         assertThat(PublishWarnings.ofDocument(spec))
-                .singleElement()
-                .asString()
-                .contains("claim media", "web and resize", "spec.claims", "Pinned", "SameEverywhere", "Disposable");
+                .containsExactly(WarningCode.CLAIM_UNLISTED.of("media", "web and resize"));
         assertThat(PublishWarnings.ofDocument(spec.withClaims(Map.of("med*", ClaimPolicy.Pinned), true)))
                 .isEmpty();
     }
@@ -61,9 +61,7 @@ class PublishWarningsTest {
                         "",
                         component("store", "tier: edge", claim("data"), deployment("store", "data")),
                         component("backup", "tier: cloud", deployment("backup", "data")))))
-                .singleElement()
-                .asString()
-                .startsWith("backup and store use the claim data, but their tiers or clusters exclude each other.");
+                .containsExactly(WarningCode.CLAIM_SPLIT.of("backup", "store", "data"));
     }
 
     @Test
@@ -76,9 +74,7 @@ class PublishWarningsTest {
         assertThat(PublishWarnings.ofDocument(spec.withClaims(Map.of("nfs", ClaimPolicy.SameEverywhere), true)))
                 .isEmpty();
         assertThat(PublishWarnings.ofDocument(spec.withClaims(Map.of("nfs", ClaimPolicy.Pinned), true)))
-                .singleElement()
-                .asString()
-                .startsWith("index and web use the claim nfs");
+                .containsExactly(WarningCode.CLAIM_SPLIT.of("index", "web", "nfs"));
     }
 
     @ParameterizedTest
@@ -98,12 +94,12 @@ class PublishWarningsTest {
         "empty-dir, /opt/bitnami/redis/etc, emptyDir: {}, false",
     })
     void remarksOnAnEmptyDirThatLooksLikeAStore(String volume, String path, String source, boolean remarked) {
-        List<String> remarks =
+        List<Warning> remarks =
                 PublishWarnings.ofDocument(spec("", component("app", "", withVolume(volume, path, source))));
 
         assertThat(remarks)
                 .hasSize(remarked ? 1 : 0)
-                .allMatch(remark -> remark.startsWith("Deployment app seems to keep data at " + path));
+                .allMatch(WarningCode.DATA_IN_EMPTY_DIR.of("Deployment", "app", path, volume)::equals);
     }
 
     @Test
@@ -124,9 +120,8 @@ class PublishWarningsTest {
 
         assertThat(PublishWarnings.ofDocument(pinned)).isEmpty();
         assertThat(PublishWarnings.ofDocument(pinned.withClaims(Map.of("data", ClaimPolicy.Disposable), true)))
-                .singleElement()
-                .asString()
-                .startsWith("When web moves");
+                .extracting(Warning::code)
+                .containsExactly(WarningCode.ADDRESS_LOST);
     }
 
     @Test
@@ -141,10 +136,7 @@ class PublishWarningsTest {
                         cronJob("poll", "schedule: '*/5 * * * *'"),
                         cronJob("zoned", "schedule: '0 3 * * *', timeZone: Etc/UTC")));
 
-        assertThat(PublishWarnings.ofDocument(spec))
-                .singleElement()
-                .asString()
-                .startsWith("The schedule of CronJob bill, mail is in the time zone of its cluster");
+        assertThat(PublishWarnings.ofDocument(spec)).containsExactly(WarningCode.NO_TIME_ZONE.of("bill, mail"));
     }
 
     @Test
@@ -156,9 +148,8 @@ class PublishWarningsTest {
                 new ExpiringClaim(AppKey.parse("neighbour/shop"), "data", AT));
 
         assertThat(PublishWarnings.ofExpiringClaims(Bookinfo.KEY, spec, view))
-                .singleElement()
-                .asString()
-                .contains("claim data that bookinfo/former had is kept in edge-1 until " + AT, "store gets the claim");
+                .containsExactly(
+                        WarningCode.OLD_CLAIM_REUSED.of("data", "bookinfo/former", "edge-1", AT, "store", "bookinfo"));
 
         keep();
         assertThat(PublishWarnings.ofExpiringClaims(Bookinfo.KEY, spec, view)).isEmpty();
@@ -170,9 +161,8 @@ class PublishWarningsTest {
 
         assertThat(PublishWarnings.ofExpiringClaims(
                         Bookinfo.KEY, spec("", component("db", "", statefulSet("db"))), view))
-                .singleElement()
-                .asString()
-                .contains("claim data-db-0");
+                .containsExactly(
+                        WarningCode.OLD_CLAIM_REUSED.of("data-db-0", "bookinfo", "edge-1", AT, "db", "bookinfo"));
     }
 
     private void keep(ExpiringClaim... claims) {

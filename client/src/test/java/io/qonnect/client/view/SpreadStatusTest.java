@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.tuple;
 import io.qonnect.client.change.MoveByHand;
 import io.qonnect.client.health.Activity;
 import io.qonnect.client.incident.IncidentFinder;
+import io.qonnect.client.reason.Warning;
+import io.qonnect.client.reason.WarningCode;
 import io.qonnect.client.view.OperationProgress.Outcome;
 import io.qonnect.kb.application.ClusterAffinity;
 import io.qonnect.kb.application.RolloutSpec;
@@ -245,7 +247,7 @@ class SpreadStatusTest {
         LedFleet fleet = new LedFleet(3).publish(ALL, 1, null).settle();
         ClusterDrainStatus site = ClusterDrainStatus.of(fleet.view(), "shop-2");
 
-        assertThat(site.siteWarning()).get().asString().contains("stopped, not moved");
+        assertThat(site.siteWarning()).map(Warning::code).contains(WarningCode.SITE_DRAINED);
         assertThat(site.canAllBeForgotten()).isTrue();
         assertThatThrownBy(() -> new MoveByHand(LedFleet.APP, "till", "shop-1")
                         .applyTo(PublishWarnings.currentSpec(

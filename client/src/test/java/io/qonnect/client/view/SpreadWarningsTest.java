@@ -3,10 +3,13 @@ package io.qonnect.client.view;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.admission.application.ApplicationReader;
+import io.qonnect.client.reason.Warning;
+import io.qonnect.client.reason.WarningCode;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.name.LabelSyntax;
 import io.qonnect.kb.reader.ReadResult;
 import io.qonnect.qos.filter.ClusterAttributes;
 import java.nio.charset.StandardCharsets;
@@ -46,12 +49,12 @@ class SpreadWarningsTest {
         return read.orElseThrow().spec();
     }
 
-    private static List<String> remarks(String... components) {
+    private static List<Warning> remarks(String... components) {
         return PublishWarnings.ofDocument(spec("", components));
     }
 
     /** Returns the remarks in a federation of two edge clusters in one zone, and a cloud cluster without labels. */
-    private static List<String> fit(String... components) {
+    private static List<Warning> fit(String... components) {
         return SpreadFitWarnings.of(
                 spec("", components),
                 List.of(
@@ -65,13 +68,10 @@ class SpreadWarningsTest {
     @Test
     void entryInOneClusterIsASinglePointOfFailure() {
         assertThat(remarks(component("web", TWO + ", entry: Stays", SERVICE, INGRESS)))
-                .singleElement()
-                .asString()
-                .contains("single point of failure", "until that cluster returns", "write `entry: Follows`");
+                .containsExactly(WarningCode.SINGLE_ENTRY.of("web", "2 clusters", "that cluster returns", "write"));
         assertThat(remarks(component("web", TWO, SERVICE), "{name: door, entry: Stays, manifests: [" + INGRESS + "]}"))
-                .singleElement()
-                .asString()
-                .contains("single point of failure", "until that cluster returns", "list it in web");
+                .containsExactly(WarningCode.SINGLE_ENTRY.of(
+                        "web", "2 clusters", "that cluster returns", "list it in web with"));
         assertThat(remarks(component("web", TWO + ", entry: Follows", SERVICE, INGRESS)))
                 .isEmpty();
         assertThat(remarks(component("web", "spread: {clusters: 1}, entry: Stays", SERVICE, INGRESS)))
@@ -81,27 +81,23 @@ class SpreadWarningsTest {
     @Test
     void entryWithoutPolicyGoesWithEachCopy() {
         assertThat(remarks(component("web", TWO, SERVICE, INGRESS)))
-                .singleElement()
-                .asString()
-                .startsWith("Each copy of web has an entry");
+                .extracting(Warning::code)
+                .containsExactly(WarningCode.ADDRESS_PER_COPY);
         assertThat(remarks(component("web", ALL, SERVICE, INGRESS))).isEmpty();
     }
 
     @Test
     void jobsAndOperatorsRunInEachCopy() {
         assertThat(remarks(component("web", TWO, JOB)))
-                .singleElement()
-                .asString()
-                .startsWith("Job migrate runs in each copy of web");
+                .containsExactly(WarningCode.JOB_IN_EACH_COPY.of("migrate", "web"));
         assertThat(
                         remarks(
                                 component(
                                         "web",
                                         TWO,
                                         "{apiVersion: postgresql.cnpg.io/v1, kind: Cluster, metadata: {name: db}, spec: {instances: 1}}")))
-                .singleElement()
-                .asString()
-                .contains("nothing replicates it");
+                .extracting(Warning::code)
+                .containsExactly(WarningCode.DATA_IN_EACH_COPY);
     }
 
     @Test
@@ -110,9 +106,7 @@ class SpreadWarningsTest {
                 "{name: search, manifests: [" + settings("${cluster.name}").replace("settings", "search") + "]}";
         assertThat(remarks(search)).isEmpty();
         assertThat(remarks(search, component("web", TWO)))
-                .singleElement()
-                .asString()
-                .startsWith("search has no spread");
+                .containsExactly(WarningCode.PLACEHOLDER_NOT_FILLED.of("search", "${cluster.name}"));
     }
 
     @Test
@@ -120,30 +114,23 @@ class SpreadWarningsTest {
         String[] components = {component("web", TWO), component("api", "", settings("a"))};
         assertThat(remarks(components)).isEmpty();
         assertThat(PublishWarnings.ofDocument(spec("rollout: {}", components)))
-                .singleElement()
-                .asString()
-                .startsWith("web shares ConfigMap settings with api");
+                .containsExactly(WarningCode.OBJECT_SKIPS_WAVES.of("web", "ConfigMap", "settings", "api"));
     }
 
     @Test
     void constraintsDoNotApplyToSites() {
         assertThat(PublishWarnings.ofDocument(
                         spec("qos: {constraints: [{metric: power.node, op: lt, value: 3 W}]}", component("web", ALL))))
-                .singleElement()
-                .asString()
-                .startsWith("qos.constraints do not apply to web");
+                .containsExactly(WarningCode.CONSTRAINTS_IGNORED.of("web"));
     }
 
     @Test
     void changeNamesTheCopiesThatStop() {
         ApplicationSpec all = spec("rollout: {}", component("web", ALL));
         assertThat(SpreadWarnings.ofChange(all, spec("", component("web", ""))))
-                .containsExactly(
-                        "This takes web from all matching clusters to one cluster, and stops its other copies.");
+                .containsExactly(WarningCode.FEWER_COPIES.of("web", "all matching clusters", "one cluster"));
         assertThat(SpreadWarnings.ofChange(all, spec("", component("web", ALL))))
-                .singleElement()
-                .asString()
-                .contains("all copies at once");
+                .containsExactly(WarningCode.ROLLOUT_REMOVED.of());
         assertThat(SpreadWarnings.ofChange(spec("", component("web", TWO)), all))
                 .isEmpty();
     }
@@ -152,34 +139,25 @@ class SpreadWarningsTest {
     void numberIsComparedWithTheClusters() {
         assertThat(fit(component("web", "spread: {clusters: 3}"))).isEmpty();
         assertThat(fit(component("web", "tier: edge, spread: {clusters: 3}")))
-                .singleElement()
-                .asString()
-                .endsWith("allow only 2.");
+                .containsExactly(WarningCode.FEW_CLUSTERS_MATCH.of("web", "3 clusters", 2));
         assertThat(fit(component("web", "spread: {clusters: 2, across: example.org/zone}")))
-                .singleElement()
-                .asString()
-                .contains("only 1 value of");
+                .containsExactly(WarningCode.FEW_LABEL_VALUES.of("web", "2 clusters", "example.org/zone", "1 value"));
         assertThat(fit(component("web", "spread: {clusters: 2, across: zone}")))
-                .singleElement()
-                .asString()
-                .endsWith("Did you mean example.org/zone?");
+                .containsExactly(WarningCode.ACROSS_LABEL_UNKNOWN.of("web", "2 clusters", "zone", "example.org/zone"));
         assertThat(fit(component("web", "tier: fog, " + ALL)))
-                .singleElement()
-                .asString()
-                .startsWith("No cluster matches");
+                .containsExactly(WarningCode.NO_CLUSTER_MATCHES.of("web"));
     }
 
     @Test
     void labelsAreComparedWithTheSites() {
         assertThat(fit(component(
                         "web", "spread: {clusters: All, overrides: [{matchLabels: {town: ulm}, replicas: 2}]}")))
-                .singleElement()
-                .asString()
-                .contains("town=ulm", "has no effect");
+                .containsExactly(WarningCode.OVERRIDE_UNMATCHED.of("web", "{town=ulm}"));
         assertThat(fit(component("web", ALL, settings("${cluster.name} ${cluster.label.town}"))))
-                .satisfiesExactly(
-                        lacking -> assertThat(lacking).contains("is empty in cloud-1, where"),
-                        unsafe -> assertThat(unsafe).contains("is empty in shop-2, because"));
+                .containsExactly(
+                        WarningCode.PLACEHOLDER_UNSET.of("${cluster.label.town}", "web", "cloud-1", ""),
+                        WarningCode.PLACEHOLDER_UNSAFE.of(
+                                "${cluster.label.town}", "web", "shop-2", LabelSyntax.WORD_RULE));
     }
 
     @Test
@@ -187,9 +165,7 @@ class SpreadWarningsTest {
         assertThat(fit(
                         component("till", ALL + ", connectivity: [{target: web}]"),
                         component("web", "tier: edge, " + ALL, SERVICE)))
-                .singleElement()
-                .asString()
-                .startsWith("Calls of till to web lead nowhere in cloud-1,");
+                .containsExactly(WarningCode.PROVIDER_NOT_AT_SITE.of("till", "web", "cloud-1"));
     }
 
     @Test
@@ -199,28 +175,23 @@ class SpreadWarningsTest {
         String sites = component("web", ALL, SERVICE);
         String door = "{name: door, manifests: [" + INGRESS + "], %s}";
         assertThat(UnroutedCallDetector.unlinked(shop, spec("", sites, door.formatted("")), Map.of()))
-                .singleElement()
-                .asString()
-                .contains("Calls of door to web", "only at that site");
+                .extracting(Warning::code)
+                .containsExactly(WarningCode.CALLS_ONLY_LOCAL);
         assertThat(UnroutedCallDetector.unlinked(shop, spec("", sites, door.formatted(ALL)), Map.of()))
                 .isEmpty();
         assertThat(UnroutedCallDetector.unlinked(
                         other,
                         spec("", component("api", "connectivity: [{application: shop, service: web}]")),
                         Map.of(shop, new Application(shop, spec("", sites)).wish(1))))
-                .singleElement()
-                .asString()
-                .contains("Calls of api", "only at that site");
+                .extracting(Warning::code)
+                .containsExactly(WarningCode.CALLS_ONLY_LOCAL);
     }
 
     @Test
     void passingAnObjectIsSaidToSkipTheWaves() {
         ApplicationSpec before = spec("rollout: {}", component("web", TWO, SERVICE, INGRESS));
         ApplicationSpec after = spec("rollout: {}", component("web", TWO + ", entry: Follows", SERVICE, INGRESS));
-        assertThat(SpreadWarnings.ofChange(before, after))
-                .singleElement()
-                .asString()
-                .endsWith("all copies of web at once, without waves.");
+        assertThat(SpreadWarnings.ofChange(before, after)).containsExactly(WarningCode.OBJECTS_PASSED.of("web"));
         assertThat(SpreadWarnings.ofChange(after, after)).isEmpty();
     }
 
@@ -232,10 +203,7 @@ class SpreadWarningsTest {
                 "rollout: {}",
                 component("web", fields, SERVICE, INGRESS.replaceFirst("spec: \\{", "spec: {ingressClassName: new, ")));
 
-        assertThat(SpreadWarnings.ofChange(before, after))
-                .singleElement()
-                .asString()
-                .contains("entry of web", "without waves");
+        assertThat(SpreadWarnings.ofChange(before, after)).containsExactly(WarningCode.ENTRY_CHANGED.of("web"));
     }
 
     @Test
@@ -243,24 +211,27 @@ class SpreadWarningsTest {
         String pilot = ALL + ", placement: {clusterAffinity: {labelSelector: {matchLabels: {ring: pilot}}}}";
 
         assertThat(losses("", "web", ALL)).isEmpty();
-        assertThat(losses("rollout: {}", "web", pilot)).contains("in waves", "2 of its 3 sites: b, c.");
-        assertThat(losses("", "web", ALL + ", tier: edge")).contains("at once", "1 of its 3 sites: c.");
-        assertThat(losses("", "web", pilot.replace("pilot", "pliot"))).contains("as soon as", "a, b, c.");
-        assertThat(losses("", "web", TWO)).contains("at least 1", "a, b, c.");
-        assertThat(losses("rollout: {}", "other", ALL)).contains("at once", "all its sites: a, b, c.");
+        assertThat(losses("rollout: {}", "web", pilot))
+                .containsExactly(WarningCode.UNMATCHED_SITES_LOST.of("web", "in waves", 2, "3 sites", "b, c"));
+        assertThat(losses("", "web", ALL + ", tier: edge"))
+                .containsExactly(WarningCode.UNMATCHED_SITES_LOST.of("web", "at once", 1, "3 sites", "c"));
+        assertThat(losses("", "web", pilot.replace("pilot", "pliot")))
+                .containsExactly(WarningCode.SITES_LOST_LATER.of("web", "at once", 3, "3 sites", "a, b, c"));
+        assertThat(losses("", "web", TWO))
+                .containsExactly(WarningCode.SURPLUS_SITES_LOST.of("web", "at once", 1, "a, b, c"));
+        assertThat(losses("rollout: {}", "other", ALL))
+                .containsExactly(WarningCode.ALL_SITES_LOST.of("web", "at once", "a, b, c"));
     }
 
     /** Returns the warnings on a version that follows one with {@code web} at three sites. */
-    private static String losses(String top, String name, String fields) {
-        return String.join(
-                " ",
-                SiteLossWarnings.of(
-                        spec("", component("web", ALL)),
-                        spec(top, component(name, fields)),
-                        List.of(
-                                new ClusterAttributes("a", Tier.edge, Map.of("ring", "pilot"), List.of()),
-                                new ClusterAttributes("b", Tier.edge, Map.of(), List.of()),
-                                new ClusterAttributes("c", Tier.fog, Map.of(), List.of())),
-                        null));
+    private static List<Warning> losses(String top, String name, String fields) {
+        return SiteLossWarnings.of(
+                spec("", component("web", ALL)),
+                spec(top, component(name, fields)),
+                List.of(
+                        new ClusterAttributes("a", Tier.edge, Map.of("ring", "pilot"), List.of()),
+                        new ClusterAttributes("b", Tier.edge, Map.of(), List.of()),
+                        new ClusterAttributes("c", Tier.fog, Map.of(), List.of())),
+                null);
     }
 }

@@ -5,6 +5,8 @@ import static io.qonnect.client.dryrun.simulation.DataFederation.HOME;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.client.dryrun.simulation.DataFederation;
+import io.qonnect.client.reason.Warning;
+import io.qonnect.client.reason.WarningCode;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.decision.Copy;
@@ -42,15 +44,16 @@ class StaleStartFinderTest {
         federation.publish(DataFederation.read(document)).run(40);
     }
 
-    private List<String> warnings(String document) {
+    private List<Warning> warnings(String document) {
         return warnings(document, federation.view());
     }
 
-    private List<String> warnings(String document, FederationView view) {
+    private List<Warning> warnings(String document, FederationView view) {
         Wish version = new Application(APP, DataFederation.read(document)).wish(99);
         List<Wish> kept = DataWarnings.needKeptVersions(version, view) ? federation.versions() : List.of();
         return DataWarnings.ofVersion(version, List.of(), kept, view).stream()
-                .filter(remark -> remark.startsWith("Warning"))
+                .filter(warning ->
+                        warning.code() != WarningCode.DATA_ADDED && warning.code() != WarningCode.DATA_REMOVED)
                 .toList();
     }
 
@@ -61,13 +64,9 @@ class StaleStartFinderTest {
         publish(withoutData(""));
 
         assertThat(warnings(withoutData(AT_HOME)))
-                .singleElement()
-                .asString()
-                .contains("starts on the outdated data that it left in fog-energy", "stays in fog-cost");
+                .containsExactly(WarningCode.STARTS_OUTDATED.of("db", HOME, "fog-cost"));
         assertThat(warnings(withoutData("placement: {clusterAffinity: {exclude: [fog-cost]}}")))
-                .singleElement()
-                .asString()
-                .contains("empty, or on the outdated data");
+                .containsExactly(WarningCode.STARTS_EMPTY.of("db", HOME, "fog-cost"));
 
         publish(withoutData(AT_HOME));
         assertThat(federation.events())
@@ -81,7 +80,7 @@ class StaleStartFinderTest {
     @Test
     void warnsOfAnEmptyStartAwayFromTheHome() {
         publish(withoutData(""));
-        assertThat(warnings(withoutData(AWAY))).singleElement().asString().contains("db starts empty.", HOME);
+        assertThat(warnings(withoutData(AWAY))).containsExactly(WarningCode.STARTS_EMPTY.of("db", "", HOME));
 
         publish(withoutData(AWAY));
         assertThat(federation.db().cluster()).isEqualTo("fog-cost");
@@ -110,7 +109,7 @@ class StaleStartFinderTest {
         publish(withoutData(""));
         String renamed = withoutData(AWAY).replace("- name: db", "- name: store");
         assertThat(warnings(renamed.replace(AWAY, ""))).isEmpty();
-        assertThat(warnings(renamed)).singleElement().asString().contains("store starts empty");
+        assertThat(warnings(renamed)).containsExactly(WarningCode.STARTS_EMPTY.of("store", "", HOME));
 
         federation.publish(DataFederation.read(renamed));
         assertThat(federation.decision().copiesOf("store"))
@@ -121,9 +120,7 @@ class StaleStartFinderTest {
     @Test
     void warnsOfARenamedStatefulSet() {
         assertThat(warnings(withData("").replace("{name: db}", "{name: pg}")))
-                .singleElement()
-                .asString()
-                .contains("data-db-*", "not copied to data-pg-*");
+                .containsExactly(WarningCode.CLAIMS_REPLACED.of("db", "data-db-*", "data-pg-*"));
     }
 
     @Test
@@ -132,7 +129,10 @@ class StaleStartFinderTest {
         assertThat(warnings(kept(""))).isEmpty();
         federation.delete(false).run(5);
 
-        assertThat(warnings(kept(""))).singleElement().asString().contains("may start empty", "data-db-* in fog-cost");
+        assertThat(warnings(kept("")))
+                .filteredOn(Warning::code, WarningCode.CLAIM_UNMANAGED)
+                .flatMap(Warning::values)
+                .containsSequence("data-db-*", "fog-cost");
         assertThat(warnings(kept(AT_HOME))).hasSize(1);
         assertThat(warnings(kept(AT_HOME.replace(HOME, "fog-cost")))).isEmpty();
     }
@@ -143,7 +143,10 @@ class StaleStartFinderTest {
         FederationView view = federation.delete(false).run(5).view();
         view.onRecordsLost(Topics.DECISIONS);
 
-        assertThat(warnings(kept(""), view)).singleElement().asString().contains("data-db-* in its cluster");
+        assertThat(warnings(kept(""), view))
+                .filteredOn(Warning::code, WarningCode.CLAIM_UNMANAGED)
+                .flatMap(Warning::values)
+                .containsSequence("data-db-*", "its cluster");
     }
 
     @ParameterizedTest

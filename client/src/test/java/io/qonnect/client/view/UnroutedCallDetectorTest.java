@@ -8,6 +8,8 @@ import static io.qonnect.planner.connectivity.Parts.spec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.client.reason.Warning;
+import io.qonnect.client.reason.WarningCode;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.CrossAppServiceRef;
 import io.qonnect.kb.application.Dependency;
@@ -30,11 +32,11 @@ class UnroutedCallDetectorTest {
     private static final ComponentSpec CONNECTED_API =
             component("api", List.of(new Dependency("store", "store", 9080)), service("api"), pods("api", "api"));
 
-    private static List<String> unlinked(ComponentSpec... components) {
+    private static List<Warning> unlinked(ComponentSpec... components) {
         return UnroutedCallDetector.unlinked(Bookinfo.KEY, spec(components), Map.of());
     }
 
-    private static List<String> unlinkedBeside(ComponentSpec provider, ComponentSpec caller) {
+    private static List<Warning> unlinkedBeside(ComponentSpec provider, ComponentSpec caller) {
         Wish other = new SpecBuilder().component(provider).wish(Bookinfo.KEY, 1);
         return UnroutedCallDetector.unlinked(SHOP, spec(caller), Map.of(Bookinfo.KEY, other));
     }
@@ -42,18 +44,21 @@ class UnroutedCallDetectorTest {
     @Test
     void namesCallsThatFirstConnectivityEntryEnds() {
         assertThat(UnroutedCallDetector.ended(spec(FRONT, API, STORE), spec(FRONT, CONNECTED_API, STORE)))
+                .allMatch(ended -> ended.code() == WarningCode.LINK_ENDS)
+                .map(Warning::values)
                 .satisfiesExactly(
                         api -> assertThat(api)
-                                .startsWith(
-                                        "Calls of front, store to Service api end wherever it runs in another cluster")
-                                .contains("Add {target: api, service: api}"),
-                        store -> assertThat(store).startsWith("Calls of front to Service store end"));
+                                .startsWith("front, store", "api")
+                                .last()
+                                .asString()
+                                .contains("{target: api, service: api}"),
+                        store -> assertThat(store).startsWith("front", "store"));
     }
 
     @Test
     void namesCallsToServiceThatIsGone() {
         assertThat(UnroutedCallDetector.ended(spec(FRONT, API), spec(FRONT)))
-                .containsExactly("Calls of front to Service api end, because the new version does not have it.");
+                .containsExactly(WarningCode.SERVICE_REMOVED.of("front", "api"));
     }
 
     @Test
@@ -100,7 +105,7 @@ class UnroutedCallDetectorTest {
 
         assertThat(unlinked(FRONT, component("api", local, pods("api", "api"))))
                 .containsExactly(
-                        "Calls of front to api work only within one cluster, because it has internalTrafficPolicy: Local.");
+                        WarningCode.CALLS_ONLY_LOCAL.of("front", "api", "it has internalTrafficPolicy: Local"));
     }
 
     @Test
@@ -109,15 +114,16 @@ class UnroutedCallDetectorTest {
         ComponentSpec named = front.withForeignServices(List.of(new CrossAppServiceRef(Bookinfo.KEY, "api")));
 
         assertThat(unlinkedBeside(API, front))
+                .map(Warning::text)
                 .singleElement()
                 .asString()
                 .contains("Add {application: bookinfo, service: api}");
         assertThat(unlinkedBeside(API, named)).isEmpty();
         assertThat(unlinkedBeside(API, FRONT)).isEmpty();
-        assertThat(unlinkedBeside(STORE, named)).singleElement().asString().contains("lead nowhere");
+        assertThat(unlinkedBeside(STORE, named))
+                .extracting(Warning::code)
+                .containsExactly(WarningCode.CALLS_LEAD_NOWHERE);
         assertThat(UnroutedCallDetector.ended(spec(named), spec(front)))
-                .singleElement()
-                .asString()
-                .contains("api.bookinfo end");
+                .containsExactly(WarningCode.FOREIGN_LINK_ENDS.of("front", "api.bookinfo"));
     }
 }

@@ -9,6 +9,7 @@ import io.qonnect.client.change.ApplicationChangeService;
 import io.qonnect.client.change.OrphanCheck;
 import io.qonnect.client.change.SentChange;
 import io.qonnect.client.publish.ApplicationExporter;
+import io.qonnect.client.reason.Warning;
 import io.qonnect.client.versions.ApplicationVersionMetadata;
 import io.qonnect.client.versions.Rollback;
 import io.qonnect.client.versions.SecretValueMasker;
@@ -222,7 +223,7 @@ final class ApplicationChangeHandlers {
         if (!preview || !rights.mayView(key.namespace())) {
             requireChange(rights, key);
         }
-        List<String> notes = new ArrayList<>();
+        List<Warning> notes = new ArrayList<>();
         ApplicationChange change = read(() -> changes.keepGeneratedValues(written, notes::add));
         if (!preview) {
             return write(change);

@@ -8,6 +8,7 @@ import io.qonnect.client.change.ApplicationChangeService;
 import io.qonnect.client.change.ChangeWarnings;
 import io.qonnect.client.dryrun.DryRunSnapshot;
 import io.qonnect.client.dryrun.ServerDryRun;
+import io.qonnect.client.reason.Warning;
 import io.qonnect.client.versions.SpecDiffGenerator;
 import io.qonnect.client.view.AppExplanation;
 import io.qonnect.client.view.ComponentStatus;
@@ -57,8 +58,8 @@ record ApplicationChangePreview(
         List<ObjectDeletion> deletions,
         List<String> endedCalls,
         List<String> replacements,
-        List<String> unlinked,
-        List<String> warnings,
+        List<Warning> unlinked,
+        List<Warning> warnings,
         String diff,
         ConsumptionEstimator.@Nullable Comparison perHour,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<WavePlan> waves) {
@@ -68,7 +69,7 @@ record ApplicationChangePreview(
             FederationModel model,
             AdmissionResult admitted,
             ApplicationChangeService changes,
-            List<String> notes,
+            List<Warning> notes,
             Rights rights,
             Instant now) {
         ServerDryRun.Result answer = changes.preview(admitted);
@@ -76,9 +77,9 @@ record ApplicationChangePreview(
         Application wanted = new Application(key, admitted.wish().wanted().orElseThrow());
         Optional<Wish> inForce = model.read(state -> ApplicationQueryHandlers.wish(state, key));
         DryRunResult result = answer.outlook();
-        List<String> warnings = new ArrayList<>(PublishWarnings.ofDocument(wanted.spec()));
+        List<Warning> warnings = new ArrayList<>(PublishWarnings.ofDocument(wanted.spec()));
         warnings.addAll(notes);
-        ObjectDeletion.dataWarning(result.deletions()).ifPresent(warnings::add);
+        PublishWarnings.ofDestroyedClaims(result.deletions()).ifPresent(warnings::add);
         warnings.addAll(ChangeWarnings.ofHandovers(admitted));
         warnings.addAll(changes.dataWarnings(admitted));
         answer.uncheckedKinds().ifPresent(warnings::add);

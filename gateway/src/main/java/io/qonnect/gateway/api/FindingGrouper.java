@@ -4,7 +4,7 @@ import io.qonnect.client.doctor.Diagnosis;
 import io.qonnect.client.doctor.DiagnosisInput;
 import io.qonnect.client.doctor.Finding;
 import io.qonnect.client.doctor.Harm;
-import io.qonnect.client.doctor.RunbookEntry;
+import io.qonnect.client.reason.RunbookEntry;
 import io.qonnect.gateway.model.CurrentFederationState;
 import io.qonnect.gateway.model.GatewayModels;
 import io.qonnect.gateway.model.VisibleApplication;

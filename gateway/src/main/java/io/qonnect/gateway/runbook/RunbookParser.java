@@ -1,6 +1,6 @@
 package io.qonnect.gateway.runbook;
 
-import io.qonnect.client.doctor.RunbookEntry;
+import io.qonnect.client.reason.RunbookEntry;
 import io.qonnect.gateway.runbook.RunbookArticle.Block;
 import io.qonnect.gateway.runbook.RunbookArticle.Cell;
 import io.qonnect.gateway.runbook.RunbookArticle.Span;

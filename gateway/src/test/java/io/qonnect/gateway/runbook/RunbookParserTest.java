@@ -3,7 +3,7 @@ package io.qonnect.gateway.runbook;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.qonnect.client.doctor.RunbookEntry;
+import io.qonnect.client.reason.RunbookEntry;
 import io.qonnect.gateway.runbook.RunbookArticle.Block;
 import io.qonnect.gateway.runbook.RunbookArticle.Span;
 import java.util.List;

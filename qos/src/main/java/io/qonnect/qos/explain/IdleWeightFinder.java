@@ -20,16 +20,12 @@ import java.util.Optional;
 
 /** Finds the weights of an application that can change the ranking of none of its components. */
 public final class IdleWeightFinder {
-    /** Why a weight has no effect. */
-    public enum Cause {
-        /** No allowed cluster has a value for the objective. */
-        NoValue,
-        /** All allowed clusters have the same value, and none is expected to change. */
-        SameValue
-    }
-
-    /** An objective whose weight has no effect. */
-    public record IdleWeight(Objective objective, Cause cause, String sentence) {}
+    /**
+     * An objective whose weight has no effect.
+     *
+     * @param missingMetric the metric that no allowed cluster has; empty = all have the same value, and none is expected to change
+     */
+    public record IdleWeight(Objective objective, Optional<String> missingMetric) {}
 
     private IdleWeightFinder() {}
 
@@ -84,20 +80,16 @@ public final class IdleWeightFinder {
             }
             known |= anyKnown;
         }
-        String head = "The weight of " + objective + " has no effect, because ";
+
         if (known) {
-            return Optional.of(new IdleWeight(
-                    objective, Cause.SameValue, head + "the clusters that a component may use do not differ in it."));
+            return Optional.of(new IdleWeight(objective, Optional.empty()));
         }
         if (qos.whenUnknown() == UnknownValuePolicy.Exclude
                 || calculator.metrics().isEmpty()) {
             return Optional.empty(); // the weight rules all clusters out, or only a newer version knows it
         }
         String metric = mainMetric(objective, calculator);
-        return Optional.of(new IdleWeight(
-                objective,
-                Cause.NoValue,
-                head + "no allowed cluster has a value for it. Publish or declare " + metric + "."));
+        return Optional.of(new IdleWeight(objective, Optional.of(metric)));
     }
 
     private static boolean mayDiffer(List<RawObjectiveValue> values) {

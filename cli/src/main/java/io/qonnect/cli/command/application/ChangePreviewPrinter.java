@@ -9,6 +9,7 @@ import io.qonnect.client.change.ApplicationChangeService;
 import io.qonnect.client.change.ChangeWarnings;
 import io.qonnect.client.dryrun.DryRunSnapshot;
 import io.qonnect.client.dryrun.ServerDryRun;
+import io.qonnect.client.reason.Warning;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.IgnoredInput;
 import io.qonnect.client.view.UnroutedCallDetector;
@@ -44,7 +45,7 @@ final class ChangePreviewPrinter {
         IgnoredInput.ofApplication(admitted.wish().wanted().orElseThrow(), view).forEach(console::message);
         ChangeWarnings.ofSealedValues(admitted, view).ifPresent(console::message);
         answer.replacements().forEach(console::message);
-        List<String> unlinked = view.visibility().showsAll()
+        List<Warning> unlinked = view.visibility().showsAll()
                 ? answer.unlinked()
                 : UnroutedCallDetector.unlinkedInView(
                         change.key(), admitted.wish().wanted().orElseThrow(), view);

@@ -7,6 +7,7 @@ import io.qonnect.cli.console.ExitCode;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.kafka.RecordSender;
 import io.qonnect.client.publish.MetricReadingWarnings;
+import io.qonnect.client.reason.Warning;
 import io.qonnect.kb.cluster.CarbonKind;
 import io.qonnect.kb.reader.ReadResult;
 import io.qonnect.kb.reading.Reading;
@@ -141,7 +142,7 @@ public final class PublishReadingCommand extends BaseCommand {
                 .orElseThrow(() -> RequestFailed.refused(read.sentences().stream()
                         .map(sentence -> sentence.replaceFirst("^line \\d+, column \\d+: ", ""))
                         .toList()));
-        List<String> remarks = connection
+        List<Warning> remarks = connection
                 .viewIfAllowed(
                         ConnectionOptions.ViewTopic.Clusters,
                         component == null

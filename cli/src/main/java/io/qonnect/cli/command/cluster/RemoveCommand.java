@@ -8,6 +8,7 @@ import io.qonnect.cli.command.options.ProgressWaiter;
 import io.qonnect.cli.console.ExitCode;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.kafka.RegistrationWriter;
+import io.qonnect.client.reason.Warning;
 import io.qonnect.client.view.ClusterDrainStatus;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.OperationProgress;
@@ -135,7 +136,7 @@ public final class RemoveCommand extends BaseCommand {
     private void refuseCopies(ClusterDrainStatus copies, List<String> sentences) {
         if (!forget) {
             sentences.add(0, name + " is not removed: copies are there.");
-            copies.siteWarning().ifPresent(sentences::add);
+            copies.siteWarning().map(Warning::text).ifPresent(sentences::add);
             sentences.add("Next: " + console().commands().of("drain " + name + " --wait"));
             throw RequestFailed.notAccepted(sentences);
         }

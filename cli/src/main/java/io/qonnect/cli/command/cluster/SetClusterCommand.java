@@ -7,6 +7,7 @@ import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.console.ExitCode;
 import io.qonnect.client.doctor.ConnectivityHints;
 import io.qonnect.client.publish.ClusterRegistrationEditor;
+import io.qonnect.client.reason.Warning;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.IgnoredInput;
 import io.qonnect.kb.cluster.ClusterRegistration;
@@ -62,7 +63,7 @@ public final class SetClusterCommand extends BaseCommand {
                 .viewIfAllowed(ConnectionOptions.ViewTopic.Clusters, ConnectionOptions.ViewTopic.Profiles)
                 .orElseGet(FederationView::new);
         AtomicReference<ClusterRegistration> declared = new AtomicReference<>();
-        AtomicReference<List<String>> ignored = new AtomicReference<>(List.of());
+        AtomicReference<List<Warning>> ignored = new AtomicReference<>(List.of());
         RecordPosition at = new ClusterRegistrationStore(connection).change(name, old -> {
             ClusterRegistration changed = ClusterRegistrationEditor.apply(old, changes);
             if (!changed.connectivityOrNone().equals(old.connectivityOrNone())) {

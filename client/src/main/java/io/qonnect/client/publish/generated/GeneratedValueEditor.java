@@ -12,6 +12,8 @@ import io.qonnect.admission.generated.KeptValues.Outcome;
 import io.qonnect.admission.generated.ObjectField;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.publish.rendering.ManifestObjects;
+import io.qonnect.client.reason.Warning;
+import io.qonnect.client.reason.WarningCode;
 import io.qonnect.kb.application.ObjectIds;
 import io.qonnect.kb.reader.LocatedValue;
 import io.qonnect.kb.reader.ReadResult;
@@ -85,8 +87,7 @@ public final class GeneratedValueEditor {
     public void keepFrom(byte[] content, String file) {
         List<JsonNode> objects = read(content, file);
         if (GeneratedValueAnnotation.read(document).isEmpty()) {
-            remarks.add(
-                    "Warning: --keep-from has no effect, because no value is known to be generated. QONNECT finds such values only in a chart that -f names.");
+            remarks.add(WarningCode.NOTHING_TO_KEEP.of().text());
             return;
         }
         compose(ObjectField.byPlace(objects), file);
@@ -105,7 +106,7 @@ public final class GeneratedValueEditor {
         }
         document = kept.document();
         settle("Taken from " + file, taken);
-        remarks.addAll(GeneratedValueNotes.warnings(kept));
+        remarks.addAll(Warning.texts(GeneratedValueNotes.warnings(kept)));
     }
 
     /**

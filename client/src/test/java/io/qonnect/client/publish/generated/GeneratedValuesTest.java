@@ -16,6 +16,7 @@ import io.qonnect.admission.generated.KeptValues;
 import io.qonnect.admission.generated.ObjectField;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.publish.rendering.ManifestObjects;
+import io.qonnect.client.reason.Warning;
 import io.qonnect.kb.reader.LocatedValue;
 import io.qonnect.kb.record.Json;
 import java.util.HashMap;
@@ -140,10 +141,10 @@ class GeneratedValuesTest {
 
     @Test
     void namesKeyAndFlagWhereItCannotTell() {
-        List<String> notes = GeneratedValueNotes.of(
+        List<Warning> notes = GeneratedValueNotes.of(
                 keep(document(DATABASE), secret("password: stored-word, url: stored-word, cookie: stored-word")));
 
-        assertThat(String.join("\n", notes))
+        assertThat(String.join("\n", Warning.texts(notes)))
                 .contains("--renew Secret/db/url", "--renew Secret/db/copy")
                 .doesNotContain("--renew Secret/db/cookie", "stored-word", FRESH);
     }

@@ -1,4 +1,4 @@
-package io.qonnect.client.doctor;
+package io.qonnect.client.reason;
 
 import com.fasterxml.jackson.annotation.JsonValue;
 import io.qonnect.kb.decision.PendingComponent;
@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The entries of docs/runbook.md that findings refer to. */
+/** The entries of docs/runbook.md that findings and warnings refer to. */
 public enum RunbookEntry {
     AGENT_FAULT("AgentFault"),
     ALREADY_EXISTS("AlreadyExists"),
@@ -89,7 +89,16 @@ public enum RunbookEntry {
     UNLISTED_CLAIM("UnlistedClaim"),
     USE_KEPT("An application keeps more than its tenant allows"),
     UNSCHEDULABLE(EventReasons.UNSCHEDULABLE),
-    VERSIONS_DIFFER("Versions differ");
+    VERSIONS_DIFFER("Versions differ"),
+    CHANGE_REMOVES("A change deletes or stops something"),
+    OTHER_DATA("A component may start on other data"),
+    MOVE_CHANGES("A move would change how a component works"),
+    CALLS_NOT_LINKED("Calls are not linked"),
+    WAVES_SKIPPED("A change skips the waves"),
+    COPIES_INDEPENDENT("Copies do not work as one"),
+    NO_EFFECT("Input has no effect"),
+    GENERATED_VALUES("A chart generates values"),
+    NOT_CHECKED("A change cannot be checked beforehand");
 
     /**
      * The entries that {@link #ofComponent} can return. Their headings equal the reason codes that agents report for a
@@ -112,7 +121,7 @@ public enum RunbookEntry {
     }
 
     /** Returns the entry for a reason in an agent's report; empty = it has no entry. */
-    static Optional<RunbookEntry> ofComponent(@Nullable String reason) {
+    public static Optional<RunbookEntry> ofComponent(@Nullable String reason) {
         return COMPONENT_RUNBOOKS.stream().filter(e -> e.heading.equals(reason)).findFirst();
     }
 

@@ -1,4 +1,4 @@
-package io.qonnect.client.doctor;
+package io.qonnect.client.reason;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
