@@ -19,4 +19,7 @@ public interface AgentTaskExecutor {
 
     /** Evaluates a supplier in the event loop's thread and returns its result. Called by workers. */
     <T> T read(Supplier<T> query);
+
+    /** Returns whether the caller runs in the event loop's thread. */
+    boolean isInLoop();
 }

@@ -3,12 +3,9 @@ package io.qonnect.agent.loop;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.observe.ComponentConditionEvaluator;
-import io.qonnect.agent.observe.ObservedCluster;
 import io.qonnect.agent.observe.PodView;
-import io.qonnect.agent.reconcile.ComponentReconciler;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.kb.name.ComponentKey;
-import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -17,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,30 +28,16 @@ final class BlockingPodRemover {
     /** Time for which a running pod may fail its readiness probe before it counts as broken. Until then it may be the last that works. */
     private static final long UNREADY_MILLIS = 30_000;
 
-    private final ComponentReconciler reconciler;
-    private final Clock clock;
-    private final Consumer<ComponentKey> recheck;
+    private final LoopContext loop;
 
     /** For each component, since when its blocking pods have been unready, in milliseconds. */
     private final Map<ComponentKey, Map<ObjectRef, Long>> unreadySince = new HashMap<>();
 
-    private final AgentTaskExecutor taskExecutor;
-    private final ObservedCluster observed;
-
     /** Pods whose deletion is under way or was forbidden. */
     private final Set<ObjectRef> requested = new HashSet<>();
 
-    BlockingPodRemover(
-            ComponentReconciler reconciler,
-            AgentTaskExecutor taskExecutor,
-            ObservedCluster observed,
-            Clock clock,
-            Consumer<ComponentKey> recheck) {
-        this.clock = clock;
-        this.recheck = recheck;
-        this.reconciler = reconciler;
-        this.taskExecutor = taskExecutor;
-        this.observed = observed;
+    BlockingPodRemover(LoopContext loop) {
+        this.loop = loop;
     }
 
     /**
@@ -67,19 +49,19 @@ final class BlockingPodRemover {
         Map<ObjectRef, Long> before = unreadySince.getOrDefault(component, Map.of());
         Map<ObjectRef, Long> since = new HashMap<>();
         List<PodView> broken = new ArrayList<>();
-        for (PodView pod : ComponentConditionEvaluator.blockingPods(observed, objects)) {
-            long first = before.getOrDefault(pod.ref(), clock.millis());
+        for (PodView pod : ComponentConditionEvaluator.blockingPods(loop.observed(), objects)) {
+            long first = before.getOrDefault(pod.ref(), loop.clock().millis());
             since.put(pod.ref(), first);
-            if (!pod.runs() || clock.millis() - first >= UNREADY_MILLIS) {
+            if (!pod.runs() || loop.clock().millis() - first >= UNREADY_MILLIS) {
                 broken.add(pod);
             } else if (!before.containsKey(pod.ref())) {
-                taskExecutor.later(UNREADY_MILLIS + 100, () -> recheck.accept(component));
+                loop.tasks().later(UNREADY_MILLIS + 100, () -> loop.recheck(component));
             }
         }
         unreadySince.compute(component, (key, old) -> since.isEmpty() ? null : since);
         for (PodView pod : broken) {
             if (requested.add(pod.ref())) {
-                taskExecutor.work(component.application(), () -> delete(component, pod));
+                loop.tasks().work(component.application(), () -> delete(component, pod));
             }
         }
     }
@@ -87,10 +69,10 @@ final class BlockingPodRemover {
     private void delete(ComponentKey component, PodView pod) {
         boolean shouldRetry = true;
         try {
-            Optional<JsonNode> live = reconciler.api().get(pod.ref()).filter(now -> isStillBlocking(pod, now));
+            Optional<JsonNode> live = loop.reconciler().api().get(pod.ref()).filter(now -> isStillBlocking(pod, now));
             if (live.isPresent()) {
-                reconciler.api().delete(pod.ref(), live.get());
-                reconciler
+                loop.reconciler().api().delete(pod.ref(), live.get());
+                loop.reconciler()
                         .actions()
                         .recordDeletion(
                                 component, pod.ref(), "it was not ready and blocked the roll-out of its StatefulSet");
@@ -100,7 +82,7 @@ final class BlockingPodRemover {
             LOG.warn("an old pod that is not ready cannot be deleted pod={} why={}", pod.id(), failure.getMessage());
         } finally {
             if (shouldRetry) {
-                taskExecutor.runInLoop(() -> requested.remove(pod.ref()));
+                loop.tasks().runInLoop(() -> requested.remove(pod.ref()));
             }
         }
     }

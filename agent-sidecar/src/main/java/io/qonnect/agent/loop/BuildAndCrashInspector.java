@@ -5,7 +5,6 @@ import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.kinds.OperatorManagedKinds;
 import io.qonnect.agent.observe.HealthIssue;
 import io.qonnect.agent.observe.ImageBuildResult;
-import io.qonnect.agent.observe.ObservedCluster;
 import io.qonnect.agent.observe.OperatorManagedObjectEvaluator;
 import io.qonnect.agent.operators.OperatorManagedKind;
 import io.qonnect.agent.reconcile.api.ApiFailure;
@@ -40,9 +39,7 @@ final class BuildAndCrashInspector {
     private static final int MAX_IMAGES = 4;
 
     private final MemberClusterApi api;
-    private final AgentTaskExecutor taskExecutor;
-    private final ObservedCluster observed;
-    private final Consumer<ComponentKey> recheck;
+    private final LoopContext loop;
     private final Consumer<ComponentKey> apply;
 
     /** Keys of the requests that are running or ran within the last interval, and are not to be repeated yet. */
@@ -51,19 +48,11 @@ final class BuildAndCrashInspector {
     /**
      * Creates the inspector.
      *
-     * @param recheck reports the current state of a component, if the state has changed
      * @param apply executes the newest command of a component again
      */
-    BuildAndCrashInspector(
-            MemberClusterApi api,
-            AgentTaskExecutor taskExecutor,
-            ObservedCluster observed,
-            Consumer<ComponentKey> recheck,
-            Consumer<ComponentKey> apply) {
-        this.api = api;
-        this.taskExecutor = taskExecutor;
-        this.observed = observed;
-        this.recheck = recheck;
+    BuildAndCrashInspector(LoopContext loop, Consumer<ComponentKey> apply) {
+        this.loop = loop;
+        this.api = loop.reconciler().api();
         this.apply = apply;
     }
 
@@ -104,22 +93,22 @@ final class BuildAndCrashInspector {
     private void giveUpImage(ComponentKey key) {
         String reader = key + " image";
         if (reading.add(reader)) {
-            taskExecutor.later(0, () -> apply.accept(key));
+            loop.tasks().later(0, () -> apply.accept(key));
             startCooldown(key, reader);
         }
     }
 
     private void startCooldown(ComponentKey key, String reader) {
-        taskExecutor.later(INTERVAL_MILLIS, () -> {
+        loop.tasks().later(INTERVAL_MILLIS, () -> {
             reading.remove(reader);
-            recheck.accept(key);
+            loop.recheck(key);
         });
     }
 
     private List<OperatorManagedObjectEvaluator> operated(InventoryEntry entry) {
         return entry.objects().stream()
                 .filter(ref -> OperatorManagedKinds.of(ref).isPresent())
-                .flatMap(ref -> OperatorManagedObjectEvaluator.of(ref, observed).stream())
+                .flatMap(ref -> OperatorManagedObjectEvaluator.of(ref, loop.observed()).stream())
                 .toList();
     }
 
@@ -130,7 +119,7 @@ final class BuildAndCrashInspector {
                 build,
                 () -> kind.read(build, api),
                 new ImageBuildResult(build, null, null, true),
-                result -> observed.built(object, result));
+                result -> loop.observed().built(object, result));
     }
 
     private void readLog(ComponentKey key, ObjectRef object, ObjectRef pod) {
@@ -140,7 +129,7 @@ final class BuildAndCrashInspector {
                 pod,
                 () -> kind.causeIn(api.lastLog(pod)),
                 Optional.<HealthIssue>empty(),
-                cause -> observed.recordCrashCause(pod, cause));
+                cause -> loop.observed().recordCrashCause(pod, cause));
     }
 
     private interface Request<T> {
@@ -157,18 +146,18 @@ final class BuildAndCrashInspector {
         if (!reading.add(reader)) {
             return;
         }
-        taskExecutor.work(key.application(), () -> {
+        loop.tasks().work(key.application(), () -> {
             try {
                 T answer = request.send();
-                taskExecutor.runInLoop(() -> store.accept(answer));
+                loop.tasks().runInLoop(() -> store.accept(answer));
             } catch (ApiFailure failure) {
                 LOG.info("an object of an operator cannot be read object={} why={}", what.text(), failure.getMessage());
                 if (failure.lacksPermission()) {
-                    taskExecutor.runInLoop(() -> store.accept(forbidden));
+                    loop.tasks().runInLoop(() -> store.accept(forbidden));
                 }
             } finally {
-                taskExecutor.runInLoop(() -> {
-                    taskExecutor.later(0, () -> recheck.accept(key));
+                loop.tasks().runInLoop(() -> {
+                    loop.tasks().later(0, () -> loop.recheck(key));
                     startCooldown(key, reader);
                 });
             }

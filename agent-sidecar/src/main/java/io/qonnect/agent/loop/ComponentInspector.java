@@ -8,7 +8,6 @@ import io.qonnect.agent.observe.EntryAddressFinder;
 import io.qonnect.agent.observe.JobCompletionEvaluator;
 import io.qonnect.agent.observe.ObjectNoteFinder;
 import io.qonnect.agent.observe.ObjectOwner;
-import io.qonnect.agent.observe.ObservedCluster;
 import io.qonnect.agent.observe.PodView;
 import io.qonnect.agent.observe.StabilityPeriod;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
@@ -19,9 +18,9 @@ import io.qonnect.kb.command.Command;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyDetails;
-import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -32,8 +31,7 @@ import org.jspecify.annotations.Nullable;
  * event loop's thread.
  */
 final class ComponentInspector {
-    private final ObservedCluster observed;
-    private final Clock clock;
+    private final LoopContext loop;
     private final DriftCorrector drift;
     private final JobResultRecorder jobResults;
     private final BlockingPodRemover blockingPods;
@@ -42,22 +40,14 @@ final class ComponentInspector {
     private final ObjectNoteFilter notes;
 
     ComponentInspector(
-            ObservedCluster observed,
-            Clock clock,
-            DriftCorrector drift,
-            JobResultRecorder jobResults,
-            BlockingPodRemover blockingPods,
-            ScaleToZeroController scaleToZero,
-            BuildAndCrashInspector operators,
-            ObjectNoteFilter notes) {
-        this.notes = notes;
-        this.observed = observed;
-        this.clock = clock;
+            LoopContext loop, DriftCorrector drift, JobResultRecorder jobResults, Consumer<ComponentKey> requeue) {
+        this.loop = loop;
         this.drift = drift;
         this.jobResults = jobResults;
-        this.blockingPods = blockingPods;
-        this.scaleToZero = scaleToZero;
-        this.operators = operators;
+        this.blockingPods = new BlockingPodRemover(loop);
+        this.scaleToZero = new ScaleToZeroController(loop);
+        this.operators = new BuildAndCrashInspector(loop, requeue);
+        this.notes = new ObjectNoteFilter(loop);
     }
 
     /** Returns the present report of a component; null = nothing is known of the component. */
@@ -69,7 +59,7 @@ final class ComponentInspector {
         }
         if (entry.action() == Command.Action.Stop) {
             return (unrecorded == null ? stopped(key, state, entry) : unrecorded)
-                    .withWork(BatchJobFinder.stopped(observed, OwnershipLabeler.owner(key)));
+                    .withWork(BatchJobFinder.stopped(loop.observed(), OwnershipLabeler.owner(key)));
         }
         List<String> kept = state.command == null ? List.of() : state.command.keep();
         ObjectOwner owner = OwnershipLabeler.owner(key);
@@ -77,17 +67,18 @@ final class ComponentInspector {
         ComponentReport report = unrecorded == null ? running(key, state, entry, expected) : unrecorded;
         Command command = state.command;
         return report.withWork(BatchJobFinder.running(
-                        observed,
+                        loop.observed(),
                         owner,
                         entry,
                         kept,
-                        job -> JobCompletionEvaluator.isUnconfirmed(job, report, expected.objects(), observed),
+                        job -> JobCompletionEvaluator.isUnconfirmed(job, report, expected.objects(), loop.observed()),
                         cronJob -> command != null && CronJobSuspension.isEnforced(command, cronJob)))
                 .withClaims(List.copyOf(entry.details().operatorClaims().keySet()))
                 .withBoundClaims(entry.details().claimIdentities())
                 .withProviders(entry.details().providers())
                 .withPaused(entry.details().paused())
-                .withNotes(notes.filter(key, state, ObjectNoteFinder.of(observed, owner, entry, expected.objects())));
+                .withNotes(notes.filter(
+                        key, state, ObjectNoteFinder.of(loop.observed(), owner, entry, expected.objects())));
     }
 
     /**
@@ -96,21 +87,18 @@ final class ComponentInspector {
      */
     Instant nextStabilityEnd(ComponentKey key, InventoryEntry entry, Instant after) {
         List<PodView> pods = podOwners(key, entry).stream()
-                .flatMap(owner -> observed.podsOf(owner).stream())
+                .flatMap(owner -> loop.observed().podsOf(owner).stream())
                 .toList();
-        return StabilityPeriod.nextEnd(pods, observed.minStability(), after);
+        return StabilityPeriod.nextEnd(pods, loop.observed().minStability(), after);
     }
 
-    /**
-     * Returns the objects and pods of a component.
-     *
-     * @param entry null = no command was recorded, so nothing was applied
-     */
-    CopyDetails details(ComponentKey key, @Nullable InventoryEntry entry, UnaryOperator<String> redactor) {
+    /** Returns the objects and pods of a component; none if no command was recorded, as nothing was applied then. */
+    CopyDetails details(ComponentKey key, UnaryOperator<String> redactor) {
+        InventoryEntry entry = loop.inventories().entry(key);
         if (entry == null) {
             return CopyDetails.NONE;
         }
-        return new CopyDetailsFinder(observed, redactor)
+        return new CopyDetailsFinder(loop.observed(), redactor)
                 .find(podOwners(key, entry), entry.objects(), entry.action() == Command.Action.Stop);
     }
 
@@ -134,29 +122,29 @@ final class ComponentInspector {
         CommandOutcome outcome = state.outcome;
         return outcome == null
                 ? null
-                : ComponentReportFactory.forUnrecordedCommand(key, state.tried, outcome, entry, observed);
+                : ComponentReportFactory.forUnrecordedCommand(key, state.tried, outcome, entry, loop.observed());
     }
 
     private ComponentReport running(
             ComponentKey key, ComponentState state, InventoryEntry entry, InventoryEntry expected) {
         ComponentReport report = ComponentReportFactory.running(
-                key, state.command, state.outcome, expected, observed, drift.noticeFor(key));
+                key, state.command, state.outcome, expected, loop.observed(), drift.noticeFor(key));
         jobResults.storeNewResults(key, entry, expected.objects());
         if (state.command != null && !state.command.paused()) {
             blockingPods.replace(key, expected.objects());
         }
-        report = JobCompletionEvaluator.withCompletion(report, entry.objects(), expected.objects(), observed)
-                .withEntries(EntryAddressFinder.of(expected.objects(), state.command, observed));
+        report = JobCompletionEvaluator.withCompletion(report, entry.objects(), expected.objects(), loop.observed())
+                .withEntries(EntryAddressFinder.of(expected.objects(), state.command, loop.observed()));
         report = operators.inspect(scaleToZero.evaluate(state, entry, report), entry, state.command);
-        return RunningPodCounter.withRequests(report, entry.objects(), observed);
+        return RunningPodCounter.withRequests(report, entry.objects(), loop.observed());
     }
 
     private ComponentReport stopped(ComponentKey key, ComponentState state, InventoryEntry entry) {
         CommandOutcome outcome = state.outcome;
         boolean podsRemain = entry.goneSince() == null && outcome != null && outcome.phase() == Phase.ObjectsGone;
-        return podsRemain && state.phaseTimeout.isOver(clock.millis())
-                ? ComponentReportFactory.leftoverReport(key, entry, observed)
-                : ComponentReportFactory.stopped(key, outcome, entry, observed);
+        return podsRemain && state.phaseTimeout.isOver(loop.clock().millis())
+                ? ComponentReportFactory.leftoverReport(key, entry, loop.observed())
+                : ComponentReportFactory.stopped(key, outcome, entry, loop.observed());
     }
 
     /** Whether the objects of a stopped component were deleted, and the watches show none of its pods any more. */
@@ -169,11 +157,11 @@ final class ComponentInspector {
         boolean operated = entry != null
                 && !entry.orphaned()
                 && OperatorManagedKinds.podOwners(entry.objects()).stream()
-                        .anyMatch(pods -> !observed.podsOf(pods).isEmpty());
+                        .anyMatch(pods -> !loop.observed().podsOf(pods).isEmpty());
         return !operated
                 && Stream.concat(
-                                observed.podsOf(owner).stream().map(PodView::workload),
-                                observed.workloadsOf(owner).stream())
+                                loop.observed().podsOf(owner).stream().map(PodView::workload),
+                                loop.observed().workloadsOf(owner).stream())
                         .allMatch(workload -> entry != null && entry.gaveUp(workload));
     }
 }

@@ -1,17 +1,13 @@
 package io.qonnect.agent.loop;
 
 import io.qonnect.agent.data.DataTaskRunner;
-import io.qonnect.agent.inventory.AppInventory;
 import io.qonnect.agent.inventory.InventoryEntry;
-import io.qonnect.agent.reconcile.ComponentReconciler;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.kb.command.Command;
-import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -28,12 +24,7 @@ final class DataTaskController {
     private static final Duration RETRY = Duration.ofSeconds(1);
     private static final Duration RETRY_AFTER_REFUSAL = Duration.ofSeconds(30);
 
-    private final ComponentReconciler reconciler;
-    private final AgentTaskExecutor taskExecutor;
-    private final Clock clock;
-    private final Map<AppKey, AppInventory> inventories;
-    private final Map<ComponentKey, ComponentState> components;
-    private final Consumer<ComponentKey> changed;
+    private final LoopContext loop;
     private final Consumer<ComponentKey> requeue;
     private final Map<ComponentKey, DataTaskRunner.Progress> progress = new HashMap<>();
 
@@ -42,27 +33,15 @@ final class DataTaskController {
 
     private long steps;
 
-    DataTaskController(
-            ComponentReconciler reconciler,
-            AgentTaskExecutor taskExecutor,
-            Clock clock,
-            Map<AppKey, AppInventory> inventories,
-            Map<ComponentKey, ComponentState> components,
-            Consumer<ComponentKey> changed,
-            Consumer<ComponentKey> requeue) {
+    DataTaskController(LoopContext loop, Consumer<ComponentKey> requeue) {
+        this.loop = loop;
         this.requeue = requeue;
-        this.reconciler = reconciler;
-        this.taskExecutor = taskExecutor;
-        this.clock = clock;
-        this.inventories = inventories;
-        this.components = components;
-        this.changed = changed;
     }
 
     /** Does the next step for a component now, if the component has data in this cluster. */
     void step(ComponentKey key) {
         InventoryEntry entry = entryWithData(key);
-        ComponentState state = components.get(key);
+        ComponentState state = loop.components().get(key);
         if (entry == null || state == null) {
             progress.remove(key);
             newestSteps.remove(key);
@@ -73,10 +52,10 @@ final class DataTaskController {
         Command command = state.tried;
         boolean stopped =
                 entry.goneSince() != null && command != null && entry.stamp().equals(command.stamp());
-        taskExecutor.work(key.application(), () -> {
+        loop.tasks().work(key.application(), () -> {
             try {
                 DataTaskRunner.Progress result = work(key, command, stopped);
-                taskExecutor.runInLoop(() -> onStep(key, step, result));
+                loop.tasks().runInLoop(() -> onStep(key, step, result));
             } catch (ApiFailure | RuntimeException thrown) {
                 ApiFailure failure = ApiFailure.of(thrown);
                 LOG.info(
@@ -84,8 +63,11 @@ final class DataTaskController {
                         key,
                         failure.getMessage(),
                         failure.getCause());
-                taskExecutor.runInLoop(() -> schedule(
-                        key, step, failure.isRetriable() || failure.isNotFound() ? RETRY : RETRY_AFTER_REFUSAL));
+                loop.tasks()
+                        .runInLoop(() -> schedule(
+                                key,
+                                step,
+                                failure.isRetriable() || failure.isNotFound() ? RETRY : RETRY_AFTER_REFUSAL));
             }
         });
     }
@@ -95,8 +77,12 @@ final class DataTaskController {
             throws ApiFailure {
         return command == null
                 ? DataTaskRunner.Progress.stored(
-                        reconciler.dataOf(new Command(key, Stamp.NONE, 0, Command.Action.Stop, 0, List.of())))
-                : new DataTaskRunner(reconciler.dataOf(command), command, clock.instant()).step(stopped);
+                        loop.reconciler().dataOf(new Command(key, Stamp.NONE, 0, Command.Action.Stop, 0, List.of())))
+                : new DataTaskRunner(
+                                loop.reconciler().dataOf(command),
+                                command,
+                                loop.clock().instant())
+                        .step(stopped);
     }
 
     private void onStep(ComponentKey key, long step, DataTaskRunner.Progress result) {
@@ -107,7 +93,7 @@ final class DataTaskController {
         if (before == null
                 || !Objects.equals(before.report(), result.report())
                 || !before.claims().equals(result.claims())) {
-            changed.accept(key);
+            loop.recheck(key);
         }
         Duration next = result.next();
         if (next != null) {
@@ -119,7 +105,7 @@ final class DataTaskController {
     }
 
     private void schedule(ComponentKey key, long step, Duration delay) {
-        taskExecutor.later(delay.toMillis(), () -> {
+        loop.tasks().later(delay.toMillis(), () -> {
             if (Objects.equals(newestSteps.get(key), step)) {
                 step(key);
             }
@@ -127,8 +113,7 @@ final class DataTaskController {
     }
 
     private @Nullable InventoryEntry entryWithData(ComponentKey key) {
-        AppInventory inventory = inventories.get(key.application());
-        InventoryEntry entry = inventory == null ? null : inventory.components().get(key.component());
+        InventoryEntry entry = loop.inventories().entry(key);
         return entry != null && entry.details().data() ? entry : null;
     }
 

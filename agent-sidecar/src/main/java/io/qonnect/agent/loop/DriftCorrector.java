@@ -5,7 +5,6 @@ import io.qonnect.agent.drift.DriftDetector;
 import io.qonnect.agent.drift.ObjectFingerprint;
 import io.qonnect.agent.inventory.InventoryEntry;
 import io.qonnect.agent.inventory.ObjectRef;
-import io.qonnect.agent.observe.ObservedCluster;
 import io.qonnect.agent.reconcile.api.KubeObjects;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.agent.reconcile.claims.VolumeClaimManager;
@@ -14,7 +13,6 @@ import io.qonnect.kb.command.Command;
 import io.qonnect.kb.event.EventReasons;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
-import java.time.Clock;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -59,11 +57,8 @@ final class DriftCorrector {
     /** Identifies the last command applied for each component, to tell a repeated command from a new one. */
     private final Map<ComponentKey, Stamp> stamps = new TreeMap<>();
 
-    private final ObservedCluster observed;
-    private final AgentTaskExecutor taskExecutor;
-    private final Clock clock;
+    private final LoopContext loop;
     private final Consumer<ComponentKey> correctDrift;
-    private final Consumer<ComponentKey> recheck;
 
     /**
      * Notice about changes by others that is added to the reports of a component.
@@ -76,19 +71,10 @@ final class DriftCorrector {
      * Creates the corrector.
      *
      * @param correctDrift executes the component's newest command again, unless it is already being executed
-     * @param recheck reports the component's state, if the state has changed
      */
-    DriftCorrector(
-            ObservedCluster observed,
-            AgentTaskExecutor taskExecutor,
-            Clock clock,
-            Consumer<ComponentKey> correctDrift,
-            Consumer<ComponentKey> recheck) {
-        this.observed = observed;
-        this.taskExecutor = taskExecutor;
-        this.clock = clock;
+    DriftCorrector(LoopContext loop, Consumer<ComponentKey> correctDrift) {
+        this.loop = loop;
         this.correctDrift = correctDrift;
-        this.recheck = recheck;
     }
 
     void onObserved(ObjectRef ref, ObjectFingerprint fingerprint) {
@@ -102,12 +88,17 @@ final class DriftCorrector {
     private void drifted(@Nullable ComponentKey component) {
         if (component != null && due.add(component)) {
             DriftCorrectionLimiter limiter = correctionLimiters.getOrDefault(component, new DriftCorrectionLimiter());
-            taskExecutor.later(Math.max(BATCH_MILLIS, limiter.waitMillis(clock.millis())), () -> {
-                due.remove(component);
-                if (detector.drifted(component)) {
-                    correctDrift.accept(component);
-                }
-            });
+            loop.tasks()
+                    .later(
+                            Math.max(
+                                    BATCH_MILLIS,
+                                    limiter.waitMillis(loop.clock().millis())),
+                            () -> {
+                                due.remove(component);
+                                if (detector.drifted(component)) {
+                                    correctDrift.accept(component);
+                                }
+                            });
         }
     }
 
@@ -120,7 +111,7 @@ final class DriftCorrector {
         return entry.withObjects(entry.objects().stream()
                 .filter(ref -> !dropped.contains(ref.id()))
                 .filter(ref -> entry.hasCreatedJob(ref)
-                        ? observed.workload(ref) != null || !detector.isGone(ref)
+                        ? loop.observed().workload(ref) != null || !detector.isGone(ref)
                         : !detector.isLeftOut(component, ref))
                 .toList());
     }
@@ -150,9 +141,9 @@ final class DriftCorrector {
             recreated.forEach(
                     ref -> (VolumeClaimManager.isClaim(ref) ? emptied : found).add(ref.text() + " had been deleted"));
         }
-        outcome.left().keySet().forEach(observed::ensureWatched);
+        outcome.left().keySet().forEach(loop.observed()::ensureWatched);
         if (outcome.phase() == CommandOutcome.Phase.ObjectsGone) {
-            observed.forgetFinished(OwnershipLabeler.owner(component));
+            loop.observed().forgetFinished(OwnershipLabeler.owner(component));
         }
         if (outcome.left().isEmpty()) {
             correctionLimiters.remove(component);
@@ -162,17 +153,19 @@ final class DriftCorrector {
             recordCorrected(component, found, emptied);
         }
         if (Command.NOTHING_ADOPTED.equals(outcome.reason())) {
-            DriftNotice notice =
-                    new DriftNotice(Command.NOTHING_ADOPTED, String.valueOf(outcome.message()), clock.millis());
+            DriftNotice notice = new DriftNotice(
+                    Command.NOTHING_ADOPTED,
+                    String.valueOf(outcome.message()),
+                    loop.clock().millis());
             notices.put(component, notice);
-            taskExecutor.later(ADOPTION_WARNING_MILLIS, () -> forget(component, notice));
+            loop.tasks().later(ADOPTION_WARNING_MILLIS, () -> forget(component, notice));
         }
         recordUncorrected(component, String.join("; ", outcome.kept()));
         drifted(detector.drifted(component) ? component : null);
     }
 
     private void recordCorrected(ComponentKey component, List<String> found, List<String> emptied) {
-        long now = clock.millis();
+        long now = loop.clock().millis();
         DriftCorrectionLimiter limiter =
                 correctionLimiters.computeIfAbsent(component, c -> new DriftCorrectionLimiter());
         limiter.recordCorrection(now);
@@ -189,8 +182,10 @@ final class DriftCorrector {
                 contested ? EventReasons.CONTESTED : EventReasons.DRIFT_CORRECTED, String.join(". ", sentences), now);
         LOG.warn("drift component={} reason={} found={}", component, notice.reason(), notice.message());
         notices.put(component, notice);
-        taskExecutor.later(
-                contested ? DriftCorrectionLimiter.quietMillis() : NOTICE_MILLIS, () -> forget(component, notice));
+        loop.tasks()
+                .later(
+                        contested ? DriftCorrectionLimiter.quietMillis() : NOTICE_MILLIS,
+                        () -> forget(component, notice));
     }
 
     /**
@@ -204,14 +199,15 @@ final class DriftCorrector {
             notices.remove(component);
         } else if (!kept.equals(lastNotice)) {
             LOG.warn("drift component={} reason={} found={}", component, NOT_PUT_BACK, kept);
-            notices.put(component, new DriftNotice(NOT_PUT_BACK, kept, clock.millis()));
+            notices.put(
+                    component, new DriftNotice(NOT_PUT_BACK, kept, loop.clock().millis()));
         }
     }
 
     private void forget(ComponentKey component, DriftNotice lastNotice) {
         if (lastNotice.equals(notices.get(component))) {
             notices.remove(component);
-            recheck.accept(component);
+            loop.recheck(component);
         }
     }
 

@@ -6,15 +6,10 @@ import io.qonnect.agent.inventory.InventoryEntry;
 import io.qonnect.agent.inventory.JobResult;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.observe.JobCompletionEvaluator;
-import io.qonnect.agent.observe.ObservedCluster;
-import io.qonnect.agent.reconcile.ComponentReconciler;
-import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
-import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,26 +21,11 @@ import org.slf4j.LoggerFactory;
 final class JobResultRecorder {
     private static final Logger LOG = LoggerFactory.getLogger(JobResultRecorder.class);
 
-    private final ComponentReconciler reconciler;
-    private final AgentTaskExecutor taskExecutor;
-    private final ObservedCluster observed;
-    private final Map<AppKey, AppInventory> inventories;
+    private final LoopContext loop;
     private final Set<ComponentKey> writing = new HashSet<>();
 
-    /**
-     * Creates the recorder.
-     *
-     * @param inventories the event loop's cache of the stored inventories
-     */
-    JobResultRecorder(
-            ComponentReconciler reconciler,
-            AgentTaskExecutor taskExecutor,
-            ObservedCluster observed,
-            Map<AppKey, AppInventory> inventories) {
-        this.reconciler = reconciler;
-        this.taskExecutor = taskExecutor;
-        this.observed = observed;
-        this.inventories = inventories;
+    JobResultRecorder(LoopContext loop) {
+        this.loop = loop;
     }
 
     /** Loads the results that an earlier agent stored. */
@@ -55,8 +35,11 @@ final class JobResultRecorder {
                 CreatedJob createdJob = entry.hasCreatedJob(ref) ? entry.jobs().get(ref.name()) : null;
                 JobResult end = createdJob == null ? null : createdJob.end();
                 if (end != null) {
-                    observed.finished(
-                            ref, OwnershipLabeler.owner(new ComponentKey(stored.application(), component)), end);
+                    loop.observed()
+                            .finished(
+                                    ref,
+                                    OwnershipLabeler.owner(new ComponentKey(stored.application(), component)),
+                                    end);
                 }
             }
         });
@@ -68,33 +51,22 @@ final class JobResultRecorder {
      * @param existing objects of the component without the Jobs that are gone
      */
     void storeNewResults(ComponentKey component, InventoryEntry entry, List<ObjectRef> existing) {
-        InventoryEntry ended = JobCompletionEvaluator.withJobResults(entry, existing, observed);
+        InventoryEntry ended = JobCompletionEvaluator.withJobResults(entry, existing, loop.observed());
         if (ended.equals(entry) || !writing.add(component)) {
             return;
         }
-        AppKey application = component.application();
-        taskExecutor.work(application, () -> {
-            AppInventory known =
-                    taskExecutor.read(() -> inventories.getOrDefault(application, AppInventory.none(application)));
-            AppInventory now = known;
-            try {
-                now = reconciler.recordResults(component, known, entry, ended);
-            } catch (ApiFailure failure) {
-                LOG.info(
-                        "the result of a Job could not be stored yet component={} why={}",
-                        component,
-                        failure.getMessage());
-                now = failure.isConflict() ? reconciler.stored(application, known) : known;
-            } finally {
-                written(component, now);
-            }
-        });
-    }
-
-    private void written(ComponentKey component, AppInventory now) {
-        taskExecutor.runInLoop(() -> {
-            writing.remove(component);
-            inventories.put(now.application(), now);
-        });
+        loop.inventories()
+                .update(
+                        component.application(),
+                        known -> loop.reconciler().recordResults(component, known, entry, ended),
+                        () -> writing.remove(component),
+                        failure -> {
+                            LOG.info(
+                                    "the result of a Job could not be stored yet component={} why={}",
+                                    component,
+                                    failure.getMessage(),
+                                    failure.getCause());
+                            writing.remove(component);
+                        });
     }
 }

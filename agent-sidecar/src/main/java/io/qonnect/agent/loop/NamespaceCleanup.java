@@ -1,15 +1,12 @@
 package io.qonnect.agent.loop;
 
 import io.qonnect.agent.inventory.AppInventory;
-import io.qonnect.agent.reconcile.ComponentReconciler;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.kb.name.AppKey;
-import io.qonnect.kb.name.KeyRanges;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.concurrent.locks.Lock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,10 +32,8 @@ final class NamespaceCleanup {
      */
     private static final int MAX_NOT_EMPTY_ATTEMPTS = 4;
 
-    private final ComponentReconciler reconciler;
-    private final AgentTaskExecutor taskExecutor;
+    private final LoopContext loop;
     private final NamespaceLocks locks;
-    private final NavigableMap<AppKey, AppInventory> inventories;
     private final Duration retention;
 
     /**
@@ -56,22 +51,14 @@ final class NamespaceCleanup {
     /**
      * Creates the cleanup.
      *
-     * @param inventories the event loop's cache of the stored inventories
      * @param retention how long a namespace is kept after its components moved to another cluster. They may have to
      *     return if that cluster is lost, and nothing can be created in a namespace that is being deleted, which takes
      *     Kubernetes five seconds or more
      */
-    NamespaceCleanup(
-            ComponentReconciler reconciler,
-            AgentTaskExecutor taskExecutor,
-            NamespaceLocks locks,
-            NavigableMap<AppKey, AppInventory> inventories,
-            Duration retention) {
+    NamespaceCleanup(LoopContext loop, NamespaceLocks locks, Duration retention) {
+        this.loop = loop;
         this.retention = retention;
-        this.reconciler = reconciler;
-        this.taskExecutor = taskExecutor;
         this.locks = locks;
-        this.inventories = inventories;
     }
 
     /**
@@ -86,7 +73,7 @@ final class NamespaceCleanup {
             removeIfUnused(namespace, true, 0);
         } else {
             int departure = departures.merge(namespace, 1, Integer::sum);
-            taskExecutor.later(retention.toMillis(), () -> {
+            loop.tasks().later(retention.toMillis(), () -> {
                 if (departures.remove(namespace, departure)) {
                     removeIfUnused(namespace, false, 0);
                 }
@@ -95,8 +82,7 @@ final class NamespaceCleanup {
     }
 
     private void removeIfUnused(String namespace, boolean forGood, int attempts) {
-        List<AppInventory> existing =
-                List.copyOf(KeyRanges.applicationsIn(namespace, inventories).values());
+        List<AppInventory> existing = loop.inventories().in(namespace);
         if (existing.stream().noneMatch(AppInventory::runs)) {
             existing.stream()
                     .filter(AppInventory::namespaceCreated)
@@ -105,40 +91,42 @@ final class NamespaceCleanup {
     }
 
     private void remove(AppKey creator, boolean forGood, int attempts) {
-        taskExecutor.work(creator, () -> {
-            AppInventory before =
-                    taskExecutor.read(() -> inventories.getOrDefault(creator, AppInventory.none(creator)));
-            Lock alone = locks.exclusive(creator.namespace());
-            alone.lock();
-            try {
-                AppInventory after = reconciler.removeNamespace(before, forGood);
-                taskExecutor.runInLoop(
-                        () -> removalTried(after, attempts < MAX_NOT_EMPTY_ATTEMPTS, forGood, attempts, 0));
-            } catch (ApiFailure failure) {
-                LOG.info("a namespace could not be removed name={} why={}", creator.namespace(), failure.getMessage());
-                AppInventory stored = failure.isConflict() ? reconciler.stored(creator, before) : before;
-                taskExecutor.runInLoop(
-                        () -> removalTried(stored, failure.isRetriable(), forGood, attempts, failure.waitMillis()));
-            } finally {
-                alone.unlock();
-            }
-        });
+        loop.inventories()
+                .update(
+                        creator,
+                        known -> removeAlone(known, forGood),
+                        () -> removalTried(creator, attempts < MAX_NOT_EMPTY_ATTEMPTS, forGood, attempts, 0),
+                        failure -> {
+                            LOG.info(
+                                    "a namespace could not be removed name={} why={}",
+                                    creator.namespace(),
+                                    failure.getMessage(),
+                                    failure.getCause());
+                            removalTried(creator, failure.isRetriable(), forGood, attempts, failure.waitMillis());
+                        });
+    }
+
+    private AppInventory removeAlone(AppInventory known, boolean forGood) throws ApiFailure {
+        Lock alone = locks.exclusive(known.application().namespace());
+        alone.lock();
+        try {
+            return loop.reconciler().removeNamespace(known, forGood);
+        } finally {
+            alone.unlock();
+        }
     }
 
     /**
-     * Caches the updated inventory after an attempt to remove a namespace. If the namespace remains and
-     * {@code shouldRetry} is set, schedules another attempt with exponential back-off.
+     * Schedules another attempt with exponential back-off, if the namespace remains and {@code shouldRetry} is set.
      *
      * @param atLeastMillis minimum delay that the server asked for
      */
-    private void removalTried(
-            AppInventory now, boolean shouldRetry, boolean forGood, int attempts, long atLeastMillis) {
-        inventories.put(now.application(), now);
-        if (now.namespaceCreated() && shouldRetry) {
+    private void removalTried(AppKey creator, boolean shouldRetry, boolean forGood, int attempts, long atLeastMillis) {
+        if (loop.inventories().of(creator).namespaceCreated() && shouldRetry) {
             long pause = Math.min(MAX_RETRY_MILLIS, FIRST_RETRY_MILLIS << Math.min(attempts, 10));
-            String namespace = now.application().namespace();
+            String namespace = creator.namespace();
             int retry = retries.merge(namespace, 1, Integer::sum);
-            taskExecutor.later(Math.max(pause, atLeastMillis), () -> {
+            loop.tasks().later(Math.max(pause, atLeastMillis), () -> {
                 if (retries.remove(namespace, retry)) {
                     removeIfUnused(namespace, forGood, attempts + 1);
                 }

@@ -2,13 +2,11 @@ package io.qonnect.agent.loop;
 
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.report.ObjectNote;
-import java.time.Clock;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Consumer;
 
 /** Chooses the notes that a report carries: only those that have lasted, and a limited number. Used only in the event loop's thread. */
 final class ObjectNoteFilter {
@@ -19,24 +17,15 @@ final class ObjectNoteFilter {
             Set.of(ObjectNote.Kind.NoAddress, ObjectNote.Kind.RunCannotStart);
     private static final int MAX_NOTES_OF_A_KIND = 10;
 
-    private final AgentTaskExecutor taskExecutor;
-    private final Clock clock;
-    private final Consumer<ComponentKey> recheck;
+    private final LoopContext loop;
 
-    /**
-     * Creates the filter.
-     *
-     * @param recheck reports the component's state, if the state has changed
-     */
-    ObjectNoteFilter(AgentTaskExecutor taskExecutor, Clock clock, Consumer<ComponentKey> recheck) {
-        this.taskExecutor = taskExecutor;
-        this.clock = clock;
-        this.recheck = recheck;
+    ObjectNoteFilter(LoopContext loop) {
+        this.loop = loop;
     }
 
     /** Returns the notes to report. What a restarted agent finds has no grace period, so that its notes continue without a gap. */
     List<ObjectNote> filter(ComponentKey key, ComponentState state, List<ObjectNote> notes) {
-        long now = clock.millis();
+        long now = loop.clock().millis();
         Map<String, Long> before = Map.copyOf(state.notedSince);
         state.notedSince.clear();
         Map<ObjectNote.Kind, Integer> counts = new HashMap<>();
@@ -52,7 +41,7 @@ final class ObjectNoteFilter {
                 }
             } else if (!before.containsKey(id)) {
                 // a little longer than the grace period, since timers and the clock may differ
-                taskExecutor.later(GRACE_MILLIS + 100, () -> recheck.accept(key));
+                loop.tasks().later(GRACE_MILLIS + 100, () -> loop.recheck(key));
             }
         }
         return reported;

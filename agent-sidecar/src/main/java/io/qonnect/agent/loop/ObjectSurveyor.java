@@ -5,7 +5,6 @@ import io.qonnect.agent.inventory.EntryDetails;
 import io.qonnect.agent.inventory.InventoryEntry;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.observe.ObjectOwner;
-import io.qonnect.agent.reconcile.ComponentReconciler;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.agent.reconcile.claims.ClaimTracker;
@@ -13,15 +12,12 @@ import io.qonnect.agent.reconcile.claims.VolumeClaimManager;
 import io.qonnect.agent.reconcile.command.InventoryEditor;
 import io.qonnect.agent.reconcile.fields.ChangedFieldFinder;
 import io.qonnect.kb.command.Command;
-import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
-import io.qonnect.kb.name.KeyRanges;
 import io.qonnect.kb.report.ObjectNote;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -45,11 +41,7 @@ final class ObjectSurveyor {
      */
     private static final long POLL_MILLIS = 60_000;
 
-    private final ComponentReconciler reconciler;
-    private final AgentTaskExecutor taskExecutor;
-    private final Map<AppKey, AppInventory> inventories;
-    private final NavigableMap<ComponentKey, ComponentState> components;
-    private final Consumer<ComponentKey> recheck;
+    private final LoopContext loop;
     private final Consumer<ComponentKey> requeue;
 
     /** The components with a survey under way or just over, and whether another survey was requested since. */
@@ -63,21 +55,10 @@ final class ObjectSurveyor {
     /**
      * Creates the surveyor.
      *
-     * @param recheck reports the component's state, if the state has changed
      * @param requeue executes the component's newest command again
      */
-    ObjectSurveyor(
-            ComponentReconciler reconciler,
-            AgentTaskExecutor taskExecutor,
-            Map<AppKey, AppInventory> inventories,
-            NavigableMap<ComponentKey, ComponentState> components,
-            Consumer<ComponentKey> recheck,
-            Consumer<ComponentKey> requeue) {
-        this.reconciler = reconciler;
-        this.taskExecutor = taskExecutor;
-        this.inventories = inventories;
-        this.components = components;
-        this.recheck = recheck;
+    ObjectSurveyor(LoopContext loop, Consumer<ComponentKey> requeue) {
+        this.loop = loop;
         this.requeue = requeue;
     }
 
@@ -111,7 +92,7 @@ final class ObjectSurveyor {
     }
 
     private void surveyWhere(String namespace, Predicate<Command> concerned) {
-        KeyRanges.componentsIn(namespace, components).values().stream()
+        loop.componentsIn(namespace).values().stream()
                 .map(state -> state.command)
                 .filter(command -> command != null && concerned.test(command))
                 .toList()
@@ -124,9 +105,9 @@ final class ObjectSurveyor {
 
     /** Surveys a component soon, if there is anything to find out or to forget. */
     void survey(ComponentKey key) {
-        ComponentState state = components.get(key);
+        ComponentState state = loop.components().get(key);
         Command command = state == null ? null : state.command;
-        InventoryEntry entry = inventory(key).components().get(key.component());
+        InventoryEntry entry = loop.inventories().entry(key);
         if (command == null
                 || entry == null
                 || command.action() != Command.Action.Run
@@ -134,7 +115,7 @@ final class ObjectSurveyor {
             return;
         }
         if (hasOperators(command) && polled.add(key)) {
-            taskExecutor.later(POLL_MILLIS, () -> {
+            loop.tasks().later(POLL_MILLIS, () -> {
                 polled.remove(key);
                 survey(key);
             });
@@ -143,7 +124,7 @@ final class ObjectSurveyor {
             busy.put(key, true);
         } else {
             busy.put(key, false);
-            taskExecutor.work(key.application(), () -> run(command));
+            loop.inventories().update(key.application(), known -> run(command, known));
         }
     }
 
@@ -160,16 +141,15 @@ final class ObjectSurveyor {
     }
 
     /** Runs a survey. Called by a worker. */
-    private void run(Command command) {
+    private InventoryCache.Result run(Command command, AppInventory known) {
         ComponentKey key = command.component();
-        AppInventory known = taskExecutor.read(() -> inventory(key));
-        InventoryEditor editor = new InventoryEditor(reconciler.api(), key, known);
+        InventoryEditor editor = new InventoryEditor(loop.reconciler().api(), key, known);
         try {
             InventoryEntry entry = known.components().get(key.component());
             boolean current =
                     known.problem() == null && entry != null && entry.stamp().equals(command.stamp());
             boolean rerun = current && update(command, editor);
-            taskExecutor.runInLoop(() -> ended(key, editor.inventory(), rerun, PAUSE_MILLIS));
+            return new InventoryCache.Result(editor.inventory(), () -> ended(key, rerun, PAUSE_MILLIS));
         } catch (ApiFailure | RuntimeException problem) {
             ApiFailure failure = ApiFailure.of(problem);
             LOG.info(
@@ -177,12 +157,11 @@ final class ObjectSurveyor {
                     key,
                     failure.getMessage(),
                     failure.getCause());
-            AppInventory stored = reconciler.stored(key.application(), editor.inventory());
-            taskExecutor.runInLoop(() -> {
+            AppInventory stored = loop.reconciler().stored(key.application(), editor.inventory());
+            return new InventoryCache.Result(stored, () -> {
                 busy.put(key, true);
                 ended(
                         key,
-                        stored,
                         false,
                         failure.isConflict() ? PAUSE_MILLIS : failure.isRetriable() ? RETRY_MILLIS : POLL_MILLIS);
             });
@@ -191,15 +170,16 @@ final class ObjectSurveyor {
 
     /** Stores the findings, and returns whether the command has to be executed again. */
     private boolean update(Command command, InventoryEditor editor) throws ApiFailure {
-        List<ObjectNote> changed = ChangedFieldFinder.find(command, reconciler.api());
+        List<ObjectNote> changed =
+                ChangedFieldFinder.find(command, loop.reconciler().api());
         editor.updateDetails(details -> details.withNotes(ObjectNote.Kind.FieldChanged, changed));
-        return taskExecutor.read(() -> mayHaveClaims(command, editor.entry()))
-                && new ClaimTracker(reconciler.api(), reconciler.deleter(editor), command, editor).track();
+        return loop.tasks().read(() -> mayHaveClaims(command, editor.entry()))
+                && new ClaimTracker(loop.reconciler().api(), loop.reconciler().deleter(editor), command, editor)
+                        .track();
     }
 
-    private void ended(ComponentKey key, AppInventory inventory, boolean rerun, long pauseMillis) {
-        inventories.put(key.application(), inventory);
-        taskExecutor.later(pauseMillis, () -> {
+    private void ended(ComponentKey key, boolean rerun, long pauseMillis) {
+        loop.tasks().later(pauseMillis, () -> {
             if (Boolean.TRUE.equals(busy.remove(key))) {
                 survey(key);
             }
@@ -207,10 +187,6 @@ final class ObjectSurveyor {
         if (rerun) {
             requeue.accept(key);
         }
-        recheck.accept(key);
-    }
-
-    private AppInventory inventory(ComponentKey key) {
-        return inventories.getOrDefault(key.application(), AppInventory.none(key.application()));
+        loop.recheck(key);
     }
 }

@@ -2,7 +2,6 @@ package io.qonnect.agent.loop;
 
 import io.qonnect.agent.inventory.InventoryEntry;
 import io.qonnect.agent.inventory.ObjectRef;
-import io.qonnect.agent.observe.ObservedCluster;
 import io.qonnect.agent.observe.PodView;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.agent.reconcile.command.CommandOutcome;
@@ -11,7 +10,6 @@ import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.report.BatchJobStatus;
 import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;
-import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -29,11 +27,8 @@ final class ObsoleteObjectPruner {
     /** Longest pause between two attempts while no watch shows a change. Pods of others may use an object, too. */
     private static final long MAX_PAUSE_MILLIS = 300_000;
 
-    private final AgentTaskExecutor taskExecutor;
-    private final Clock clock;
-    private final ObservedCluster observed;
+    private final LoopContext loop;
     private final DriftCorrector drift;
-    private final Consumer<ComponentKey> recheck;
     private final Consumer<ComponentKey> requeue;
 
     /** The state of one component's dropped objects, valid for its newest command. */
@@ -61,21 +56,11 @@ final class ObsoleteObjectPruner {
     /**
      * Creates the pruner.
      *
-     * @param recheck reports the component's state, if the state has changed
      * @param requeue executes the component's newest command again
      */
-    ObsoleteObjectPruner(
-            AgentTaskExecutor taskExecutor,
-            Clock clock,
-            ObservedCluster observed,
-            DriftCorrector drift,
-            Consumer<ComponentKey> recheck,
-            Consumer<ComponentKey> requeue) {
-        this.taskExecutor = taskExecutor;
-        this.clock = clock;
-        this.observed = observed;
+    ObsoleteObjectPruner(LoopContext loop, DriftCorrector drift, Consumer<ComponentKey> requeue) {
+        this.loop = loop;
         this.drift = drift;
-        this.recheck = recheck;
         this.requeue = requeue;
     }
 
@@ -113,7 +98,7 @@ final class ObsoleteObjectPruner {
         ComponentKey key = seen.component();
         Situation now = new Situation(
                 prune.available,
-                observed.podsOf(OwnershipLabeler.owner(key)).stream()
+                loop.observed().podsOf(OwnershipLabeler.owner(key)).stream()
                         .map(PodView::name)
                         .toList(),
                 seen.entries(),
@@ -125,10 +110,10 @@ final class ObsoleteObjectPruner {
                 && (now.available()
                         || !now.wantedElsewhere().isEmpty()
                         || (last != null && !now.pods().containsAll(last.pods())));
-        boolean due = last != null && clock.millis() >= prune.nextAttempt;
+        boolean due = last != null && loop.clock().millis() >= prune.nextAttempt;
         if (changed || due || last == null) {
             prune.pause = due && !changed ? Math.min(MAX_PAUSE_MILLIS, prune.pause * 2) : CHECK_MILLIS;
-            prune.nextAttempt = clock.millis() + prune.pause;
+            prune.nextAttempt = loop.clock().millis() + prune.pause;
         }
         scheduleCheck(key, prune);
         if (changed || due) {
@@ -140,9 +125,9 @@ final class ObsoleteObjectPruner {
     private void scheduleCheck(ComponentKey key, PruneState prune) {
         if (!prune.checkScheduled) {
             prune.checkScheduled = true;
-            taskExecutor.later(CHECK_MILLIS, () -> {
+            loop.tasks().later(CHECK_MILLIS, () -> {
                 prune.checkScheduled = false;
-                recheck.accept(key);
+                loop.recheck(key);
             });
         }
     }

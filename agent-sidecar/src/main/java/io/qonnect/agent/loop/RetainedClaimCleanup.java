@@ -6,11 +6,8 @@ import io.qonnect.agent.reconcile.claims.RetainedClaim;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
-import io.qonnect.kb.name.KeyRanges;
 import io.qonnect.kb.report.ExpiringClaim;
-import java.time.Clock;
 import java.util.List;
-import java.util.NavigableMap;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -28,9 +25,7 @@ final class RetainedClaimCleanup {
     private static final AppKey ALL = new AppKey("qonnect-system", "claims");
 
     private final ClaimRetention retention;
-    private final AgentTaskExecutor taskExecutor;
-    private final Clock clock;
-    private final NavigableMap<ComponentKey, ComponentState> components;
+    private final LoopContext loop;
     private final Consumer<ComponentKey> requeue;
     private final Consumer<ComponentKey> expired;
     private @Nullable Consumer<List<ExpiringClaim>> sink;
@@ -46,32 +41,28 @@ final class RetainedClaimCleanup {
      * @param expired called with the component that had a claim, after the claim's time was found to be over
      */
     RetainedClaimCleanup(
+            LoopContext loop,
             ClaimRetention retention,
-            AgentTaskExecutor taskExecutor,
-            Clock clock,
-            NavigableMap<ComponentKey, ComponentState> components,
             Consumer<ComponentKey> requeue,
             Consumer<ComponentKey> expired) {
+        this.loop = loop;
         this.retention = retention;
-        this.taskExecutor = taskExecutor;
-        this.clock = clock;
-        this.components = components;
         this.requeue = requeue;
         this.expired = expired;
     }
 
     /** Reads the claims that earlier agents retained. */
     void begin() {
-        taskExecutor.work(ALL, () -> {
+        loop.tasks().work(ALL, () -> {
             try {
                 retention.load();
-                taskExecutor.runInLoop(() -> {
+                loop.tasks().runInLoop(() -> {
                     loaded = true;
                     update();
                 });
             } catch (ApiFailure failure) {
                 LOG.info("the retained claims will be read again why={}", failure.getMessage());
-                taskExecutor.runInLoop(() -> taskExecutor.later(CHECK_MILLIS, this::begin));
+                loop.tasks().runInLoop(() -> loop.tasks().later(CHECK_MILLIS, this::begin));
             }
         });
     }
@@ -95,7 +86,7 @@ final class RetainedClaimCleanup {
         seen = Set.copyOf(claims);
         if (!claims.isEmpty() && !checkScheduled) {
             checkScheduled = true;
-            taskExecutor.later(CHECK_MILLIS, this::check);
+            loop.tasks().later(CHECK_MILLIS, this::check);
         }
         claims.stream()
                 .filter(claim -> !before.contains(claim))
@@ -108,8 +99,8 @@ final class RetainedClaimCleanup {
     private void check() {
         checkScheduled = false;
         for (RetainedClaim claim : retention.known()) {
-            if (!claim.expires().isAfter(clock.instant()) && users(claim).isEmpty()) {
-                taskExecutor.work(claim.component().application(), () -> expire(claim));
+            if (!claim.expires().isAfter(loop.clock().instant()) && users(claim).isEmpty()) {
+                loop.tasks().work(claim.component().application(), () -> expire(claim));
             }
         }
         update();
@@ -118,7 +109,7 @@ final class RetainedClaimCleanup {
     private void expire(RetainedClaim claim) {
         try {
             retention.expire(claim.ref());
-            taskExecutor.runInLoop(() -> {
+            loop.tasks().runInLoop(() -> {
                 update();
                 expired.accept(claim.component());
             });
@@ -131,7 +122,7 @@ final class RetainedClaimCleanup {
     }
 
     private List<ComponentKey> users(RetainedClaim claim) {
-        return KeyRanges.componentsIn(claim.ref().namespace(), components).values().stream()
+        return loop.componentsIn(claim.ref().namespace()).values().stream()
                 .map(state -> state.command)
                 .filter(command -> command != null && claim.isWantedBy(command))
                 .map(Command::component)

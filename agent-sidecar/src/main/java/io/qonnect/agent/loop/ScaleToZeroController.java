@@ -1,26 +1,19 @@
 package io.qonnect.agent.loop;
 
-import io.qonnect.agent.inventory.AppInventory;
 import io.qonnect.agent.inventory.InventoryEntry;
 import io.qonnect.agent.keda.KedaAutoscalerPauser;
 import io.qonnect.agent.kinds.AutoscalerFinder;
 import io.qonnect.agent.observe.ComponentConditionEvaluator;
-import io.qonnect.agent.observe.ObservedCluster;
-import io.qonnect.agent.reconcile.ComponentReconciler;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.agent.scaling.Autoscaler;
 import io.qonnect.kb.command.Command;
-import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;
-import java.time.Clock;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,12 +34,7 @@ final class ScaleToZeroController {
     /** Reason of a pod that fails its readiness probe, as it does while it starts. */
     private static final String UNREADY = "Unhealthy";
 
-    private final ComponentReconciler reconciler;
-    private final AgentTaskExecutor taskExecutor;
-    private final Clock clock;
-    private final ObservedCluster observed;
-    private final Map<AppKey, AppInventory> inventories;
-    private final Consumer<ComponentKey> recheck;
+    private final LoopContext loop;
 
     /** The scale-to-zero state of one component, valid for its newest command. */
     static final class ScaleToZeroState {
@@ -60,24 +48,8 @@ final class ScaleToZeroController {
         private final Set<Autoscaler> held = new HashSet<>();
     }
 
-    /**
-     * Creates the controller.
-     *
-     * @param recheck reports the current state of a component, if the state has changed
-     */
-    ScaleToZeroController(
-            ComponentReconciler reconciler,
-            AgentTaskExecutor taskExecutor,
-            Clock clock,
-            ObservedCluster observed,
-            Map<AppKey, AppInventory> inventories,
-            Consumer<ComponentKey> recheck) {
-        this.reconciler = reconciler;
-        this.taskExecutor = taskExecutor;
-        this.clock = clock;
-        this.observed = observed;
-        this.inventories = inventories;
-        this.recheck = recheck;
+    ScaleToZeroController(LoopContext loop) {
+        this.loop = loop;
     }
 
     /**
@@ -91,8 +63,8 @@ final class ScaleToZeroController {
         }
         List<Autoscaler> autoscalers = AutoscalerFinder.in(command);
         List<Autoscaler> asleep = autoscalers.stream()
-                .filter(autoscaler ->
-                        autoscaler.sleeps() && ComponentConditionEvaluator.isAtZero(observed, autoscaler.target()))
+                .filter(autoscaler -> autoscaler.sleeps()
+                        && ComponentConditionEvaluator.isAtZero(loop.observed(), autoscaler.target()))
                 .toList();
         ScaleToZeroState scaleState = state.scaleState;
         if (entry.unproven()) {
@@ -116,12 +88,12 @@ final class ScaleToZeroController {
     private ComponentReport proven(ComponentState state, ComponentReport seen, boolean asleep) {
         ScaleToZeroState scaleState = state.scaleState;
         if (scaleState.asleep && !asleep) {
-            scaleState.wakesUntil = clock.millis() + WAKING_MILLIS;
-            taskExecutor.later(WAKING_MILLIS, () -> recheck.accept(seen.component()));
+            scaleState.wakesUntil = loop.clock().millis() + WAKING_MILLIS;
+            loop.tasks().later(WAKING_MILLIS, () -> loop.recheck(seen.component()));
         }
         scaleState.asleep = asleep;
         ComponentReport last = state.reported;
-        boolean keeps = (asleep || clock.millis() < scaleState.wakesUntil)
+        boolean keeps = (asleep || loop.clock().millis() < scaleState.wakesUntil)
                 && last != null
                 && last.condition() == CopyCondition.Available
                 && last.stamp().equals(seen.stamp())
@@ -146,15 +118,16 @@ final class ScaleToZeroController {
         if (next == null) {
             return;
         }
-        work(key, scaleState, () -> {
+        work(key, scaleState, known -> {
             KedaAutoscalerPauser.Result result =
-                    new KedaAutoscalerPauser(reconciler.api()).hold(Objects.requireNonNull(next.scaledObject()));
-            taskExecutor.runInLoop(() -> {
+                    new KedaAutoscalerPauser(loop.reconciler().api()).hold(Objects.requireNonNull(next.scaledObject()));
+            loop.tasks().runInLoop(() -> {
                 scaleState.proven |= result == KedaAutoscalerPauser.Result.PausedByOthers;
                 if (result == KedaAutoscalerPauser.Result.Held) {
                     scaleState.held.add(next);
                 }
             });
+            return known;
         });
     }
 
@@ -164,11 +137,11 @@ final class ScaleToZeroController {
      */
     private void release(
             ComponentKey key, ScaleToZeroState scaleState, InventoryEntry entry, List<Autoscaler> autoscalers) {
-        work(key, scaleState, () -> {
+        work(key, scaleState, known -> {
             try {
                 for (Autoscaler autoscaler : autoscalers) {
                     if (autoscaler.scaledObject() != null) {
-                        new KedaAutoscalerPauser(reconciler.api()).release(autoscaler.scaledObject());
+                        new KedaAutoscalerPauser(loop.reconciler().api()).release(autoscaler.scaledObject());
                     }
                 }
             } catch (ApiFailure failure) {
@@ -176,45 +149,41 @@ final class ScaleToZeroController {
                     throw failure;
                 }
             }
-            AppKey application = key.application();
-            AppInventory known =
-                    taskExecutor.read(() -> inventories.getOrDefault(application, AppInventory.none(application)));
-            AppInventory now = reconciler.recordResults(
-                    key, reconciler.stored(application, known), entry, entry.withStartupVerified());
-            taskExecutor.runInLoop(() -> inventories.put(application, now));
+            return loop.reconciler()
+                    .recordResults(
+                            key,
+                            loop.reconciler().stored(key.application(), known),
+                            entry,
+                            entry.withStartupVerified());
         });
     }
 
-    private interface Request {
-        void run() throws ApiFailure;
-    }
-
     /** Runs a request unless one is already running for the component, and checks the component again afterwards. */
-    private void work(ComponentKey key, ScaleToZeroState scaleState, Request request) {
+    private void work(ComponentKey key, ScaleToZeroState scaleState, InventoryCache.Change request) {
         if (scaleState.working) {
             return;
         }
         scaleState.working = true;
-        taskExecutor.work(key.application(), () -> {
-            try {
-                request.run();
-            } catch (ApiFailure failure) {
-                if (failure.lacksPermission()) {
-                    LOG.warn(
-                            "a sleeping component cannot be woken and counts without proof; update the agent's rights"
-                                    + " component={} why={}",
-                            key,
-                            failure.getMessage());
-                    taskExecutor.runInLoop(() -> scaleState.proven = true);
-                } else {
-                    LOG.info("the autoscaler will be asked again component={} why={}", key, failure.getMessage());
-                }
-            } finally {
-                taskExecutor.runInLoop(() -> taskExecutor.later(RETRY_MILLIS, () -> {
-                    scaleState.working = false;
-                    recheck.accept(key);
-                }));
+        Runnable checkLater = () -> loop.tasks().later(RETRY_MILLIS, () -> {
+            scaleState.working = false;
+            loop.recheck(key);
+        });
+        loop.inventories().update(key.application(), request, checkLater, failure -> {
+            if (failure.lacksPermission()) {
+                LOG.warn(
+                        "a sleeping component cannot be woken and counts without proof; update the agent's rights"
+                                + " component={} why={}",
+                        key,
+                        failure.getMessage());
+                scaleState.proven = true;
+            } else {
+                LOG.info(
+                        "the autoscaler will be asked again component={} why={}",
+                        key,
+                        failure.getMessage(),
+                        failure.getCause());
             }
+            checkLater.run();
         });
     }
 }

@@ -2,10 +2,8 @@ package io.qonnect.agent.loop;
 
 import io.qonnect.agent.inventory.AppInventory;
 import io.qonnect.agent.observe.NamespaceUsageFinder;
-import io.qonnect.agent.observe.ObservedCluster;
 import io.qonnect.agent.quota.NamespaceQuotaWriter;
 import io.qonnect.agent.quota.NamespaceSnapshot;
-import io.qonnect.agent.reconcile.ComponentReconciler;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.agent.reconcile.api.MemberClusterApi;
 import io.qonnect.agent.reconcile.command.CommandOutcome.Phase;
@@ -14,19 +12,15 @@ import io.qonnect.kb.command.Command;
 import io.qonnect.kb.command.QuotaPolicy;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
-import io.qonnect.kb.name.KeyRanges;
 import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.QuotaEnforcement;
-import java.time.Clock;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -47,13 +41,8 @@ public final class TenantQuotaController {
 
     private final MemberClusterApi api;
     private final String systemId;
-    private final AgentTaskExecutor taskExecutor;
-    private final Clock clock;
-    private final ObservedCluster observed;
+    private final LoopContext loop;
     private final IntSupplier nodes;
-    private final NavigableMap<AppKey, AppInventory> inventories;
-    private final NavigableMap<ComponentKey, ComponentState> components;
-    private final Consumer<ComponentKey> report;
 
     /** The namespaces that have a policy, or whose objects are still to be removed. */
     private final Map<String, NamespaceState> namespaces = new HashMap<>();
@@ -78,24 +67,11 @@ public final class TenantQuotaController {
         }
     }
 
-    TenantQuotaController(
-            ComponentReconciler reconciler,
-            AgentTaskExecutor taskExecutor,
-            Clock clock,
-            ObservedCluster observed,
-            IntSupplier nodes,
-            NavigableMap<AppKey, AppInventory> inventories,
-            NavigableMap<ComponentKey, ComponentState> components,
-            Consumer<ComponentKey> report) {
-        this.api = reconciler.api();
-        this.systemId = reconciler.systemId();
-        this.taskExecutor = taskExecutor;
-        this.clock = clock;
-        this.observed = observed;
+    TenantQuotaController(LoopContext loop, IntSupplier nodes) {
+        this.loop = loop;
+        this.api = loop.reconciler().api();
+        this.systemId = loop.reconciler().systemId();
         this.nodes = nodes;
-        this.inventories = inventories;
-        this.components = components;
-        this.report = report;
     }
 
     /** Starts the updates, once the commands that existed at the agent's start were passed to the event loop. */
@@ -107,14 +83,14 @@ public final class TenantQuotaController {
 
     /** Finds the objects whose policy has ended while no agent ran. */
     private void findLeftovers() {
-        taskExecutor.work(queueOf("default"), () -> {
+        loop.tasks().work(queueOf("default"), () -> {
             try {
                 Set<String> found = NamespaceQuotaWriter.namespacesWithObjects(api, systemId);
-                taskExecutor.runInLoop(() -> found.forEach(namespace -> checkSoon(namespace, state(namespace))));
+                loop.tasks().runInLoop(() -> found.forEach(namespace -> checkSoon(namespace, state(namespace))));
             } catch (ApiFailure failure) {
                 LOG.info("the quotas of tenants cannot be listed why={}", failure.getMessage());
                 if (failure.isRetriable()) {
-                    taskExecutor.later(RESYNC_MILLIS, this::findLeftovers);
+                    loop.tasks().later(RESYNC_MILLIS, this::findLeftovers);
                 }
             }
         });
@@ -123,7 +99,7 @@ public final class TenantQuotaController {
     private void resync() {
         namespaces.values().forEach(state -> state.settled = null);
         onNodesChanged();
-        taskExecutor.later(RESYNC_MILLIS, this::resync);
+        loop.tasks().later(RESYNC_MILLIS, this::resync);
     }
 
     /** Stores the policy of a namespace; null = its quota is not enforced. */
@@ -175,7 +151,7 @@ public final class TenantQuotaController {
     private void checkSoon(String namespace, NamespaceState state) {
         if (begun && !state.checkScheduled) {
             state.checkScheduled = true;
-            taskExecutor.later(BATCH_MILLIS, () -> check(namespace, state));
+            loop.tasks().later(BATCH_MILLIS, () -> check(namespace, state));
         }
     }
 
@@ -187,11 +163,11 @@ public final class TenantQuotaController {
             state.checkScheduled = false;
             return;
         }
-        taskExecutor.work(queueOf(namespace), () -> {
+        loop.tasks().work(queueOf(namespace), () -> {
             try {
                 update(namespace, state);
             } finally {
-                taskExecutor.runInLoop(() -> onChecked(namespace, state));
+                loop.tasks().runInLoop(() -> onChecked(namespace, state));
             }
         });
     }
@@ -210,9 +186,10 @@ public final class TenantQuotaController {
     private NamespaceQuotaWriter.Result update(String namespace, NamespaceState state) {
         // the snapshot is taken under the monitor, so that no worker writes older limits over newer ones
         synchronized (state.writer) {
-            NamespaceSnapshot snapshot = taskExecutor.read(() -> snapshot(namespace, state));
-            NamespaceQuotaWriter.Result result = state.writer.update(snapshot, clock.instant());
-            taskExecutor.runInLoop(() -> onUpdated(namespace, state, snapshot, result));
+            NamespaceSnapshot snapshot = loop.tasks().read(() -> snapshot(namespace, state));
+            NamespaceQuotaWriter.Result result =
+                    state.writer.update(snapshot, loop.clock().instant());
+            loop.tasks().runInLoop(() -> onUpdated(namespace, state, snapshot, result));
             return result;
         }
     }
@@ -226,7 +203,7 @@ public final class TenantQuotaController {
                 LOG.warn("the quota of a tenant is not enforced namespace={} why={}", namespace, enforcement.problem());
             }
             state.enforcement = enforcement;
-            List.copyOf(KeyRanges.componentsIn(namespace, components).keySet()).forEach(report);
+            List.copyOf(loop.componentsIn(namespace).keySet()).forEach(loop::recheck);
         }
     }
 
@@ -234,7 +211,7 @@ public final class TenantQuotaController {
         List<Command> commands = new ArrayList<>();
         List<Command> stops = new ArrayList<>();
         Set<ComponentKey> unapplied = new HashSet<>();
-        KeyRanges.componentsIn(namespace, components).forEach((key, component) -> {
+        loop.componentsIn(namespace).forEach((key, component) -> {
             Command command = component.command;
             if (command != null && command.action() == Command.Action.Run) {
                 commands.add(command);
@@ -251,13 +228,12 @@ public final class TenantQuotaController {
                 policy,
                 commands,
                 stops,
-                NamespaceUsageFinder.of(observed, namespace, commands, unapplied),
+                NamespaceUsageFinder.of(loop.observed(), namespace, commands, unapplied),
                 nodes.getAsInt());
     }
 
     private boolean runsIn(String namespace) {
-        return KeyRanges.applicationsIn(namespace, inventories).values().stream()
-                .anyMatch(AppInventory::runs);
+        return loop.inventories().in(namespace).stream().anyMatch(AppInventory::runs);
     }
 
     /** Returns the key under which workers queue the updates of a namespace. An application may share that queue. */

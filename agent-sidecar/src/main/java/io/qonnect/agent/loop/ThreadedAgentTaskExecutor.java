@@ -26,11 +26,11 @@ import org.slf4j.LoggerFactory;
 public final class ThreadedAgentTaskExecutor implements AgentTaskExecutor, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ThreadedAgentTaskExecutor.class);
 
-    private final ScheduledExecutorService loop =
-            Executors.newSingleThreadScheduledExecutor(ThreadedAgentTaskExecutor::daemon);
+    private final ScheduledExecutorService loop = Executors.newSingleThreadScheduledExecutor(this::newLoopThread);
     private final ExecutorService workers;
     private final Map<AppKey, CompletableFuture<Void>> lastTasks = new HashMap<>();
     private final Consumer<Throwable> errors;
+    private volatile @Nullable Thread loopThread;
 
     /**
      * Creates the event loop's thread and the workers. Errors in their tasks are passed to the uncaught exception
@@ -48,10 +48,16 @@ public final class ThreadedAgentTaskExecutor implements AgentTaskExecutor, AutoC
         this.workers = WorkerPools.of(workerCount, "worker");
     }
 
-    private static Thread daemon(Runnable task) {
+    private Thread newLoopThread(Runnable task) {
         Thread thread = new Thread(task, "loop");
         thread.setDaemon(true);
+        loopThread = thread;
         return thread;
+    }
+
+    @Override
+    public boolean isInLoop() {
+        return Thread.currentThread().equals(loopThread);
     }
 
     @Override

@@ -5,7 +5,9 @@ import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.List;
 import java.util.PriorityQueue;
 import java.util.function.Supplier;
 
@@ -18,12 +20,13 @@ final class SimulatedThreads implements AgentTaskExecutor {
             new PriorityQueue<>(Comparator.comparingLong(Due::at).thenComparingLong(Due::number));
     private long now;
     private long number;
+    private boolean inLoop = true;
 
     private record Due(long at, long number, Runnable task) {}
 
     @Override
     public void runInLoop(Runnable task) {
-        task.run();
+        runAs(true, task);
     }
 
     @Override
@@ -33,12 +36,30 @@ final class SimulatedThreads implements AgentTaskExecutor {
 
     @Override
     public void work(AppKey application, Runnable task) {
-        task.run();
+        runAs(false, task);
     }
 
     @Override
     public <T> T read(Supplier<T> question) {
-        return question.get();
+        List<T> answer = new ArrayList<>();
+        runInLoop(() -> answer.add(question.get()));
+        return answer.get(0);
+    }
+
+    @Override
+    public boolean isInLoop() {
+        return inLoop;
+    }
+
+    /** Runs a task in the role of the event loop or of a worker, so that every test notices access from the wrong thread. */
+    private void runAs(boolean loop, Runnable task) {
+        boolean before = inLoop;
+        inLoop = loop;
+        try {
+            task.run();
+        } finally {
+            inLoop = before;
+        }
     }
 
     /** Returns a clock that shows the simulated time. */

@@ -61,6 +61,11 @@ class KubeEventReaderTest {
             }
 
             @Override
+            public boolean isInLoop() {
+                throw new UnsupportedOperationException();
+            }
+
+            @Override
             public <T> T read(Supplier<T> question) {
                 throw new UnsupportedOperationException();
             }
