@@ -10,6 +10,7 @@
 
   <modules>
     <module>kb-topics</module>
+    <module>demand</module>
     <module>connections</module>
     <module>admission</module>
     <module>qos</module>
@@ -63,6 +64,7 @@
       <!-- modules of this project -->
       <dependency><groupId>io.qonnect</groupId><artifactId>kb-topics</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.qonnect</groupId><artifactId>kb-topics</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>io.qonnect</groupId><artifactId>demand</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.qonnect</groupId><artifactId>connections</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.qonnect</groupId><artifactId>admission</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.qonnect</groupId><artifactId>admission</artifactId><version>${project.version}</version><type>test-jar</type></dependency>

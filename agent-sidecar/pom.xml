@@ -11,6 +11,8 @@
     <dependency><groupId>io.qonnect</groupId><artifactId>connections</artifactId></dependency>
     <dependency><groupId>org.immutables</groupId><artifactId>value-annotations</artifactId></dependency>
     <dependency><groupId>io.qonnect</groupId><artifactId>kb-topics</artifactId></dependency>
+    <dependency><groupId>io.qonnect</groupId><artifactId>admission</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.qonnect</groupId><artifactId>demand</artifactId></dependency>
     <dependency><groupId>io.qonnect</groupId><artifactId>telemetry</artifactId></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId></dependency>
     <!-- the builders and protobuf classes of all kinds are excluded: the names of their class files alone would take memory in each cluster -->

@@ -12,6 +12,7 @@
     <dependency><groupId>io.qonnect</groupId><artifactId>admission</artifactId></dependency>
     <dependency><groupId>org.immutables</groupId><artifactId>value-annotations</artifactId></dependency>
     <dependency><groupId>io.qonnect</groupId><artifactId>kb-topics</artifactId></dependency>
+    <dependency><groupId>io.qonnect</groupId><artifactId>demand</artifactId></dependency>
     <dependency><groupId>io.qonnect</groupId><artifactId>qos</artifactId></dependency>
     <!-- for the first span of a trace; a client has no metrics -->
     <dependency><groupId>io.qonnect</groupId><artifactId>telemetry</artifactId><exclusions>

@@ -10,6 +10,7 @@
   <dependencies>
     <dependency><groupId>io.qonnect</groupId><artifactId>connections</artifactId></dependency>
     <dependency><groupId>io.qonnect</groupId><artifactId>kb-topics</artifactId></dependency>
+    <dependency><groupId>io.qonnect</groupId><artifactId>admission</artifactId></dependency>
     <dependency><groupId>io.qonnect</groupId><artifactId>telemetry</artifactId></dependency>
     <dependency><groupId>io.qonnect</groupId><artifactId>planner</artifactId></dependency>
     <dependency><groupId>org.apache.camel</groupId><artifactId>camel-main</artifactId></dependency>

@@ -1,6 +1,7 @@
 /**
- * Reads an application's document, and checks it alone and against its federation. Intake, the command line, the API
- * and the hub share these checks.
+ *
+ * Reads and checks what users write: applications, tenants, registrations of clusters, readings and series. Intake, the
+ * command line, the API and the hub share these checks.
  */
 @NullMarked
 package io.qonnect.admission;

@@ -14,7 +14,7 @@ class ArchitectureTest {
             .importPackages("io.qonnect.admission");
 
     @Test
-    void knowsOnlyTheContractAndJson() {
+    void knowsOnlyTheContractDemandAndParsers() {
         classes()
                 .should()
                 .onlyDependOnClassesThat()
@@ -22,6 +22,8 @@ class ArchitectureTest {
                         "java..",
                         "io.qonnect.admission..",
                         "io.qonnect.kb..",
+                        "io.qonnect.demand..",
+                        "org.snakeyaml.engine..",
                         "org.jspecify..",
                         "com.fasterxml.jackson..")
                 .check(CLASSES);
@@ -30,5 +32,11 @@ class ArchitectureTest {
     @Test
     void readsNoClock() {
         ModuleRules.readNoClock("io.qonnect.admission..").check(CLASSES);
+    }
+
+    @Test
+    void onlyTheParserUsesYaml() {
+        ModuleRules.isOnlyUsedIn("org.snakeyaml..", "io.qonnect.admission.document")
+                .check(CLASSES);
     }
 }

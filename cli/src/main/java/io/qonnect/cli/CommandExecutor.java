@@ -18,7 +18,7 @@ import io.qonnect.cli.served.CommandRequest;
 import io.qonnect.cli.served.ServedCommands;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.SuggestedCommandFormatter;
-import io.qonnect.kb.reader.SafeText;
+import io.qonnect.kb.problem.SafeText;
 import java.io.PrintWriter;
 import java.util.Arrays;
 import java.util.LinkedHashSet;

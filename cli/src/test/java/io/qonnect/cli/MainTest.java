@@ -2,8 +2,8 @@ package io.qonnect.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.qonnect.admission.document.StrictDocumentParser;
 import io.qonnect.cli.console.ExitCode;
-import io.qonnect.kb.reader.StrictDocumentParser;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -1,7 +1,7 @@
 package io.qonnect.connections;
 
 import io.qonnect.kb.name.DnsLabel;
-import io.qonnect.kb.reader.SafeText;
+import io.qonnect.kb.problem.SafeText;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;

@@ -25,6 +25,7 @@ class PackageCycleTest {
     @ValueSource(
             strings = {
                 "kb-topics",
+                "demand",
                 "connections",
                 "admission",
                 "qos",

@@ -23,6 +23,7 @@ class ArchitectureTest {
             .resideInAnyPackage(
                     "io.qonnect.qos..",
                     "io.qonnect.kb..",
+                    "io.qonnect.demand..",
                     "java.lang..",
                     "java.util..",
                     "java.time..",

@@ -1,7 +1,7 @@
 package io.qonnect.signals;
 
 import io.qonnect.connections.kafka.KafkaConnectionSettings;
-import io.qonnect.kb.reader.ReadResult;
+import io.qonnect.kb.problem.ReadResult;
 import io.qonnect.kb.record.ProductVersion;
 import io.qonnect.signals.camel.MetricSourceRunner;
 import io.qonnect.signals.config.MetricSource;

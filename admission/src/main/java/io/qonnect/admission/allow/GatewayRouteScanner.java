@@ -1,7 +1,7 @@
 package io.qonnect.admission.allow;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.qonnect.kb.reader.SafeText;
+import io.qonnect.kb.problem.SafeText;
 
 /**
  * Finds the needs of a route of the Gateway API. A route may name any Gateway, because the Gateway's owner says which

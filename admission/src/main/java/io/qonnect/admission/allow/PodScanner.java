@@ -1,12 +1,12 @@
 package io.qonnect.admission.allow;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.admission.document.LocatedValue;
+import io.qonnect.admission.document.ValueChecks;
 import io.qonnect.admission.manifest.PodSecurityCheck;
-import io.qonnect.kb.reader.LocatedValue;
-import io.qonnect.kb.reader.Problem;
-import io.qonnect.kb.reader.ProblemCollector;
-import io.qonnect.kb.reader.SafeText;
-import io.qonnect.kb.reader.ValueChecks;
+import io.qonnect.kb.problem.Problem;
+import io.qonnect.kb.problem.ProblemCollector;
+import io.qonnect.kb.problem.SafeText;
 import io.qonnect.kb.tenant.Allowance;
 import java.util.List;
 import java.util.stream.Collectors;

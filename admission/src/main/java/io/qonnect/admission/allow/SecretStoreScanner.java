@@ -1,7 +1,7 @@
 package io.qonnect.admission.allow;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.qonnect.kb.reader.SafeText;
+import io.qonnect.kb.problem.SafeText;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;

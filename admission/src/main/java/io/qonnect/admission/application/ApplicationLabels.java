@@ -2,7 +2,7 @@ package io.qonnect.admission.application;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.kb.name.LabelSyntax;
-import io.qonnect.kb.reader.SafeText;
+import io.qonnect.kb.problem.SafeText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,12 +1,12 @@
 package io.qonnect.admission.application;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.admission.document.ValueChecks;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.EndpointPlaceholderResolver;
-import io.qonnect.kb.reader.ErrorCodes;
-import io.qonnect.kb.reader.Problem;
-import io.qonnect.kb.reader.ValueChecks;
+import io.qonnect.kb.problem.ErrorCodes;
+import io.qonnect.kb.problem.Problem;
 import io.qonnect.kb.record.Json;
 import java.util.List;
 import java.util.regex.Pattern;

@@ -1,20 +1,22 @@
 package io.qonnect.admission.application;
 
+import com.fasterxml.jackson.databind.node.MissingNode;
 import io.qonnect.admission.camel.CamelTraitReader;
+import io.qonnect.admission.document.LocatedValue;
+import io.qonnect.admission.document.ValueChecks;
 import io.qonnect.admission.manifest.ComponentResourceRequest;
 import io.qonnect.admission.manifest.DuplicateListKeyCheck;
 import io.qonnect.admission.manifest.HookFilter;
 import io.qonnect.admission.manifest.Manifest;
 import io.qonnect.admission.manifest.ManifestReader;
+import io.qonnect.admission.manifest.PodResourceCheck;
 import io.qonnect.admission.manifest.PodSecurityCheck;
 import io.qonnect.admission.manifest.PodSelectorCheck;
 import io.qonnect.admission.manifest.RoleBindingCheck;
+import io.qonnect.demand.PodRequestCalculator;
 import io.qonnect.kb.cluster.Resources;
-import io.qonnect.kb.demand.PodRequestCalculator;
-import io.qonnect.kb.reader.DidYouMean;
-import io.qonnect.kb.reader.ErrorCodes;
-import io.qonnect.kb.reader.LocatedValue;
-import io.qonnect.kb.reader.ValueChecks;
+import io.qonnect.kb.problem.DidYouMean;
+import io.qonnect.kb.problem.ErrorCodes;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -48,7 +50,7 @@ final class ComponentReader {
     private final PlacementConstraintReader placement;
     private final PodSecurityCheck security;
     private final DuplicateListKeyCheck lists;
-    private final PodRequestCalculator requests;
+    private final PodResourceCheck resources;
     private final PodSelectorCheck selector;
     private final RoleBindingCheck bindings;
 
@@ -59,7 +61,7 @@ final class ComponentReader {
         this.placement = new PlacementConstraintReader(checks);
         this.security = new PodSecurityCheck(checks);
         this.lists = new DuplicateListKeyCheck(checks);
-        this.requests = new PodRequestCalculator(checks);
+        this.resources = new PodResourceCheck(checks);
         this.selector = new PodSelectorCheck(checks);
         this.bindings = new RoleBindingCheck(checks, namespace);
     }
@@ -143,7 +145,7 @@ final class ComponentReader {
 
     /** Returns the request of one pod of an object, and checks the pod template. */
     private Resources request(Manifest object) {
-        Optional<LocatedValue> pod = object.kind().template(object.at()).flatMap(t -> t.field("spec"));
+        Optional<LocatedValue> pod = object.podTemplate().flatMap(t -> t.field("spec"));
         pod.ifPresent(security::check);
         selector.check(object);
         bindings.check(object);
@@ -153,9 +155,13 @@ final class ComponentReader {
             Optional<LocatedValue> container = CamelTraitReader.container(object.at());
             container.ifPresent(security::checkTrait);
             CamelTraitReader.securityContext(object.at()).ifPresent(security::checkTrait);
-            return requests.ofTrait(container);
+            container.ifPresent(resources::checkTrait);
+            return PodRequestCalculator.ofTrait(
+                    container.map(LocatedValue::value).orElse(MissingNode.getInstance()));
         }
-        Resources one = pod.map(requests::of).orElse(Resources.ZERO);
+        pod.ifPresent(resources::check);
+        Resources one =
+                pod.map(LocatedValue::value).map(PodRequestCalculator::ofSpec).orElse(Resources.ZERO);
         return object.kind().countsAsRequest() ? one : Resources.ZERO;
     }
 

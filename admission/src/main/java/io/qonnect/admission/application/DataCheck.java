@@ -1,14 +1,14 @@
 package io.qonnect.admission.application;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.admission.document.LocatedValue;
+import io.qonnect.admission.document.ValueChecks;
 import io.qonnect.admission.manifest.Manifest;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.manifest.ManifestKind;
 import io.qonnect.kb.data.DataPermit;
-import io.qonnect.kb.reader.ErrorCodes;
-import io.qonnect.kb.reader.LocatedValue;
-import io.qonnect.kb.reader.ValueChecks;
+import io.qonnect.kb.problem.ErrorCodes;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Matcher;

@@ -1,6 +1,8 @@
 package io.qonnect.admission.application;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.admission.document.LocatedValue;
+import io.qonnect.admission.document.ValueChecks;
 import io.qonnect.admission.manifest.Manifest;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ClaimPolicy;
@@ -9,10 +11,8 @@ import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.ObjectIds;
 import io.qonnect.kb.application.manifest.ClaimMountFinder;
 import io.qonnect.kb.application.manifest.ManifestKind;
-import io.qonnect.kb.reader.ErrorCodes;
-import io.qonnect.kb.reader.LocatedValue;
-import io.qonnect.kb.reader.SafeText;
-import io.qonnect.kb.reader.ValueChecks;
+import io.qonnect.kb.problem.ErrorCodes;
+import io.qonnect.kb.problem.SafeText;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -39,7 +39,8 @@ final class DataClaimCheck {
                 checkClaim(object.at(), object.name(), component);
             } else if (object.kind() == ManifestKind.StatefulSet) {
                 List<String> ids = ObjectIds.claimsOf(object.object());
-                List<LocatedValue> templates = field(object.at(), "spec", "volumeClaimTemplates")
+                List<LocatedValue> templates = object.at()
+                        .descendant("spec", "volumeClaimTemplates")
                         .map(LocatedValue::items)
                         .orElse(List.of());
                 for (int i = 0; i < Math.min(ids.size(), templates.size()); i++) {
@@ -81,13 +82,13 @@ final class DataClaimCheck {
     }
 
     private void checkVolume(LocatedValue claim) {
-        field(claim, "spec", "volumeMode")
+        claim.descendant("spec", "volumeMode")
                 .filter(mode -> mode.value().asText().equals("Block"))
                 .ifPresent(mode -> wrong(
                         mode,
                         "a move copies files, and no block devices",
                         "Write volumeMode: Filesystem, or remove data"));
-        field(claim, "spec", "accessModes")
+        claim.descendant("spec", "accessModes")
                 .filter(modes -> !modes.value().isEmpty()
                         && modes.value().valueStream().map(JsonNode::asText).allMatch("ReadOnlyMany"::equals))
                 .ifPresent(modes -> refuse(
@@ -95,13 +96,15 @@ final class DataClaimCheck {
                         "has only ReadOnlyMany",
                         "a move writes the data into the claim",
                         "Add ReadWriteOnce, or remove data"));
-        field(claim, "spec", "volumeName")
+        claim.descendant("spec", "volumeName")
                 .filter(volume -> !volume.value().asText().isEmpty())
                 .ifPresent(volume -> wrong(volume, NEW_VOLUME, "Remove it, or remove data"));
-        field(claim, "spec", "selector")
+        claim.descendant("spec", "selector")
                 .ifPresent(selector ->
                         refuse(selector, "selects existing volumes", NEW_VOLUME, "Remove it, or remove data"));
-        Stream.of(field(claim, "spec", "storageClassName"), field(claim, "metadata", "annotations", CLASS_ANNOTATION))
+        Stream.of(
+                        claim.descendant("spec", "storageClassName"),
+                        claim.descendant("metadata", "annotations", CLASS_ANNOTATION))
                 .flatMap(Optional::stream)
                 .filter(storageClass -> "".equals(storageClass.value().textValue()))
                 .forEach(storageClass -> refuse(
@@ -110,7 +113,7 @@ final class DataClaimCheck {
                         NEW_VOLUME,
                         "Name a storage class, or remove it to get each cluster's default"));
         Stream.of("dataSource", "dataSourceRef")
-                .flatMap(name -> field(claim, "spec", name).stream())
+                .flatMap(name -> claim.descendant("spec", name).stream())
                 .forEach(source -> refuse(
                         source,
                         "is given in a component with data",
@@ -161,14 +164,6 @@ final class DataClaimCheck {
     /** Whether a claim is one of those that a template stands for, as {@code data-db-0} is for {@code data-db-*}. */
     private static boolean isInstance(String claim, String template) {
         return ObjectIds.namesClaim(ObjectIds.of("v1", "PersistentVolumeClaim", template), claim);
-    }
-
-    private static Optional<LocatedValue> field(LocatedValue from, String... steps) {
-        Optional<LocatedValue> at = Optional.of(from);
-        for (String step : steps) {
-            at = at.flatMap(parent -> parent.field(step));
-        }
-        return at;
     }
 
     private void wrong(LocatedValue at, String why, String fix) {

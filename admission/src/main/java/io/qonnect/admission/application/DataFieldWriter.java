@@ -8,11 +8,11 @@ import io.qonnect.kb.data.DataPermit;
 import java.util.List;
 
 /** Reverses {@link DataReader} when an application is written as a document. */
-public final class DataFieldWriter {
+final class DataFieldWriter {
     private DataFieldWriter() {}
 
     /** Adds the field {@code data} to a component's node, if the component has one. */
-    public static void write(ObjectNode at, ComponentSpec component) {
+    static void write(ObjectNode at, ComponentSpec component) {
         DataSpec data = component.data();
         if (data != null) {
             at.putObject("data")
@@ -24,7 +24,7 @@ public final class DataFieldWriter {
     }
 
     /** Returns the manifests of a component without the permit's variable that the reader has added. */
-    public static List<JsonNode> manifestsAsWritten(ComponentSpec component) {
+    static List<JsonNode> manifestsAsWritten(ComponentSpec component) {
         return component.data() == null
                 ? component.manifests()
                 : component.manifests().stream().map(DataPermit::removeFrom).toList();

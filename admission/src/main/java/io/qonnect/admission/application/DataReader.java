@@ -1,15 +1,15 @@
 package io.qonnect.admission.application;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.admission.document.LocatedValue;
+import io.qonnect.admission.document.ValueChecks;
 import io.qonnect.admission.manifest.Manifest;
 import io.qonnect.admission.manifest.ManifestReader;
 import io.qonnect.kb.application.DataSpec;
 import io.qonnect.kb.application.DataSpec.MoveFor;
 import io.qonnect.kb.data.DataPermit;
 import io.qonnect.kb.name.ComponentKey;
-import io.qonnect.kb.reader.ErrorCodes;
-import io.qonnect.kb.reader.LocatedValue;
-import io.qonnect.kb.reader.ValueChecks;
+import io.qonnect.kb.problem.ErrorCodes;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

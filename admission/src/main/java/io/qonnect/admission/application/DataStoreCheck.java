@@ -1,6 +1,8 @@
 package io.qonnect.admission.application;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.admission.document.LocatedValue;
+import io.qonnect.admission.document.ValueChecks;
 import io.qonnect.admission.manifest.Manifest;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSpec;
@@ -9,9 +11,7 @@ import io.qonnect.kb.application.DataSpec;
 import io.qonnect.kb.application.EndpointPlaceholderResolver;
 import io.qonnect.kb.application.ObjectIds;
 import io.qonnect.kb.application.manifest.ManifestKind;
-import io.qonnect.kb.reader.ErrorCodes;
-import io.qonnect.kb.reader.LocatedValue;
-import io.qonnect.kb.reader.ValueChecks;
+import io.qonnect.kb.problem.ErrorCodes;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;

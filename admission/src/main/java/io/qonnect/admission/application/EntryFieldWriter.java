@@ -13,7 +13,7 @@ import java.util.Optional;
  * Reverses {@link EntrySplitter} when an application is written as a document. Ingresses, routes and load
  * balancers that became a separate component go back into the component in which the user wrote them.
  */
-public final class EntryFieldWriter {
+final class EntryFieldWriter {
     private EntryFieldWriter() {}
 
     /**
@@ -21,7 +21,7 @@ public final class EntryFieldWriter {
      * component's node in a document. Does nothing if the component has no entry settings. Call this after writing the
      * component's own manifests.
      */
-    public static void write(ObjectNode at, ApplicationSpec spec, ComponentSpec component) {
+    static void write(ObjectNode at, ApplicationSpec spec, ComponentSpec component) {
         Optional<ComponentSpec> split = EntrySplitter.entryPointOf(spec, component.name());
         EntrySpec entry = split.orElse(component).entry();
         if (entry == null) {

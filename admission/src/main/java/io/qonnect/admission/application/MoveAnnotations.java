@@ -1,11 +1,11 @@
 package io.qonnect.admission.application;
 
+import io.qonnect.admission.document.LocatedValue;
+import io.qonnect.admission.document.ValueChecks;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.EntrySplitter;
-import io.qonnect.kb.reader.ErrorCodes;
-import io.qonnect.kb.reader.LocatedValue;
-import io.qonnect.kb.reader.ValueChecks;
+import io.qonnect.kb.problem.ErrorCodes;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.qonnect.admission.application;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.qonnect.kb.reader.DocumentParseResult;
+import io.qonnect.admission.document.DocumentParseResult;
 import io.qonnect.kb.record.Json;
 
 /**

@@ -1,14 +1,14 @@
 package io.qonnect.admission.application;
 
+import io.qonnect.admission.document.DocumentParseResult;
+import io.qonnect.admission.document.LocatedValue;
+import io.qonnect.admission.document.StrictDocumentParser;
+import io.qonnect.admission.document.ValueChecks;
 import io.qonnect.kb.cluster.Tier;
-import io.qonnect.kb.reader.DocumentParseResult;
-import io.qonnect.kb.reader.ErrorCodes;
-import io.qonnect.kb.reader.LocatedValue;
-import io.qonnect.kb.reader.Problem;
-import io.qonnect.kb.reader.ProblemCollector;
-import io.qonnect.kb.reader.ReadResult;
-import io.qonnect.kb.reader.StrictDocumentParser;
-import io.qonnect.kb.reader.ValueChecks;
+import io.qonnect.kb.problem.ErrorCodes;
+import io.qonnect.kb.problem.Problem;
+import io.qonnect.kb.problem.ProblemCollector;
+import io.qonnect.kb.problem.ReadResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,12 +1,12 @@
 package io.qonnect.admission.application;
 
+import io.qonnect.admission.document.LocatedValue;
+import io.qonnect.admission.document.StrictDocumentParser;
+import io.qonnect.admission.document.ValueChecks;
 import io.qonnect.admission.manifest.ManifestReader;
 import io.qonnect.kb.cluster.Tier;
-import io.qonnect.kb.reader.ErrorCodes;
-import io.qonnect.kb.reader.LocatedValue;
-import io.qonnect.kb.reader.ReadResult;
-import io.qonnect.kb.reader.StrictDocumentParser;
-import io.qonnect.kb.reader.ValueChecks;
+import io.qonnect.kb.problem.ErrorCodes;
+import io.qonnect.kb.problem.ReadResult;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;

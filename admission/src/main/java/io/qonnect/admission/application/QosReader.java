@@ -1,18 +1,18 @@
 package io.qonnect.admission.application;
 
+import io.qonnect.admission.document.LocatedValue;
+import io.qonnect.admission.document.ValueChecks;
 import io.qonnect.kb.application.Constraint;
 import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.application.QosSpec;
 import io.qonnect.kb.application.RankingAlgorithm;
 import io.qonnect.kb.application.UnknownValuePolicy;
 import io.qonnect.kb.cluster.Metric;
+import io.qonnect.kb.problem.DidYouMean;
+import io.qonnect.kb.problem.ErrorCodes;
+import io.qonnect.kb.problem.SafeText;
 import io.qonnect.kb.quantity.Amount;
 import io.qonnect.kb.quantity.ParsedQuantity;
-import io.qonnect.kb.reader.DidYouMean;
-import io.qonnect.kb.reader.ErrorCodes;
-import io.qonnect.kb.reader.LocatedValue;
-import io.qonnect.kb.reader.SafeText;
-import io.qonnect.kb.reader.ValueChecks;
 import io.qonnect.kb.reading.LenientMetricValueParser;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,10 +1,10 @@
 package io.qonnect.admission.application;
 
+import io.qonnect.admission.document.LocatedValue;
+import io.qonnect.admission.document.ValueChecks;
 import io.qonnect.kb.application.ServiceLevel;
+import io.qonnect.kb.problem.ErrorCodes;
 import io.qonnect.kb.quantity.Amount;
-import io.qonnect.kb.reader.ErrorCodes;
-import io.qonnect.kb.reader.LocatedValue;
-import io.qonnect.kb.reader.ValueChecks;
 import io.qonnect.kb.reading.LenientMetricValueParser;
 import io.qonnect.kb.reading.ServiceReading;
 import java.time.Duration;

@@ -1,6 +1,8 @@
 package io.qonnect.admission.application;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.admission.document.LocatedValue;
+import io.qonnect.admission.document.ValueChecks;
 import io.qonnect.admission.manifest.Manifest;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ClaimUsage;
@@ -11,10 +13,8 @@ import io.qonnect.kb.application.Spread;
 import io.qonnect.kb.application.manifest.ClaimMountFinder;
 import io.qonnect.kb.application.manifest.ManifestKind;
 import io.qonnect.kb.camel.CamelScheduleDetector;
-import io.qonnect.kb.reader.ErrorCodes;
-import io.qonnect.kb.reader.LocatedValue;
-import io.qonnect.kb.reader.SafeText;
-import io.qonnect.kb.reader.ValueChecks;
+import io.qonnect.kb.problem.ErrorCodes;
+import io.qonnect.kb.problem.SafeText;
 import java.util.List;
 import java.util.Optional;
 

@@ -8,11 +8,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Writes the fields {@code spread} and {@code rollout} of a document, so that reading them gives the same values. */
-public final class SpreadFieldWriter {
+final class SpreadFieldWriter {
     private SpreadFieldWriter() {}
 
     /** Adds the field {@code spread} to a component's node, if the component has one. */
-    public static void writeSpread(ObjectNode component, @Nullable Spread spread) {
+    static void writeSpread(ObjectNode component, @Nullable Spread spread) {
         if (spread == null) {
             return;
         }
@@ -34,7 +34,7 @@ public final class SpreadFieldWriter {
     }
 
     /** Adds the field {@code rollout} to the node of a spec, if the application has one. */
-    public static void writeRollout(ObjectNode spec, @Nullable RolloutSpec rollout) {
+    static void writeRollout(ObjectNode spec, @Nullable RolloutSpec rollout) {
         if (rollout == null) {
             return;
         }

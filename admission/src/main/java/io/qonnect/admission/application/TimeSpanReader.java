@@ -1,10 +1,10 @@
 package io.qonnect.admission.application;
 
+import io.qonnect.admission.document.LocatedValue;
+import io.qonnect.admission.document.ValueChecks;
+import io.qonnect.kb.problem.ErrorCodes;
 import io.qonnect.kb.quantity.DurationParser;
 import io.qonnect.kb.quantity.ParsedQuantity;
-import io.qonnect.kb.reader.ErrorCodes;
-import io.qonnect.kb.reader.LocatedValue;
-import io.qonnect.kb.reader.ValueChecks;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;

@@ -1,11 +1,11 @@
 package io.qonnect.admission.application;
 
+import io.qonnect.admission.document.LocatedValue;
+import io.qonnect.admission.document.ValueChecks;
 import io.qonnect.kb.application.StatedTraffic;
+import io.qonnect.kb.problem.ErrorCodes;
 import io.qonnect.kb.quantity.DataRateParser;
 import io.qonnect.kb.quantity.ParsedQuantity;
-import io.qonnect.kb.reader.ErrorCodes;
-import io.qonnect.kb.reader.LocatedValue;
-import io.qonnect.kb.reader.ValueChecks;
 import io.qonnect.kb.reading.TrafficDirection;
 import java.util.List;
 import java.util.Optional;

@@ -1,5 +1,6 @@
 package io.qonnect.admission.application;
 
+import io.qonnect.admission.document.LocatedValue;
 import io.qonnect.admission.manifest.ComponentResourceRequest;
 import io.qonnect.admission.manifest.Manifest;
 import io.qonnect.kb.application.ClusterAffinity;
@@ -7,7 +8,6 @@ import io.qonnect.kb.application.DataSpec;
 import io.qonnect.kb.application.ServiceLevel;
 import io.qonnect.kb.application.Spread;
 import io.qonnect.kb.cluster.Tier;
-import io.qonnect.kb.reader.LocatedValue;
 import java.util.List;
 import java.util.Optional;
 

@@ -9,7 +9,7 @@ import io.qonnect.admission.allow.PodScanner;
 import io.qonnect.admission.allow.ServiceScanner;
 import io.qonnect.admission.allow.VolumeScanner;
 import io.qonnect.admission.keda.KedaIdentityScanner;
-import io.qonnect.kb.reader.SafeText;
+import io.qonnect.kb.problem.SafeText;
 import io.qonnect.kb.tenant.Allowance;
 import java.util.ArrayList;
 import java.util.List;

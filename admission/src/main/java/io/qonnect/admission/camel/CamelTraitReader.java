@@ -1,8 +1,8 @@
 package io.qonnect.admission.camel;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.qonnect.kb.reader.LocatedValue;
-import io.qonnect.kb.reader.ValueChecks;
+import io.qonnect.admission.document.LocatedValue;
+import io.qonnect.admission.document.ValueChecks;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

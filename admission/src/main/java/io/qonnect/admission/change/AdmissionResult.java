@@ -1,7 +1,7 @@
 package io.qonnect.admission.change;
 
 import io.qonnect.kb.application.Wish;
-import io.qonnect.kb.reader.Problem;
+import io.qonnect.kb.problem.Problem;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,8 @@
 package io.qonnect.admission.change;
 
 import io.qonnect.kb.name.AppKey;
-import io.qonnect.kb.reader.ErrorCodes;
-import io.qonnect.kb.reader.Problem;
+import io.qonnect.kb.problem.ErrorCodes;
+import io.qonnect.kb.problem.Problem;
 import io.qonnect.kb.record.ChangeHeaders;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

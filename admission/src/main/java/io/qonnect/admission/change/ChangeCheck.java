@@ -1,6 +1,6 @@
 package io.qonnect.admission.change;
 
-import io.qonnect.kb.reader.ErrorCodes;
+import io.qonnect.kb.problem.ErrorCodes;
 import java.util.List;
 
 /**

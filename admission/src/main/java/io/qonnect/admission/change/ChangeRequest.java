@@ -1,10 +1,10 @@
 package io.qonnect.admission.change;
 
 import io.qonnect.admission.application.OrphanDeletionFormat;
+import io.qonnect.admission.document.DocumentParseResult;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.name.AppKey;
-import io.qonnect.kb.reader.DocumentParseResult;
 import io.qonnect.kb.record.ChangeHeaders;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

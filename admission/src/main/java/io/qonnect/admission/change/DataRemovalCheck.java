@@ -2,8 +2,8 @@ package io.qonnect.admission.change;
 
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ClusterAffinity;
-import io.qonnect.kb.reader.ErrorCodes;
-import io.qonnect.kb.reader.Problem;
+import io.qonnect.kb.problem.ErrorCodes;
+import io.qonnect.kb.problem.Problem;
 import java.util.List;
 import java.util.stream.Stream;
 

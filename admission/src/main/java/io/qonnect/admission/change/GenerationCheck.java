@@ -1,9 +1,9 @@
 package io.qonnect.admission.change;
 
 import io.qonnect.kb.name.AppKey;
-import io.qonnect.kb.reader.ErrorCodes;
-import io.qonnect.kb.reader.Problem;
-import io.qonnect.kb.reader.SafeText;
+import io.qonnect.kb.problem.ErrorCodes;
+import io.qonnect.kb.problem.Problem;
+import io.qonnect.kb.problem.SafeText;
 import io.qonnect.kb.record.ChangeHeaders;
 import io.qonnect.kb.record.ExpectedGeneration;
 import java.util.Optional;

@@ -2,9 +2,9 @@ package io.qonnect.admission.change;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.admission.application.ApplicationReader;
+import io.qonnect.admission.document.DocumentParseResult;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.name.DnsLabel;
-import io.qonnect.kb.reader.DocumentParseResult;
 import io.qonnect.kb.record.Json;
 
 /**

@@ -9,7 +9,7 @@ import io.qonnect.admission.tenant.TenantCheck;
 import io.qonnect.admission.tenant.TenantViolation;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.Wish;
-import io.qonnect.kb.reader.Problem;
+import io.qonnect.kb.problem.Problem;
 import io.qonnect.kb.tenant.ClusterLimit;
 import io.qonnect.kb.tenant.Tenant;
 import java.util.List;

@@ -1,14 +1,13 @@
 package io.qonnect.admission.kubernetes;
 
-import io.qonnect.kb.reader.DidYouMean;
-import io.qonnect.kb.reader.ErrorCodes;
-import io.qonnect.kb.reader.LocatedValue;
-import io.qonnect.kb.reader.ValueChecks;
+import io.qonnect.admission.document.LocatedValue;
+import io.qonnect.admission.document.ValueChecks;
+import io.qonnect.demand.CronField;
+import io.qonnect.kb.problem.DidYouMean;
+import io.qonnect.kb.problem.ErrorCodes;
 import java.time.ZoneId;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -16,23 +15,8 @@ import java.util.stream.Stream;
 /** Checks the schedule and the time zone of a CronJob, as an API server does. */
 final class CronScheduleCheck {
 
-    /** One of the five fields of a schedule. {@code names} stand for the numbers from {@code min} on. */
-    private record Field(String name, int min, int max, List<String> names) {}
-
-    private static final List<Field> FIELDS = List.of(
-            new Field("minute", 0, 59, List.of()),
-            new Field("hour", 0, 23, List.of()),
-            new Field("day of the month", 1, 31, List.of()),
-            new Field(
-                    "month",
-                    1,
-                    12,
-                    List.of("jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec")),
-            new Field("day of the week", 0, 6, List.of("sun", "mon", "tue", "wed", "thu", "fri", "sat")));
-
     private static final Pattern MACRO =
             Pattern.compile("@(yearly|annually|monthly|weekly|daily|midnight|hourly|every .+)");
-    private static final Pattern RANGE = Pattern.compile("(?:[*?][^/]*|(\\w+)(?:-(\\w+))?)(?:/0*[1-9][0-9]*)?");
 
     /** The zones of Java, and those of the IANA database that Java omits or that an older JDK lacks. */
     private static final Set<String> ZONES = Stream.concat(
@@ -58,9 +42,9 @@ final class CronScheduleCheck {
         if (schedule.contains("TZ=")) {
             checks.add(
                     at.wrong(ErrorCodes.VALUE, "a schedule cannot name a time zone", "Write the zone under timeZone"));
-        } else if (values.size() == FIELDS.size()) {
+        } else if (values.size() == CronField.ALL.size()) {
             for (int i = 0; i < values.size(); i++) {
-                checkField(at, FIELDS.get(i), values.get(i), checks);
+                checkField(at, CronField.ALL.get(i), values.get(i), checks);
             }
         } else if (!MACRO.matcher(schedule).matches()) {
             checks.add(at.wrong(
@@ -70,33 +54,14 @@ final class CronScheduleCheck {
         }
     }
 
-    private static void checkField(LocatedValue at, Field field, String value, ValueChecks checks) {
-        if (!Stream.of(value.split(",", -1)).allMatch(range -> range.isEmpty() || isRange(range, field))) {
+    private static void checkField(LocatedValue at, CronField field, String value, ValueChecks checks) {
+        if (field.parse(value).isEmpty()) {
             checks.add(at.wrong(
                     ErrorCodes.VALUE,
                     "the " + field.name() + " is *, or numbers, ranges and steps from " + field.min() + " to "
                             + field.max(),
                     "Correct the " + field.name()));
         }
-    }
-
-    private static boolean isRange(String text, Field field) {
-        Matcher range = RANGE.matcher(text);
-        if (!range.matches() || range.group(1) == null) {
-            return range.matches();
-        }
-        int first = number(range.group(1), field);
-        int last = range.group(2) == null ? first : number(range.group(2), field);
-        return field.min() <= first && first <= last && last <= field.max();
-    }
-
-    /** Returns the value of a number or name; -1 = the text is neither. */
-    private static int number(String text, Field field) {
-        int named = field.names().indexOf(text.toLowerCase(Locale.ROOT));
-        if (named >= 0) {
-            return field.min() + named;
-        }
-        return text.matches("[0-9]{1,9}") ? Integer.parseInt(text) : -1;
     }
 
     static void checkTimeZone(LocatedValue at, ValueChecks checks) {

@@ -1,10 +1,10 @@
 package io.qonnect.admission.kubernetes;
 
+import io.qonnect.admission.document.LocatedValue;
+import io.qonnect.admission.document.ValueChecks;
 import io.qonnect.kb.name.DnsLabel;
 import io.qonnect.kb.name.LabelSyntax;
-import io.qonnect.kb.reader.ErrorCodes;
-import io.qonnect.kb.reader.LocatedValue;
-import io.qonnect.kb.reader.ValueChecks;
+import io.qonnect.kb.problem.ErrorCodes;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;

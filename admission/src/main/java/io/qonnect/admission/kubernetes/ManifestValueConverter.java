@@ -6,8 +6,8 @@ import com.fasterxml.jackson.databind.node.IntNode;
 import com.fasterxml.jackson.databind.node.LongNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import io.qonnect.kb.reader.AmbiguousScalar;
-import io.qonnect.kb.reader.LocatedValue;
+import io.qonnect.admission.document.AmbiguousScalar;
+import io.qonnect.admission.document.LocatedValue;
 import java.util.List;
 import java.util.Map;
 

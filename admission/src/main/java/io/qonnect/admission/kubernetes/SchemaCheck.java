@@ -1,12 +1,12 @@
 package io.qonnect.admission.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.admission.document.LocatedValue;
+import io.qonnect.admission.document.ValueChecks;
+import io.qonnect.kb.problem.DidYouMean;
+import io.qonnect.kb.problem.ErrorCodes;
+import io.qonnect.kb.problem.SafeText;
 import io.qonnect.kb.quantity.KubernetesQuantityParser;
-import io.qonnect.kb.reader.DidYouMean;
-import io.qonnect.kb.reader.ErrorCodes;
-import io.qonnect.kb.reader.LocatedValue;
-import io.qonnect.kb.reader.SafeText;
-import io.qonnect.kb.reader.ValueChecks;
 import io.qonnect.kb.seal.SealedValue;
 import java.util.HashSet;
 import java.util.Map;

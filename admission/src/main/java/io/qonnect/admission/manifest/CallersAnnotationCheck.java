@@ -1,10 +1,10 @@
 package io.qonnect.admission.manifest;
 
+import io.qonnect.admission.document.LocatedValue;
 import io.qonnect.kb.name.DnsLabel;
-import io.qonnect.kb.reader.ErrorCodes;
-import io.qonnect.kb.reader.LocatedValue;
-import io.qonnect.kb.reader.Problem;
-import io.qonnect.kb.reader.SafeText;
+import io.qonnect.kb.problem.ErrorCodes;
+import io.qonnect.kb.problem.Problem;
+import io.qonnect.kb.problem.SafeText;
 import java.util.Optional;
 import java.util.stream.Stream;
 

@@ -1,9 +1,9 @@
 package io.qonnect.admission.manifest;
 
+import io.qonnect.admission.document.LocatedValue;
+import io.qonnect.demand.PodRequestCalculator;
 import io.qonnect.kb.application.manifest.ManifestKind;
 import io.qonnect.kb.cluster.Resources;
-import io.qonnect.kb.demand.PodRequestCalculator;
-import io.qonnect.kb.reader.LocatedValue;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;

@@ -1,12 +1,12 @@
 package io.qonnect.admission.manifest;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.admission.document.LocatedValue;
 import io.qonnect.kb.application.FormatConversion;
 import io.qonnect.kb.application.ObjectIds;
 import io.qonnect.kb.application.manifest.ToolMarks;
 import io.qonnect.kb.application.manifest.ToolMarks.Effect;
 import io.qonnect.kb.application.manifest.ToolMarks.Mark;
-import io.qonnect.kb.reader.LocatedValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

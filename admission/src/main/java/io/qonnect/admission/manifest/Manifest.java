@@ -1,8 +1,9 @@
 package io.qonnect.admission.manifest;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.admission.document.LocatedValue;
 import io.qonnect.kb.application.manifest.ManifestKind;
-import io.qonnect.kb.reader.LocatedValue;
+import java.util.Optional;
 
 /**
  * One Kubernetes object of a component.
@@ -22,5 +23,9 @@ public record Manifest(ManifestKind kind, String kindName, String name, LocatedV
     /** Returns the desired replicas of a workload. The value is final once its component has been read. */
     public int replicas() {
         return object.path("spec").path("replicas").asInt(1);
+    }
+
+    public Optional<LocatedValue> podTemplate() {
+        return kind.templatePath().flatMap(at::descendant);
     }
 }

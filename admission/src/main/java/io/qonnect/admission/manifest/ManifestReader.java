@@ -3,17 +3,17 @@ package io.qonnect.admission.manifest;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.admission.document.LocatedValue;
+import io.qonnect.admission.document.SopsDetector;
+import io.qonnect.admission.document.ValueChecks;
 import io.qonnect.admission.kubernetes.SchemaCheck;
 import io.qonnect.kb.application.CrossAppServiceRef;
 import io.qonnect.kb.application.manifest.ManifestKind;
 import io.qonnect.kb.name.DnsLabel;
-import io.qonnect.kb.reader.DidYouMean;
-import io.qonnect.kb.reader.ErrorCodes;
-import io.qonnect.kb.reader.LocatedValue;
-import io.qonnect.kb.reader.Problem;
-import io.qonnect.kb.reader.SafeText;
-import io.qonnect.kb.reader.SopsDetector;
-import io.qonnect.kb.reader.ValueChecks;
+import io.qonnect.kb.problem.DidYouMean;
+import io.qonnect.kb.problem.ErrorCodes;
+import io.qonnect.kb.problem.Problem;
+import io.qonnect.kb.problem.SafeText;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -104,7 +104,8 @@ public final class ManifestReader {
         if (kind.isPresent() && name.isPresent() && isWellFormed) {
             // in a custom resource, the template's metadata need not be an object
             kind.get()
-                    .template(at)
+                    .templatePath()
+                    .flatMap(at::descendant)
                     .flatMap(template -> template.field("metadata"))
                     .filter(metadata -> kind.get().isThirdParty() || checks.isObject(metadata))
                     .ifPresent(metadata -> checkLabels(metadata, false));

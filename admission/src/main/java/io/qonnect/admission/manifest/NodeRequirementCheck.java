@@ -1,10 +1,9 @@
 package io.qonnect.admission.manifest;
 
+import io.qonnect.admission.document.LocatedValue;
+import io.qonnect.admission.document.ValueChecks;
 import io.qonnect.kb.application.ClusterAffinity;
-import io.qonnect.kb.demand.PodRequestCalculator;
-import io.qonnect.kb.reader.ErrorCodes;
-import io.qonnect.kb.reader.LocatedValue;
-import io.qonnect.kb.reader.ValueChecks;
+import io.qonnect.kb.problem.ErrorCodes;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -15,7 +14,6 @@ import java.util.Set;
  * component selects its clusters by name or label.
  */
 public final class NodeRequirementCheck {
-    private static final Set<String> EVERYWHERE = Set.of("cpu", "memory", "ephemeral-storage");
 
     /**
      * The node selector keys that are accepted with the value {@code linux}. Many public manifests use them, and
@@ -37,7 +35,7 @@ public final class NodeRequirementCheck {
         if (affinity.clusterNames().isEmpty() && affinity.matchLabels().isEmpty()) {
             objects.stream()
                     .filter(object -> object.kind().countsAsRequest())
-                    .flatMap(object -> object.kind().template(object.at()).stream())
+                    .flatMap(object -> object.podTemplate().stream())
                     .flatMap(template -> template.field("spec").stream())
                     .forEach(this::checkPod);
         }
@@ -65,8 +63,8 @@ public final class NodeRequirementCheck {
         for (String section : List.of("requests", "limits")) {
             resources.flatMap(r -> r.field(section)).stream()
                     .flatMap(amounts -> amounts.fields().stream())
-                    .filter(amount -> PodRequestCalculator.isResource(amount.key()))
-                    .filter(amount -> !EVERYWHERE.contains(amount.key())
+                    .filter(amount -> PodResourceCheck.isResource(amount.key()))
+                    .filter(amount -> !PodResourceCheck.EVERYWHERE.contains(amount.key())
                             && !"0".equals(amount.value().asText()))
                     .forEach(this::refuse);
         }

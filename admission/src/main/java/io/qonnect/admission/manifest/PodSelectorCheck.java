@@ -2,12 +2,12 @@ package io.qonnect.admission.manifest;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import io.qonnect.admission.document.LocatedValue;
+import io.qonnect.admission.document.ValueChecks;
 import io.qonnect.kb.application.LabelSelectorMatcher;
 import io.qonnect.kb.application.manifest.ManifestKind;
-import io.qonnect.kb.reader.ErrorCodes;
-import io.qonnect.kb.reader.LocatedValue;
-import io.qonnect.kb.reader.SafeText;
-import io.qonnect.kb.reader.ValueChecks;
+import io.qonnect.kb.problem.ErrorCodes;
+import io.qonnect.kb.problem.SafeText;
 import java.util.List;
 import java.util.Optional;
 
@@ -25,8 +25,7 @@ public final class PodSelectorCheck {
         if (!selects || selector.isEmpty()) {
             return;
         }
-        Optional<LocatedValue> metadata =
-                object.kind().template(object.at()).flatMap(template -> template.field("metadata"));
+        Optional<LocatedValue> metadata = object.podTemplate().flatMap(template -> template.field("metadata"));
         if (metadata.filter(m -> !m.value().isObject()).isPresent()) {
             return; // another check has already reported that the template's metadata is not an object
         }

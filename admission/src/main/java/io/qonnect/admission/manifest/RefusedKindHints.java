@@ -1,7 +1,7 @@
 package io.qonnect.admission.manifest;
 
 import io.qonnect.kb.application.manifest.ManifestKind;
-import io.qonnect.kb.reader.DidYouMean;
+import io.qonnect.kb.problem.DidYouMean;
 import java.util.Map;
 import java.util.stream.Stream;
 

@@ -1,9 +1,9 @@
 package io.qonnect.admission.manifest;
 
-import io.qonnect.kb.reader.ErrorCodes;
-import io.qonnect.kb.reader.LocatedValue;
-import io.qonnect.kb.reader.Problem;
-import io.qonnect.kb.reader.ProblemCollector;
+import io.qonnect.admission.document.LocatedValue;
+import io.qonnect.kb.problem.ErrorCodes;
+import io.qonnect.kb.problem.Problem;
+import io.qonnect.kb.problem.ProblemCollector;
 import io.qonnect.kb.seal.Envelope;
 import io.qonnect.kb.seal.SealException;
 import io.qonnect.kb.seal.SealedValue;

@@ -2,7 +2,7 @@ package io.qonnect.admission.manifest;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.qonnect.kb.reader.LocatedValue;
+import io.qonnect.admission.document.LocatedValue;
 import java.util.List;
 import java.util.Set;
 

@@ -1,12 +1,12 @@
 package io.qonnect.admission.tenant;
 
+import io.qonnect.demand.ApplicationDemand;
+import io.qonnect.demand.QuotaAmount;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.Spread;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.cluster.Resources;
-import io.qonnect.kb.demand.ApplicationDemand;
-import io.qonnect.kb.demand.QuotaAmount;
 import java.util.Collection;
 
 /**

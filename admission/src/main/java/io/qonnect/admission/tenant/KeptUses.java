@@ -2,7 +2,7 @@ package io.qonnect.admission.tenant;
 
 import io.qonnect.admission.tenant.TenantViolation.Use;
 import io.qonnect.kb.application.ApplicationSpec;
-import io.qonnect.kb.reader.Problem;
+import io.qonnect.kb.problem.Problem;
 import io.qonnect.kb.tenant.Tenant;
 import java.util.HashMap;
 import java.util.List;

@@ -17,11 +17,11 @@ import io.qonnect.admission.allow.ServiceScanner;
 import io.qonnect.admission.allow.SharedCredentialScanner;
 import io.qonnect.admission.allow.VolumeScanner;
 import io.qonnect.admission.camel.CamelScanner;
+import io.qonnect.admission.document.LocatedValue;
 import io.qonnect.admission.istio.IstioRouteScanner;
 import io.qonnect.admission.keda.KedaIdentityScanner;
 import io.qonnect.kb.application.manifest.ManifestKind;
 import io.qonnect.kb.data.DataPermit;
-import io.qonnect.kb.reader.LocatedValue;
 import java.util.List;
 
 /** Finds the needs of any object by passing it to the scanners of its kind. */
@@ -55,7 +55,8 @@ final class ObjectScanner {
                 object.at("/spec/volumeClaimTemplates").forEach(claim -> VolumeScanner.scanClaim(claim, needs));
             default -> {}
         }
-        kind.template(LocatedValue.withoutPosition(object))
+        kind.templatePath()
+                .flatMap(LocatedValue.withoutPosition(object)::descendant)
                 .ifPresent(template -> PodScanner.scan(template.value(), needs));
     }
 

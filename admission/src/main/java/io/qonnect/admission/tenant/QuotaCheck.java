@@ -1,9 +1,9 @@
 package io.qonnect.admission.tenant;
 
+import io.qonnect.demand.ObjectDemand;
 import io.qonnect.kb.application.Wish;
-import io.qonnect.kb.demand.ObjectDemand;
-import io.qonnect.kb.reader.ErrorCodes;
-import io.qonnect.kb.reader.Problem;
+import io.qonnect.kb.problem.ErrorCodes;
+import io.qonnect.kb.problem.Problem;
 import io.qonnect.kb.tenant.Tenant;
 import java.util.Comparator;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.qonnect.admission.tenant;
 
+import io.qonnect.demand.ApplicationDemand;
+import io.qonnect.demand.QuotaAmount;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.Wish;
-import io.qonnect.kb.demand.ApplicationDemand;
-import io.qonnect.kb.demand.QuotaAmount;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,13 +1,13 @@
 package io.qonnect.admission.tenant;
 
+import io.qonnect.demand.ApplicationDemand;
+import io.qonnect.demand.ObjectDemand;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.Spread;
-import io.qonnect.kb.demand.ApplicationDemand;
-import io.qonnect.kb.demand.ObjectDemand;
-import io.qonnect.kb.reader.ErrorCodes;
-import io.qonnect.kb.reader.Problem;
-import io.qonnect.kb.reader.SafeText;
+import io.qonnect.kb.problem.ErrorCodes;
+import io.qonnect.kb.problem.Problem;
+import io.qonnect.kb.problem.SafeText;
 import io.qonnect.kb.tenant.ClusterLimit;
 import io.qonnect.kb.tenant.Tenant;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.qonnect.admission.tenant;
 
-import io.qonnect.kb.reader.Problem;
+import io.qonnect.kb.problem.Problem;
 
 /**
  * One place where an application uses what its tenant does not allow. An application that has the use already may keep

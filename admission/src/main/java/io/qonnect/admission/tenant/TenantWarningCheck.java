@@ -1,7 +1,7 @@
 package io.qonnect.admission.tenant;
 
 import io.qonnect.kb.cluster.ClusterRegistration;
-import io.qonnect.kb.reader.DidYouMean;
+import io.qonnect.kb.problem.DidYouMean;
 import io.qonnect.kb.tenant.Tenant;
 import io.qonnect.kb.tenant.TenantResolver;
 import java.util.Collection;

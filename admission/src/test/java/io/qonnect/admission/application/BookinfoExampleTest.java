@@ -2,11 +2,11 @@ package io.qonnect.admission.application;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.qonnect.admission.document.StrictDocumentParser;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.fixture.Bookinfo;
-import io.qonnect.kb.reader.StrictDocumentParser;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -10,8 +10,8 @@ import static io.qonnect.admission.fixture.SpreadDocuments.read;
 import static io.qonnect.admission.fixture.SpreadDocuments.service;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.qonnect.kb.reader.ErrorCodes;
-import io.qonnect.kb.reader.Problem;
+import io.qonnect.kb.problem.ErrorCodes;
+import io.qonnect.kb.problem.Problem;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;

@@ -2,9 +2,9 @@ package io.qonnect.admission.application;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.qonnect.admission.document.StrictDocumentParser;
 import io.qonnect.kb.application.Application;
-import io.qonnect.kb.reader.ReadResult;
-import io.qonnect.kb.reader.StrictDocumentParser;
+import io.qonnect.kb.problem.ReadResult;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

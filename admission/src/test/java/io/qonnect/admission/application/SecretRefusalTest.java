@@ -2,11 +2,11 @@ package io.qonnect.admission.application;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.qonnect.kb.reader.AmbiguousScalarDetector;
-import io.qonnect.kb.reader.Problem;
-import io.qonnect.kb.reader.StrictDocumentParser;
+import io.qonnect.admission.document.AmbiguousScalarDetector;
+import io.qonnect.admission.document.DeadLetterFactory;
+import io.qonnect.admission.document.StrictDocumentParser;
+import io.qonnect.kb.problem.Problem;
 import io.qonnect.kb.record.DeadLetter;
-import io.qonnect.kb.record.DeadLetterFactory;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;

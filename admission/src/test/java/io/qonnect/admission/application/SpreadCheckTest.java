@@ -17,8 +17,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.fixture.Seeds;
-import io.qonnect.kb.reader.ErrorCodes;
-import io.qonnect.kb.reader.ReadResult;
+import io.qonnect.kb.problem.ErrorCodes;
+import io.qonnect.kb.problem.ReadResult;
 import java.util.Random;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;

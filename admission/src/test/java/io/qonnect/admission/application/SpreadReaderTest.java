@@ -6,7 +6,7 @@ import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.RolloutSpec;
 import io.qonnect.kb.application.Spread;
-import io.qonnect.kb.reader.ReadResult;
+import io.qonnect.kb.problem.ReadResult;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

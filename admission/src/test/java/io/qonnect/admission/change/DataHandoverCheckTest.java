@@ -11,7 +11,7 @@ import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.name.AppKey;
-import io.qonnect.kb.reader.ErrorCodes;
+import io.qonnect.kb.problem.ErrorCodes;
 import io.qonnect.kb.record.ChangeHeaders;
 import java.util.Optional;
 import java.util.stream.Stream;

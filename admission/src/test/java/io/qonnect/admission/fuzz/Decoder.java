@@ -1,17 +1,17 @@
 package io.qonnect.admission.fuzz;
 
 import io.qonnect.admission.application.ApplicationReader;
+import io.qonnect.admission.cluster.ClusterReader;
+import io.qonnect.admission.document.StrictDocumentParser;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.ClusterRegistration;
-import io.qonnect.kb.cluster.reading.ClusterReader;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.event.Event;
 import io.qonnect.kb.placement.Placement;
-import io.qonnect.kb.reader.ProblemCollector;
-import io.qonnect.kb.reader.ReadResult;
-import io.qonnect.kb.reader.StrictDocumentParser;
+import io.qonnect.kb.problem.ProblemCollector;
+import io.qonnect.kb.problem.ReadResult;
 import io.qonnect.kb.record.DeadLetter;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.record.UnreadableRecordException;

@@ -2,7 +2,7 @@ package io.qonnect.admission.fuzz;
 
 import io.qonnect.admission.fixture.BadInput;
 import io.qonnect.admission.fixture.BadInputs;
-import io.qonnect.kb.reader.ProblemCollector;
+import io.qonnect.kb.problem.ProblemCollector;
 
 /** Parses every bad input in a separate process with a small heap. */
 final class SmallHeapMain {

@@ -6,7 +6,7 @@ import io.qonnect.admission.application.ApplicationReader;
 import io.qonnect.admission.application.Texts;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.FormatConversion;
-import io.qonnect.kb.reader.ReadResult;
+import io.qonnect.kb.problem.ReadResult;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.admission.application.ApplicationReader;
-import io.qonnect.kb.reader.ErrorCodes;
-import io.qonnect.kb.reader.Problem;
+import io.qonnect.kb.problem.ErrorCodes;
+import io.qonnect.kb.problem.Problem;
 import io.qonnect.kb.seal.Keyring;
 import io.qonnect.kb.seal.SealException;
 import io.qonnect.kb.seal.SealedValue;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.admission.allow.BuiltInLists;
 import io.qonnect.admission.allow.Need;
-import io.qonnect.kb.demand.UncountedPodFinder;
+import io.qonnect.demand.UncountedPodFinder;
 import io.qonnect.kb.record.Json;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -1,7 +1,7 @@
 package io.qonnect.agent.data;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.qonnect.agent.observe.PodResourceCalculator;
+import io.qonnect.demand.PodRequestCalculator;
 import io.qonnect.kb.application.DataObjects;
 import io.qonnect.kb.application.LabelSelectorMatcher;
 import io.qonnect.kb.application.manifest.ManifestKind;
@@ -72,15 +72,7 @@ public record ComponentPod(JsonNode workload, int index, boolean expected, Set<S
         return expected && DataObjects.isWorkload(workload);
     }
 
-    /** Returns the request with the API server's default: a container with only a limit requests that limit. */
     private Resources request() {
-        JsonNode template = ManifestKind.podTemplate(workload).deepCopy();
-        for (JsonNode resources : template.path("spec").findValues("resources")) {
-            resources
-                    .path("limits")
-                    .properties()
-                    .forEach(limit -> resources.withObject("/requests").putIfAbsent(limit.getKey(), limit.getValue()));
-        }
-        return PodResourceCalculator.of(template);
+        return PodRequestCalculator.of(ManifestKind.podTemplate(workload));
     }
 }

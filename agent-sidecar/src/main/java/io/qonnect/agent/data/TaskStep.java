@@ -4,7 +4,7 @@ import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.kb.application.manifest.SecretValueRedactor;
 import io.qonnect.kb.data.DataTask;
 import io.qonnect.kb.data.TaskResult;
-import io.qonnect.kb.reader.SafeText;
+import io.qonnect.kb.problem.SafeText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -5,7 +5,7 @@ import io.qonnect.connections.PemLoader;
 import io.qonnect.kb.invite.InvitationRefused;
 import io.qonnect.kb.invite.InvitationToken;
 import io.qonnect.kb.invite.JoinRequest;
-import io.qonnect.kb.reader.SafeText;
+import io.qonnect.kb.problem.SafeText;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.seal.PublicSealingKey;
 import java.io.IOException;

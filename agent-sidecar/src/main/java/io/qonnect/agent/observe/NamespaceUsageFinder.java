@@ -2,8 +2,8 @@ package io.qonnect.agent.observe;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.agent.inventory.ObjectRef;
+import io.qonnect.demand.QuotaAmount;
 import io.qonnect.kb.command.Command;
-import io.qonnect.kb.demand.QuotaAmount;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.report.ComponentReport;
 import java.util.HashSet;

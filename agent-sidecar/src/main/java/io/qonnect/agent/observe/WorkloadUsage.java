@@ -1,8 +1,8 @@
 package io.qonnect.agent.observe;
 
 import io.qonnect.agent.inventory.ObjectRef;
+import io.qonnect.demand.QuotaAmount;
 import io.qonnect.kb.application.manifest.ManifestKind;
-import io.qonnect.kb.demand.QuotaAmount;
 import java.util.List;
 import java.util.Map;
 

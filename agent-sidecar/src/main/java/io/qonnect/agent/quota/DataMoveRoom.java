@@ -4,11 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.agent.data.ClaimLayout;
 import io.qonnect.agent.data.ComponentPod;
 import io.qonnect.agent.data.PodTies;
+import io.qonnect.demand.QuotaAmount;
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.data.DataTask;
 import io.qonnect.kb.data.Snapshot;
-import io.qonnect.kb.demand.QuotaAmount;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -2,9 +2,9 @@ package io.qonnect.agent.quota;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.agent.observe.WorkloadUsage;
+import io.qonnect.demand.QuotaAmount;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.command.QuotaPolicy;
-import io.qonnect.kb.demand.QuotaAmount;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;

@@ -1,6 +1,6 @@
 package io.qonnect.agent.quota;
 
-import io.qonnect.kb.demand.QuotaAmount;
+import io.qonnect.demand.QuotaAmount;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

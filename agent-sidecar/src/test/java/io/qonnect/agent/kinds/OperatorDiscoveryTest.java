@@ -3,11 +3,11 @@ package io.qonnect.agent.kinds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.admission.document.StrictDocumentParser;
 import io.qonnect.agent.reconcile.InMemoryMemberApi;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.agent.reconcile.api.FencedWorkloadMarker;
 import io.qonnect.kb.cluster.ServedApi;
-import io.qonnect.kb.reader.StrictDocumentParser;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;

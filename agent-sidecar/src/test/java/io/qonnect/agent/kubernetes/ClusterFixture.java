@@ -2,6 +2,7 @@ package io.qonnect.agent.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.admission.document.StrictDocumentParser;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.kubernetes.views.KubeObjectViewMapper;
 import io.qonnect.agent.kubernetes.views.NonWorkloadViewMapper;
@@ -14,7 +15,6 @@ import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
-import io.qonnect.kb.reader.StrictDocumentParser;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.admission.document.StrictDocumentParser;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.kubernetes.views.KubeObjectViewMapper;
 import io.qonnect.agent.kubernetes.views.NonWorkloadViewMapper;
@@ -17,7 +18,6 @@ import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
-import io.qonnect.kb.reader.StrictDocumentParser;
 import io.qonnect.kb.report.CopyCondition;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

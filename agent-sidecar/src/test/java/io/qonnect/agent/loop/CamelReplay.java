@@ -2,6 +2,7 @@ package io.qonnect.agent.loop;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.admission.document.StrictDocumentParser;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.kubernetes.WatchFeed;
 import io.qonnect.agent.reconcile.InMemoryMemberApi;
@@ -10,7 +11,6 @@ import io.qonnect.kb.command.Command;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
-import io.qonnect.kb.reader.StrictDocumentParser;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.report.BuiltImage;
 import io.qonnect.kb.report.ComponentReport;

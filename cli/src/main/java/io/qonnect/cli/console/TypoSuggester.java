@@ -1,6 +1,6 @@
 package io.qonnect.cli.console;
 
-import io.qonnect.kb.reader.DidYouMean;
+import io.qonnect.kb.problem.DidYouMean;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.cli.render.Table;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.text.DisplayFormatter;
-import io.qonnect.kb.reader.SafeText;
+import io.qonnect.kb.problem.SafeText;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.DoubleNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.qonnect.cli.jsonpath.JsonPath;
 import io.qonnect.client.RequestFailed;
-import io.qonnect.kb.reader.SafeText;
+import io.qonnect.kb.problem.SafeText;
 import io.qonnect.kb.record.Json;
 import java.math.BigInteger;
 import java.util.Comparator;

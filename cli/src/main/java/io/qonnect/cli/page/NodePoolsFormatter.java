@@ -7,7 +7,7 @@ import io.qonnect.kb.cluster.Fact;
 import io.qonnect.kb.cluster.Metric;
 import io.qonnect.kb.cluster.NodePool;
 import io.qonnect.kb.cluster.NodeTaint;
-import io.qonnect.kb.cluster.reading.FactConverter;
+import io.qonnect.kb.reading.FactConverter;
 import io.qonnect.qos.objective.AmountFormatter;
 import java.util.ArrayList;
 import java.util.List;

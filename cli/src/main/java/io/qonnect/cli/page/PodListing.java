@@ -7,7 +7,7 @@ import io.qonnect.client.pods.CopyContents;
 import io.qonnect.client.pods.PodStatus;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.kb.application.Spread;
-import io.qonnect.kb.reader.SafeText;
+import io.qonnect.kb.problem.SafeText;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

@@ -6,7 +6,7 @@ import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.ComponentStatus;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.kb.name.AppKey;
-import io.qonnect.kb.reader.SafeText;
+import io.qonnect.kb.problem.SafeText;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

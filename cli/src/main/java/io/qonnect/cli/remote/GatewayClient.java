@@ -3,7 +3,7 @@ package io.qonnect.cli.remote;
 import com.fasterxml.jackson.core.JsonParser;
 import io.qonnect.cli.console.Terminal;
 import io.qonnect.client.RequestFailed;
-import io.qonnect.kb.reader.SafeText;
+import io.qonnect.kb.problem.SafeText;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -1,7 +1,7 @@
 package io.qonnect.cli.remote;
 
 import io.qonnect.client.RequestFailed;
-import io.qonnect.kb.reader.SafeText;
+import io.qonnect.kb.problem.SafeText;
 import java.util.Map;
 import java.util.Optional;
 

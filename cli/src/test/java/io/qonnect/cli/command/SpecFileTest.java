@@ -6,7 +6,7 @@ import io.qonnect.admission.application.ApplicationReader;
 import io.qonnect.cli.Main;
 import io.qonnect.client.publish.ApplicationFileReader;
 import io.qonnect.client.publish.ApplicationFileReader.PreparedApplication;
-import io.qonnect.kb.reader.ReadResult;
+import io.qonnect.kb.problem.ReadResult;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

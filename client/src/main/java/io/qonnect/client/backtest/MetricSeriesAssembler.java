@@ -1,12 +1,12 @@
 package io.qonnect.client.backtest;
 
+import io.qonnect.admission.series.SeriesText;
+import io.qonnect.admission.series.ZoneCalendar;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.backtest.MetricSeries.Step;
 import io.qonnect.client.text.DisplayFormatter;
-import io.qonnect.kb.reader.SafeText;
+import io.qonnect.kb.problem.SafeText;
 import io.qonnect.kb.reading.Reading.Interval;
-import io.qonnect.kb.series.SeriesText;
-import io.qonnect.kb.series.ZoneCalendar;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

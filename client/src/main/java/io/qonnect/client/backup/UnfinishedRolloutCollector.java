@@ -1,6 +1,7 @@
 package io.qonnect.client.backup;
 
-import io.qonnect.client.publish.ApplicationExporter;
+import io.qonnect.admission.application.ApplicationExporter;
+import io.qonnect.client.publish.StoredSpecReader;
 import io.qonnect.client.reason.Warning;
 import io.qonnect.client.reason.WarningCode;
 import io.qonnect.client.text.DisplayFormatter;
@@ -81,7 +82,7 @@ public final class UnfinishedRolloutCollector {
                 .or(() -> Optional.ofNullable(baseline.interrupted()).filter(any -> rollout.isEmpty()))
                 .orElse(new InterruptedRollout(InterruptedRollout.State.Progressing, 1, null, Map.of()));
         return new UnfinishedRollout(
-                ApplicationExporter.document(newest.application(), ApplicationExporter.written(view, baseline)),
+                ApplicationExporter.document(newest.application(), StoredSpecReader.written(view, baseline)),
                 baseline.wanted().orElseThrow().callsNeedingConsent(),
                 newest.generation(),
                 progress);

@@ -1,19 +1,19 @@
 package io.qonnect.client.change;
 
+import io.qonnect.admission.application.ApplicationExporter;
 import io.qonnect.admission.application.ApplicationReader;
 import io.qonnect.admission.application.GeneratedValueAnnotation;
 import io.qonnect.admission.application.OrphanDeletionFormat;
 import io.qonnect.admission.change.ChangeRequest;
 import io.qonnect.admission.change.OwnerRelease;
-import io.qonnect.client.publish.ApplicationExporter;
+import io.qonnect.admission.document.LocatedValue;
+import io.qonnect.admission.document.StrictDocumentParser;
 import io.qonnect.client.publish.StoredDocumentUpgrader;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.name.AppKey;
-import io.qonnect.kb.reader.LocatedValue;
-import io.qonnect.kb.reader.ReadResult;
-import io.qonnect.kb.reader.StrictDocumentParser;
+import io.qonnect.kb.problem.ReadResult;
 import io.qonnect.kb.record.ChangeHeaders;
 import io.qonnect.kb.record.Json;
 import java.util.Map;
@@ -42,7 +42,7 @@ public record ApplicationChange(ChangeRequest request, byte @Nullable [] value, 
      * Returns the change that publishes a stored version again, or the problems of a version that the reader no longer
      * accepts.
      *
-     * @param stored as {@link ApplicationExporter#written} returns it
+     * @param stored as {@link StoredSpecReader.written} returns it
      */
     public static ReadResult<ApplicationChange> republishing(
             AppKey key, ApplicationSpec stored, Map<Objective, Double> weights, ChangeHeaders headers) {

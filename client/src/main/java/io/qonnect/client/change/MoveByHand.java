@@ -15,7 +15,7 @@ import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.EntrySplitter;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.name.AppKey;
-import io.qonnect.kb.reader.SafeText;
+import io.qonnect.kb.problem.SafeText;
 import io.qonnect.kb.tenant.Tenant;
 import io.qonnect.qos.filter.ClusterFilterChain;
 import io.qonnect.qos.filter.Feasibility;

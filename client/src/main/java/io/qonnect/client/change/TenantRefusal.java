@@ -1,6 +1,6 @@
 package io.qonnect.client.change;
 
-import io.qonnect.kb.reader.ErrorCodes;
+import io.qonnect.kb.problem.ErrorCodes;
 import io.qonnect.kb.record.DeadLetter;
 
 /** Explains Intake's refusal of a tenant that this release has found valid. */

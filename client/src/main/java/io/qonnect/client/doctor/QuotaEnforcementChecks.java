@@ -7,7 +7,7 @@ import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.name.AppKey;
-import io.qonnect.kb.reader.SafeText;
+import io.qonnect.kb.problem.SafeText;
 import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.QuotaEnforcement;
 import io.qonnect.kb.tenant.TenantResolver;

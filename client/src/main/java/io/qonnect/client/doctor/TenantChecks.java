@@ -1,6 +1,7 @@
 package io.qonnect.client.doctor;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.admission.document.StrictDocumentParser;
 import io.qonnect.admission.tenant.EarlierVersions;
 import io.qonnect.admission.tenant.KeptVersions;
 import io.qonnect.admission.tenant.QuotaResource;
@@ -15,7 +16,6 @@ import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.TenantLimitPredictor;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.name.AppKey;
-import io.qonnect.kb.reader.StrictDocumentParser;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.tenant.Allowance;
 import io.qonnect.kb.tenant.Tenant;

@@ -4,7 +4,7 @@ import io.qonnect.client.reason.RunbookEntry;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.kb.decision.SpreadRecords;
-import io.qonnect.kb.reader.SafeText;
+import io.qonnect.kb.problem.SafeText;
 import io.qonnect.kb.record.ProductVersion;
 import io.qonnect.kb.topic.StreamsInstanceId;
 import java.util.List;

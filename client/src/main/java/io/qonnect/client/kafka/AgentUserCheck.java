@@ -2,7 +2,7 @@ package io.qonnect.client.kafka;
 
 import io.qonnect.client.RequestFailed;
 import io.qonnect.connections.kafka.KafkaConnectionSettings;
-import io.qonnect.kb.reader.SafeText;
+import io.qonnect.kb.problem.SafeText;
 import io.qonnect.kb.topic.Topics;
 import java.time.Duration;
 import java.util.List;

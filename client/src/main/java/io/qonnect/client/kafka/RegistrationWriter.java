@@ -1,12 +1,12 @@
 package io.qonnect.client.kafka;
 
+import io.qonnect.admission.cluster.ClusterReader;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.TopicRecord;
 import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import io.qonnect.kb.cluster.ClusterRegistration;
-import io.qonnect.kb.cluster.reading.ClusterReader;
-import io.qonnect.kb.reader.ReadResult;
+import io.qonnect.kb.problem.ReadResult;
 import io.qonnect.kb.record.ChangeHeaders;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.topic.Topics;

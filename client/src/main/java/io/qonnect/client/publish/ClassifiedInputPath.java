@@ -2,9 +2,9 @@ package io.qonnect.client.publish;
 
 import io.qonnect.admission.application.ApplicationReader;
 import io.qonnect.admission.application.PaperFormatConverter;
+import io.qonnect.admission.document.LocatedValue;
+import io.qonnect.admission.document.StrictDocumentParser;
 import io.qonnect.kb.name.DnsLabel;
-import io.qonnect.kb.reader.LocatedValue;
-import io.qonnect.kb.reader.StrictDocumentParser;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

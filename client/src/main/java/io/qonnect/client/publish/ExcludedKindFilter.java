@@ -1,9 +1,9 @@
 package io.qonnect.client.publish;
 
+import io.qonnect.admission.document.LocatedValue;
 import io.qonnect.client.publish.rendering.ManifestObjects;
-import io.qonnect.kb.reader.ErrorCodes;
-import io.qonnect.kb.reader.LocatedValue;
-import io.qonnect.kb.reader.Problem;
+import io.qonnect.kb.problem.ErrorCodes;
+import io.qonnect.kb.problem.Problem;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.qonnect.client.publish;
 
-import io.qonnect.kb.reader.ErrorCodes;
-import io.qonnect.kb.reader.Problem;
+import io.qonnect.kb.problem.ErrorCodes;
+import io.qonnect.kb.problem.Problem;
 import java.util.ArrayList;
 import java.util.List;
 

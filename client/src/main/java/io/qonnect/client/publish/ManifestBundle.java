@@ -1,14 +1,14 @@
 package io.qonnect.client.publish;
 
 import io.qonnect.admission.application.GeneratedValue;
+import io.qonnect.admission.document.AmbiguousScalarDetector;
 import io.qonnect.client.publish.helm.Chart;
 import io.qonnect.client.publish.kustomize.KustomizationRenderer;
 import io.qonnect.client.publish.rendering.ManifestObjects;
 import io.qonnect.client.publish.rendering.RenderedManifests;
 import io.qonnect.kb.application.manifest.SecretValueRedactor;
 import io.qonnect.kb.name.AppKey;
-import io.qonnect.kb.reader.AmbiguousScalarDetector;
-import io.qonnect.kb.reader.Problem;
+import io.qonnect.kb.problem.Problem;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;

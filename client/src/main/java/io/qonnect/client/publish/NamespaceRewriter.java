@@ -1,9 +1,9 @@
 package io.qonnect.client.publish;
 
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.qonnect.admission.document.LocatedValue;
 import io.qonnect.client.publish.rendering.ManifestObjects;
-import io.qonnect.kb.reader.LocatedValue;
-import io.qonnect.kb.reader.SafeText;
+import io.qonnect.kb.problem.SafeText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package io.qonnect.client.publish;
 
-import io.qonnect.kb.reader.ErrorCodes;
-import io.qonnect.kb.reader.Problem;
-import io.qonnect.kb.reader.StrictDocumentParser;
+import io.qonnect.admission.document.StrictDocumentParser;
+import io.qonnect.kb.problem.ErrorCodes;
+import io.qonnect.kb.problem.Problem;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.HashMap;

@@ -2,13 +2,13 @@ package io.qonnect.client.seal;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.admission.document.StrictDocumentParser;
 import io.qonnect.admission.kubernetes.ManifestValueConverter;
 import io.qonnect.admission.manifest.SealedValueCheck;
 import io.qonnect.client.RequestFailed;
-import io.qonnect.kb.reader.ErrorCodes;
-import io.qonnect.kb.reader.Problem;
-import io.qonnect.kb.reader.ReadResult;
-import io.qonnect.kb.reader.StrictDocumentParser;
+import io.qonnect.kb.problem.ErrorCodes;
+import io.qonnect.kb.problem.Problem;
+import io.qonnect.kb.problem.ReadResult;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.seal.PublicSealingKey;
 import io.qonnect.kb.seal.SealException;

@@ -1,8 +1,8 @@
 package io.qonnect.client.seal;
 
 import io.qonnect.kb.application.ApplicationSpec;
-import io.qonnect.kb.reader.ErrorCodes;
-import io.qonnect.kb.reader.Problem;
+import io.qonnect.kb.problem.ErrorCodes;
+import io.qonnect.kb.problem.Problem;
 import io.qonnect.kb.seal.Envelope;
 import io.qonnect.kb.seal.SealException;
 import io.qonnect.kb.seal.SealedValue;

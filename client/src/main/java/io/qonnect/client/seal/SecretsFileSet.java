@@ -1,14 +1,14 @@
 package io.qonnect.client.seal;
 
+import io.qonnect.admission.document.StrictDocumentParser;
+import io.qonnect.admission.document.YamlSpan;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.publish.ApplicationFileReader;
 import io.qonnect.client.publish.ClassifiedInputPath;
-import io.qonnect.kb.reader.ErrorCodes;
-import io.qonnect.kb.reader.Problem;
-import io.qonnect.kb.reader.ReadResult;
-import io.qonnect.kb.reader.SafeText;
-import io.qonnect.kb.reader.StrictDocumentParser;
-import io.qonnect.kb.reader.YamlSpan;
+import io.qonnect.kb.problem.ErrorCodes;
+import io.qonnect.kb.problem.Problem;
+import io.qonnect.kb.problem.ReadResult;
+import io.qonnect.kb.problem.SafeText;
 import io.qonnect.kb.seal.PublicSealingKey;
 import java.io.IOException;
 import java.io.InputStream;

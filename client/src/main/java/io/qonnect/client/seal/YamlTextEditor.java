@@ -1,9 +1,9 @@
 package io.qonnect.client.seal;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.qonnect.kb.reader.YamlSpan;
-import io.qonnect.kb.reader.YamlSpan.Field;
-import io.qonnect.kb.reader.YamlSpan.Form;
+import io.qonnect.admission.document.YamlSpan;
+import io.qonnect.admission.document.YamlSpan.Field;
+import io.qonnect.admission.document.YamlSpan.Form;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.seal.SecretSealer;
 import java.util.ArrayList;

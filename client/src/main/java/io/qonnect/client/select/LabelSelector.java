@@ -2,7 +2,7 @@ package io.qonnect.client.select;
 
 import io.qonnect.client.RequestFailed;
 import io.qonnect.kb.name.LabelSyntax;
-import io.qonnect.kb.reader.SafeText;
+import io.qonnect.kb.problem.SafeText;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

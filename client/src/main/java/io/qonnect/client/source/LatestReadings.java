@@ -1,11 +1,11 @@
 package io.qonnect.client.source;
 
+import io.qonnect.admission.document.StrictDocumentParser;
+import io.qonnect.admission.reading.ReadingParser;
 import io.qonnect.client.view.TopicRecord;
 import io.qonnect.kb.name.DnsLabel;
-import io.qonnect.kb.reader.ReadResult;
-import io.qonnect.kb.reader.StrictDocumentParser;
+import io.qonnect.kb.problem.ReadResult;
 import io.qonnect.kb.reading.Reading;
-import io.qonnect.kb.reading.ReadingParser;
 import io.qonnect.kb.record.Json;
 import java.time.Duration;
 import java.time.Instant;

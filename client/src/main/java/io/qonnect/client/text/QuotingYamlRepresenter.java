@@ -1,6 +1,6 @@
 package io.qonnect.client.text;
 
-import io.qonnect.kb.reader.AmbiguousScalarDetector;
+import io.qonnect.admission.document.AmbiguousScalarDetector;
 import java.util.regex.Pattern;
 import org.snakeyaml.engine.v2.api.DumpSettings;
 import org.snakeyaml.engine.v2.common.ScalarStyle;

@@ -1,7 +1,7 @@
 package io.qonnect.client.versions;
 
 import io.qonnect.client.RequestFailed;
-import io.qonnect.client.publish.ApplicationExporter;
+import io.qonnect.client.publish.StoredSpecReader;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.name.AppKey;
@@ -27,7 +27,7 @@ public record Rollback(ApplicationVersionMetadata from, ApplicationVersionMetada
             ApplicationVersionCollector collector, FederationView view, AppKey key, @Nullable Long generation) {
         VersionHistory versions = VersionHistory.of(collector, key);
         ApplicationVersionMetadata to = generation == null ? versions.previous() : versions.at(generation);
-        return new Rollback(versions.current(), to, ApplicationExporter.written(view, versions.wish(to)));
+        return new Rollback(versions.current(), to, StoredSpecReader.written(view, versions.wish(to)));
     }
 
     /**

@@ -2,8 +2,8 @@ package io.qonnect.client.versions;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.admission.application.ApplicationExporter;
 import io.qonnect.admission.change.SecretValue;
-import io.qonnect.client.publish.ApplicationExporter;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.seal.SealedValue;

@@ -10,7 +10,7 @@ import io.qonnect.kb.application.ObjectIds;
 import io.qonnect.kb.application.SharedObjectFinder;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.name.AppKey;
-import io.qonnect.kb.reader.SafeText;
+import io.qonnect.kb.problem.SafeText;
 import io.qonnect.kb.text.Phrases;
 import java.util.ArrayList;
 import java.util.List;

@@ -12,7 +12,7 @@ import io.qonnect.kb.application.QosSpec;
 import io.qonnect.kb.cluster.Metric;
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.name.AppKey;
-import io.qonnect.kb.reader.SafeText;
+import io.qonnect.kb.problem.SafeText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -1,19 +1,19 @@
 package io.qonnect.client.whatif;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.admission.application.ApplicationExporter;
 import io.qonnect.admission.application.ApplicationReader;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.dryrun.DryRunSnapshot;
 import io.qonnect.client.dryrun.simulation.DryRunInput;
-import io.qonnect.client.publish.ApplicationExporter;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.name.AppKey;
-import io.qonnect.kb.reader.Problem;
-import io.qonnect.kb.reader.ReadResult;
-import io.qonnect.kb.reader.SafeText;
+import io.qonnect.kb.problem.Problem;
+import io.qonnect.kb.problem.ReadResult;
+import io.qonnect.kb.problem.SafeText;
 import io.qonnect.kb.record.Json;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -5,8 +5,8 @@ import static io.qonnect.admission.fixture.Documents.spec;
 import static io.qonnect.admission.fixture.Documents.statefulSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.qonnect.admission.application.ApplicationExporter;
 import io.qonnect.client.dryrun.simulation.DataFederation;
-import io.qonnect.client.publish.ApplicationExporter;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.cluster.ClusterRegistration;

@@ -5,7 +5,7 @@ import static io.qonnect.admission.fixture.Documents.spec;
 import static io.qonnect.admission.fixture.Documents.statefulSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.qonnect.client.publish.ApplicationExporter;
+import io.qonnect.admission.application.ApplicationExporter;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.TopicRecord;
 import io.qonnect.kb.application.ObjectIds;

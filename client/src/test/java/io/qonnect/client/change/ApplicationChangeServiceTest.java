@@ -10,8 +10,8 @@ import io.qonnect.admission.change.CurrentVersion;
 import io.qonnect.admission.change.NamespaceState;
 import io.qonnect.admission.tenant.KeptVersions;
 import io.qonnect.client.backup.Backup;
-import io.qonnect.client.publish.ApplicationExporter;
 import io.qonnect.client.publish.NewestSpecFinder;
+import io.qonnect.client.publish.StoredSpecReader;
 import io.qonnect.client.reason.WarningCode;
 import io.qonnect.client.versions.SpecDiffGenerator;
 import io.qonnect.client.view.ChangeVerdict;
@@ -25,8 +25,8 @@ import io.qonnect.kb.application.manifest.ToolMarks;
 import io.qonnect.kb.event.Event;
 import io.qonnect.kb.event.EventReasons;
 import io.qonnect.kb.name.AppKey;
-import io.qonnect.kb.reader.ErrorCodes;
-import io.qonnect.kb.reader.Problem;
+import io.qonnect.kb.problem.ErrorCodes;
+import io.qonnect.kb.problem.Problem;
 import io.qonnect.kb.record.ChangeHeaders;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.tenant.Tenant;
@@ -258,7 +258,7 @@ class ApplicationChangeServiceTest {
 
     private ApplicationChange republish(Wish wish) {
         return ApplicationChange.republishing(
-                        wish.application(), ApplicationExporter.written(view, wish), ChangeHeaders.NONE)
+                        wish.application(), StoredSpecReader.written(view, wish), ChangeHeaders.NONE)
                 .orElseThrow();
     }
 

@@ -8,10 +8,11 @@ import io.qonnect.admission.application.ApplicationReader;
 import io.qonnect.admission.application.GeneratedValue;
 import io.qonnect.admission.application.GeneratedValueAnnotation;
 import io.qonnect.admission.change.NamespaceState;
+import io.qonnect.admission.document.StrictDocumentParser;
 import io.qonnect.admission.tenant.KeptVersions;
 import io.qonnect.client.RequestFailed;
-import io.qonnect.client.publish.ApplicationExporter;
 import io.qonnect.client.publish.NewestSpecFinder;
+import io.qonnect.client.publish.StoredSpecReader;
 import io.qonnect.client.versions.ApplicationVersionCollector;
 import io.qonnect.client.versions.HistoryEntry;
 import io.qonnect.client.versions.SpecDiffGenerator;
@@ -26,9 +27,8 @@ import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.event.Event;
 import io.qonnect.kb.event.EventReasons;
 import io.qonnect.kb.name.AppKey;
-import io.qonnect.kb.reader.ErrorCodes;
-import io.qonnect.kb.reader.Problem;
-import io.qonnect.kb.reader.StrictDocumentParser;
+import io.qonnect.kb.problem.ErrorCodes;
+import io.qonnect.kb.problem.Problem;
 import io.qonnect.kb.record.ChangeHeaders;
 import io.qonnect.kb.record.ExpectedGeneration;
 import io.qonnect.kb.record.Json;
@@ -136,7 +136,7 @@ class SealedChangeTest {
     void onlyIntakeCanSayThatASealedDocumentIsUnchanged() throws SealException {
         Wish stored = store(SECRET, 7);
         ApplicationChange again = ApplicationChange.republishing(
-                        SHOP, ApplicationExporter.written(view, stored), ChangeHeaders.NONE)
+                        SHOP, StoredSpecReader.written(view, stored), ChangeHeaders.NONE)
                 .orElseThrow();
         SentChange sent = service.send(again);
         assertThat(sent.needsEvents(view, service.check(again.request()))).isTrue();

@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.admission.application.ApplicationReader;
+import io.qonnect.admission.document.StrictDocumentParser;
 import io.qonnect.admission.tenant.TenantDocumentCodec;
 import io.qonnect.client.reason.RunbookEntry;
 import io.qonnect.kb.application.Wish;
-import io.qonnect.kb.reader.StrictDocumentParser;
 import io.qonnect.kb.tenant.Tenant;
 import io.qonnect.kb.topic.Topics;
 import java.util.ArrayList;

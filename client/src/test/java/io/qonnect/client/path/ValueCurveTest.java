@@ -9,7 +9,7 @@ import io.qonnect.kb.cluster.FactState;
 import io.qonnect.kb.cluster.Metric;
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.cluster.ValueTrend;
-import io.qonnect.kb.cluster.reading.FactConverter;
+import io.qonnect.kb.reading.FactConverter;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;

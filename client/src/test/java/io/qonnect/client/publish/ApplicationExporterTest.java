@@ -3,6 +3,7 @@ package io.qonnect.client.publish;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.admission.application.ApplicationExporter;
 import io.qonnect.admission.application.ApplicationReader;
 import io.qonnect.client.change.ApplicationChange;
 import io.qonnect.client.text.DisplayFormatter;

@@ -3,10 +3,10 @@ package io.qonnect.client.publish;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.qonnect.admission.cluster.ClusterReader;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.NodeAutoscalingLimits;
 import io.qonnect.kb.cluster.Tier;
-import io.qonnect.kb.cluster.reading.ClusterReader;
 import io.qonnect.kb.link.ConnectivityDriverType;
 import io.qonnect.kb.record.Json;
 import java.nio.charset.StandardCharsets;

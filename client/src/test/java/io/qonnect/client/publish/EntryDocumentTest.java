@@ -2,6 +2,7 @@ package io.qonnect.client.publish;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.qonnect.admission.application.ApplicationExporter;
 import io.qonnect.admission.application.ApplicationReader;
 import io.qonnect.client.backup.Backup;
 import io.qonnect.client.reason.Warning;
@@ -13,7 +14,7 @@ import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.EntrySpec;
 import io.qonnect.kb.application.manifest.EntryObjectFinder;
 import io.qonnect.kb.name.AppKey;
-import io.qonnect.kb.reader.ReadResult;
+import io.qonnect.kb.problem.ReadResult;
 import io.qonnect.kb.record.Json;
 import java.io.IOException;
 import java.io.UncheckedIOException;

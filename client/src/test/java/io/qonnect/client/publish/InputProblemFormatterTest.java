@@ -3,7 +3,7 @@ package io.qonnect.client.publish;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.admission.application.ApplicationReader;
-import io.qonnect.kb.reader.Problem;
+import io.qonnect.kb.problem.Problem;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Collectors;

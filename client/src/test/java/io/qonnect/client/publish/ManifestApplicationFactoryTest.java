@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.qonnect.client.publish.ApplicationFileReader.PreparedApplication;
 import io.qonnect.client.publish.helm.HelmHookFilter;
 import io.qonnect.kb.name.AppKey;
-import io.qonnect.kb.reader.ReadResult;
+import io.qonnect.kb.problem.ReadResult;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -3,10 +3,10 @@ package io.qonnect.client.rights;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.admission.document.LocatedValue;
+import io.qonnect.admission.document.StrictDocumentParser;
 import io.qonnect.admission.manifest.AllowedKind;
 import io.qonnect.kb.command.QuotaPolicy;
-import io.qonnect.kb.reader.LocatedValue;
-import io.qonnect.kb.reader.StrictDocumentParser;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.admission.document.AmbiguousScalarDetector;
+import io.qonnect.admission.document.StrictDocumentParser;
 import io.qonnect.kb.fixture.Seeds;
-import io.qonnect.kb.reader.AmbiguousScalarDetector;
-import io.qonnect.kb.reader.StrictDocumentParser;
 import io.qonnect.kb.record.Json;
 import java.nio.charset.StandardCharsets;
 import java.util.Random;

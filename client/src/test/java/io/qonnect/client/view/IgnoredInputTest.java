@@ -2,6 +2,7 @@ package io.qonnect.client.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.qonnect.admission.reading.ReadingParser;
 import io.qonnect.client.SuggestedCommandFormatter;
 import io.qonnect.client.publish.ClusterRegistrationEditor;
 import io.qonnect.client.publish.MetricReadingWarnings;
@@ -22,7 +23,6 @@ import io.qonnect.kb.cluster.Metric;
 import io.qonnect.kb.fixture.Bookinfo;
 import io.qonnect.kb.fixture.PaperTestbed;
 import io.qonnect.kb.fixture.SpecBuilder;
-import io.qonnect.kb.reading.ReadingParser;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.topic.Topics;
 import java.nio.charset.StandardCharsets;

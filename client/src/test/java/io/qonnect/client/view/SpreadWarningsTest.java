@@ -10,7 +10,7 @@ import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.LabelSyntax;
-import io.qonnect.kb.reader.ReadResult;
+import io.qonnect.kb.problem.ReadResult;
 import io.qonnect.qos.filter.ClusterAttributes;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

@@ -13,17 +13,17 @@ import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.cluster.Capacity;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.ClusterRegistration;
+import io.qonnect.kb.cluster.ElasticCapacity;
 import io.qonnect.kb.cluster.Fact;
 import io.qonnect.kb.cluster.Metric;
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.cluster.Tier;
-import io.qonnect.kb.cluster.reading.FactConverter;
-import io.qonnect.kb.cluster.reading.NodeAutoscalingLimitsReader;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.DecisionBuilder;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
+import io.qonnect.kb.reading.FactConverter;
 import io.qonnect.kb.record.JsonHash;
 import io.qonnect.kb.report.BatchJobStatus;
 import io.qonnect.kb.report.ClusterCapacityCalculator;
@@ -222,8 +222,7 @@ public final class SettledFederation {
         facts.put(Metric.MEMORY.id(), FactConverter.declared(Metric.MEMORY.id(), size.memoryBytes() + " B"));
         registration.facts().forEach((metric, text) -> facts.put(metric, FactConverter.declared(metric, text)));
         Capacity capacity = ClusterCapacityCalculator.of(
-                List.of(node),
-                NodeAutoscalingLimitsReader.maxCapacity(registration).orElse(null));
+                List.of(node), ElasticCapacity.declaredBy(registration).orElse(null));
         Map<String, String> reported = reportedLabels.getOrDefault(name, Map.of());
         Map<String, String> labels = new TreeMap<>(reported);
         labels.putAll(registration.labels());

@@ -1,7 +1,7 @@
 package io.qonnect.connections.kafka;
 
 import io.qonnect.connections.TextFileReader;
-import io.qonnect.kb.reader.DidYouMean;
+import io.qonnect.kb.problem.DidYouMean;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;

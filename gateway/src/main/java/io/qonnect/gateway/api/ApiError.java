@@ -1,8 +1,8 @@
 package io.qonnect.gateway.api;
 
 import io.qonnect.client.RequestFailed;
-import io.qonnect.kb.reader.ErrorCodes;
-import io.qonnect.kb.reader.Problem;
+import io.qonnect.kb.problem.ErrorCodes;
+import io.qonnect.kb.problem.Problem;
 import io.qonnect.kb.record.Json;
 import java.util.List;
 import java.util.Map;

@@ -3,12 +3,15 @@ package io.qonnect.gateway.api;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.admission.application.ApplicationReader;
 import io.qonnect.admission.change.AdmissionResult;
+import io.qonnect.admission.document.DocumentParseResult;
+import io.qonnect.admission.document.LocatedValue;
+import io.qonnect.admission.document.StrictDocumentParser;
 import io.qonnect.admission.kubernetes.ManifestValueConverter;
 import io.qonnect.client.change.ApplicationChange;
 import io.qonnect.client.change.ApplicationChangeService;
 import io.qonnect.client.change.OrphanCheck;
 import io.qonnect.client.change.SentChange;
-import io.qonnect.client.publish.ApplicationExporter;
+import io.qonnect.client.publish.StoredSpecReader;
 import io.qonnect.client.reason.Warning;
 import io.qonnect.client.versions.ApplicationVersionMetadata;
 import io.qonnect.client.versions.Rollback;
@@ -23,11 +26,8 @@ import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.name.AppKey;
-import io.qonnect.kb.reader.DocumentParseResult;
-import io.qonnect.kb.reader.LocatedValue;
-import io.qonnect.kb.reader.ReadResult;
-import io.qonnect.kb.reader.SafeText;
-import io.qonnect.kb.reader.StrictDocumentParser;
+import io.qonnect.kb.problem.ReadResult;
+import io.qonnect.kb.problem.SafeText;
 import io.qonnect.kb.record.ChangeHeaders;
 import io.qonnect.kb.record.DeadLetter;
 import io.qonnect.kb.record.ExpectedGeneration;
@@ -114,8 +114,7 @@ final class ApplicationChangeHandlers {
         Wish inForce = currentWish(key);
         ObjectNode document =
                 ManifestValueConverter.inApplication(masked.get()).value().deepCopy();
-        SecretValueMasker.unmask(
-                document, key, model.read(state -> ApplicationExporter.written(state.view(), inForce)));
+        SecretValueMasker.unmask(document, key, model.read(state -> StoredSpecReader.written(state.view(), inForce)));
         return Json.bytes(document);
     }
 
@@ -163,7 +162,7 @@ final class ApplicationChangeHandlers {
             throw ApiError.refused(null, List.of("No weight is above 0. Give at least one, such as {\"energy\": 1}."));
         }
         Wish inForce = currentWish(key);
-        ApplicationSpec stored = model.read(state -> ApplicationExporter.written(state.view(), inForce));
+        ApplicationSpec stored = model.read(state -> StoredSpecReader.written(state.view(), inForce));
         return publish(
                 request,
                 request.rights(),

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.dryrun.DryRunSnapshot;
-import io.qonnect.client.publish.ApplicationExporter;
+import io.qonnect.client.publish.StoredSpecReader;
 import io.qonnect.client.select.LabelSelector;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.versions.ApplicationVersionMetadata;
@@ -260,7 +260,7 @@ final class ApplicationQueryHandlers {
             if (version.deleted()) {
                 throw new ApiError(404, "Generation " + version.generation() + " is the deletion of " + key + ".");
             }
-            ApplicationSpec spec = ApplicationExporter.written(view, versions.wish(version));
+            ApplicationSpec spec = StoredSpecReader.written(view, versions.wish(version));
             return ApiReply.text("application/yaml", DisplayFormatter.yaml(SecretValueMasker.of(key, spec)))
                     .withEtag(version.generation());
         });

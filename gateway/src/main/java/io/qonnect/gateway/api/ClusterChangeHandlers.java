@@ -1,5 +1,6 @@
 package io.qonnect.gateway.api;
 
+import io.qonnect.admission.cluster.ClusterReader;
 import io.qonnect.client.dryrun.DryRunSnapshot;
 import io.qonnect.client.publish.ClusterRegistrationEditor;
 import io.qonnect.client.view.PlacementBlockers;
@@ -8,9 +9,8 @@ import io.qonnect.client.whatif.WhatIfEvaluator;
 import io.qonnect.client.whatif.WhatIfQuestion;
 import io.qonnect.gateway.model.FederationModel;
 import io.qonnect.kb.cluster.ClusterRegistration;
-import io.qonnect.kb.cluster.reading.ClusterReader;
 import io.qonnect.kb.order.OperatorOrder;
-import io.qonnect.kb.reader.ReadResult;
+import io.qonnect.kb.problem.ReadResult;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.topic.Topics;
 import java.util.LinkedHashMap;

@@ -3,7 +3,7 @@ package io.qonnect.gateway.hub;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.qonnect.kb.reader.Problem;
+import io.qonnect.kb.problem.Problem;
 import io.qonnect.kb.record.Json;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

@@ -5,7 +5,7 @@ import io.qonnect.admission.change.ObjectDeletion;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ObjectIds;
 import io.qonnect.kb.application.Wish;
-import io.qonnect.kb.reader.ErrorCodes;
+import io.qonnect.kb.problem.ErrorCodes;
 import io.qonnect.kb.record.ChangeHeaders;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package io.qonnect.gateway.hub;
 import io.qonnect.admission.change.ChangeRequest;
 import io.qonnect.client.change.ApplicationChange;
 import io.qonnect.client.change.SentChange;
-import io.qonnect.client.publish.ApplicationExporter;
+import io.qonnect.client.publish.StoredSpecReader;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.record.ChangeHeaders;
@@ -64,7 +64,7 @@ final class OwnershipEnder {
         ChangeHeaders headers =
                 ChangeHeaders.by(context.owner()).takingOver(true).expecting(ExpectedGeneration.of(owned.generation()));
         Optional<ApplicationChange> again = ApplicationChange.republishing(
-                        key, context.model().read(state -> ApplicationExporter.written(state.view(), owned)), headers)
+                        key, context.model().read(state -> StoredSpecReader.written(state.view(), owned)), headers)
                 .value();
         again.ifPresent(this::send);
         return again.isPresent() ? Optional.empty() : refusal;

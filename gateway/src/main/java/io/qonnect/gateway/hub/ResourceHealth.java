@@ -4,7 +4,7 @@ import io.qonnect.client.view.AppState;
 import io.qonnect.client.view.AppStatus;
 import io.qonnect.client.view.RolloutStatus;
 import io.qonnect.kb.decision.Rollout;
-import io.qonnect.kb.reader.SafeText;
+import io.qonnect.kb.problem.SafeText;
 import io.qonnect.planner.status.HealthCause;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

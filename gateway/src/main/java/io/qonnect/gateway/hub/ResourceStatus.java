@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.client.health.Health;
 import io.qonnect.kb.application.SealedSpecs;
 import io.qonnect.kb.application.Wish;
-import io.qonnect.kb.reader.SafeText;
+import io.qonnect.kb.problem.SafeText;
 import io.qonnect.kb.record.Json;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

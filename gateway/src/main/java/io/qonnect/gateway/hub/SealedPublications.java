@@ -5,7 +5,7 @@ import io.qonnect.gateway.hub.ResourceContentCache.Content;
 import io.qonnect.gateway.hub.ResourceStatus.Publication;
 import io.qonnect.kb.application.SealedSpecs;
 import io.qonnect.kb.application.Wish;
-import io.qonnect.kb.reader.ErrorCodes;
+import io.qonnect.kb.problem.ErrorCodes;
 import io.qonnect.kb.seal.SealingStatus;
 import java.time.Duration;
 import java.util.Objects;

@@ -1,7 +1,7 @@
 package io.qonnect.gateway.hub;
 
 import io.qonnect.client.view.AppState;
-import io.qonnect.kb.reader.ErrorCodes;
+import io.qonnect.kb.problem.ErrorCodes;
 import io.qonnect.planner.status.HealthCause;
 import java.time.Duration;
 import java.time.Instant;

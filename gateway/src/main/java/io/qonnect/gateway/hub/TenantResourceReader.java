@@ -1,14 +1,14 @@
 package io.qonnect.gateway.hub;
 
 import com.fasterxml.jackson.databind.util.RawValue;
+import io.qonnect.admission.document.StrictDocumentParser;
 import io.qonnect.admission.tenant.TenantDocumentCodec;
 import io.qonnect.admission.tenant.TenantWarningCheck;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.TenantLimitPredictor;
 import io.qonnect.gateway.model.FederationModel;
-import io.qonnect.kb.reader.Problem;
-import io.qonnect.kb.reader.ReadResult;
-import io.qonnect.kb.reader.StrictDocumentParser;
+import io.qonnect.kb.problem.Problem;
+import io.qonnect.kb.problem.ReadResult;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.tenant.Tenant;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.qonnect.gateway.model;
 
+import io.qonnect.admission.reading.ReadingParser;
 import io.qonnect.client.history.UsageHistoryAggregator;
 import io.qonnect.client.path.PastValues;
 import io.qonnect.client.source.LatestReadings;
@@ -8,7 +9,6 @@ import io.qonnect.client.view.TopicRecord;
 import io.qonnect.client.view.Visibility;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.history.HistoryRecord;
-import io.qonnect.kb.reading.ReadingParser;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.topic.Topics;
 import java.time.Duration;

@@ -9,7 +9,7 @@ import io.qonnect.gateway.api.ApiRequest;
 import io.qonnect.gateway.api.OperationDispatcher;
 import io.qonnect.gateway.model.FederationModel;
 import io.qonnect.kb.name.DnsLabel;
-import io.qonnect.kb.reader.SafeText;
+import io.qonnect.kb.problem.SafeText;
 import io.qonnect.kb.record.ProductVersion;
 import io.vertx.core.Context;
 import io.vertx.core.Future;

@@ -1,10 +1,10 @@
 package io.qonnect.gateway.vertx;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.admission.document.StrictDocumentParser;
 import io.qonnect.cli.console.Terminal;
 import io.qonnect.cli.served.CommandRequest;
 import io.qonnect.gateway.api.ApiError;
-import io.qonnect.kb.reader.StrictDocumentParser;
 import io.qonnect.kb.record.Json;
 import java.util.List;
 

@@ -5,7 +5,7 @@ import io.qonnect.cli.served.CommandRequest;
 import io.qonnect.gateway.access.Rights;
 import io.qonnect.gateway.access.User;
 import io.qonnect.gateway.api.ApiError;
-import io.qonnect.kb.reader.SafeText;
+import io.qonnect.kb.problem.SafeText;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

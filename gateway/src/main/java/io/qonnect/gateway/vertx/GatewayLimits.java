@@ -1,6 +1,6 @@
 package io.qonnect.gateway.vertx;
 
-import io.qonnect.kb.reader.StrictDocumentParser;
+import io.qonnect.admission.document.StrictDocumentParser;
 import java.time.Duration;
 
 /**

@@ -3,7 +3,7 @@ package io.qonnect.gateway.vertx;
 import io.qonnect.gateway.api.ApiDescription;
 import io.qonnect.gateway.api.ApiError;
 import io.qonnect.gateway.api.ApiReply;
-import io.qonnect.kb.reader.SafeText;
+import io.qonnect.kb.problem.SafeText;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;

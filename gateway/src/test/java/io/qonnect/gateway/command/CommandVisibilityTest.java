@@ -3,6 +3,7 @@ package io.qonnect.gateway.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.admission.document.StrictDocumentParser;
 import io.qonnect.cli.console.ExitCode;
 import io.qonnect.gateway.access.NamespaceSet;
 import io.qonnect.gateway.access.Rights;
@@ -15,7 +16,6 @@ import io.qonnect.kb.event.EventReasons;
 import io.qonnect.kb.history.EstimatedConsumption;
 import io.qonnect.kb.history.HistoryRecord;
 import io.qonnect.kb.name.AppKey;
-import io.qonnect.kb.reader.StrictDocumentParser;
 import io.qonnect.kb.record.DeadLetter;
 import io.qonnect.kb.report.ExpiringClaim;
 import io.qonnect.kb.report.Report;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.client.change.ApplicationChangeService;
 import io.qonnect.gateway.api.GatewayFederation;
-import io.qonnect.kb.reader.ErrorCodes;
+import io.qonnect.kb.problem.ErrorCodes;
 import io.qonnect.kb.record.Json;
 import java.io.IOException;
 import java.time.Clock;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.client.backup.Backup;
 import io.qonnect.client.change.ApplicationChange;
-import io.qonnect.client.publish.ApplicationExporter;
+import io.qonnect.client.publish.StoredSpecReader;
 import io.qonnect.client.view.AppStatus;
 import io.qonnect.gateway.fixture.DataMoves;
 import io.qonnect.gateway.fixture.RecordedGateway;
@@ -13,7 +13,7 @@ import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.Pause;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.Stamp;
-import io.qonnect.kb.reader.ErrorCodes;
+import io.qonnect.kb.problem.ErrorCodes;
 import io.qonnect.kb.record.ChangeHeaders;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.topic.Topics;
@@ -183,9 +183,7 @@ class ResourceFeaturesTest {
 
     private void rollBack(Wish to, ChangeHeaders headers) throws IOException {
         ApplicationChange change = ApplicationChange.republishing(
-                        to.application(),
-                        hub.model.read(state -> ApplicationExporter.written(state.view(), to)),
-                        headers)
+                        to.application(), hub.model.read(state -> StoredSpecReader.written(state.view(), to)), headers)
                 .orElseThrow();
         hub.spec(to.application(), change.value(), headers);
         hub.pass(2);

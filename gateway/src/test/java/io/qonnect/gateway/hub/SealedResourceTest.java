@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.client.change.ApplicationChangeService;
 import io.qonnect.gateway.api.GatewayFederation;
 import io.qonnect.kb.application.ApplicationSpec;
-import io.qonnect.kb.reader.ErrorCodes;
+import io.qonnect.kb.problem.ErrorCodes;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.seal.Keyring;
 import io.qonnect.kb.seal.SealException;

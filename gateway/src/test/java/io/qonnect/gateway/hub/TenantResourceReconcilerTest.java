@@ -2,7 +2,7 @@ package io.qonnect.gateway.hub;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.qonnect.kb.reader.ErrorCodes;
+import io.qonnect.kb.problem.ErrorCodes;
 import io.qonnect.kb.record.ChangeHeaders;
 import io.qonnect.kb.tenant.Tenant;
 import java.io.IOException;

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.admission.document.LocatedValue;
+import io.qonnect.admission.document.StrictDocumentParser;
 import io.qonnect.client.rights.AgentRbacManifests;
 import io.qonnect.kb.link.ConnectivityDriverType;
 import io.qonnect.kb.link.Links;
-import io.qonnect.kb.reader.LocatedValue;
-import io.qonnect.kb.reader.StrictDocumentParser;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

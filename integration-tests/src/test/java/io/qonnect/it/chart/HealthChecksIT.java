@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.admission.application.ApplicationReader;
+import io.qonnect.admission.document.StrictDocumentParser;
 import io.qonnect.client.health.Activity;
 import io.qonnect.client.health.Health;
 import io.qonnect.client.view.AppState;
@@ -12,7 +13,6 @@ import io.qonnect.gateway.hub.ResourceHealth;
 import io.qonnect.gateway.hub.ResourceStatus;
 import io.qonnect.it.testbed.NeedsTools;
 import io.qonnect.kb.name.AppKey;
-import io.qonnect.kb.reader.StrictDocumentParser;
 import io.qonnect.kb.record.Json;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -2,8 +2,8 @@ package io.qonnect.it.chart;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.admission.document.StrictDocumentParser;
 import io.qonnect.client.text.DisplayFormatter;
-import io.qonnect.kb.reader.StrictDocumentParser;
 import io.qonnect.kb.record.Json;
 import io.qonnect.testbed.process.Folders;
 import java.io.IOException;

@@ -16,7 +16,7 @@ import io.qonnect.client.view.FederationView;
 import io.qonnect.gateway.fixture.ApiClient;
 import io.qonnect.it.operations.Operator;
 import io.qonnect.kb.application.Wish;
-import io.qonnect.kb.reader.ErrorCodes;
+import io.qonnect.kb.problem.ErrorCodes;
 import io.qonnect.kb.record.ChangeHeaders;
 import io.qonnect.kb.record.ExpectedGeneration;
 import io.qonnect.kb.record.Json;

@@ -4,6 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.admission.document.StrictDocumentParser;
 import io.qonnect.client.kafka.RecordSender;
 import io.qonnect.client.kafka.TopicFollower;
 import io.qonnect.client.view.FederationView;
@@ -11,7 +12,6 @@ import io.qonnect.client.view.TenantLimitPredictor;
 import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import io.qonnect.it.operations.Operator;
 import io.qonnect.kb.application.Wish;
-import io.qonnect.kb.reader.StrictDocumentParser;
 import io.qonnect.kb.record.ChangeHeaders;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.testbed.federation.LocalHubCluster;

@@ -1,7 +1,7 @@
 package io.qonnect.it.federation;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.qonnect.kb.reader.StrictDocumentParser;
+import io.qonnect.admission.document.StrictDocumentParser;
 import java.nio.charset.StandardCharsets;
 
 /** Parses Kubernetes objects written in YAML. */

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.admission.document.StrictDocumentParser;
 import io.qonnect.gateway.Gateway;
 import io.qonnect.gateway.vertx.login.LoginFactory;
 import io.qonnect.it.chart.Chart;
 import io.qonnect.it.testbed.NeedsTools;
 import io.qonnect.kb.cluster.Tier;
-import io.qonnect.kb.reader.StrictDocumentParser;
 import io.qonnect.testbed.NodeSpec;
 import io.qonnect.testbed.ProgressListener;
 import io.qonnect.testbed.access.KafkaUsers;

@@ -1,6 +1,6 @@
 package io.qonnect.kb.cluster;
 
-import io.qonnect.kb.reader.DidYouMean;
+import io.qonnect.kb.problem.DidYouMean;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;

@@ -26,6 +26,9 @@ public record Reading(
         @Nullable String problem,
         @Nullable CarbonKind kind) {
 
+    /** The largest record of a reading. */
+    public static final int MAX_BYTES = 256 * 1024;
+
     /** The CloudEvents type of the records in the topic {@code readings}. */
     public static final String TYPE = "io.qonnect.reading.v1";
 

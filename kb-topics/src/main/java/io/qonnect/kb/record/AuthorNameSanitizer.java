@@ -1,6 +1,6 @@
 package io.qonnect.kb.record;
 
-import io.qonnect.kb.reader.SafeText;
+import io.qonnect.kb.problem.SafeText;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,7 +1,7 @@
 package io.qonnect.kb.topic;
 
 import io.qonnect.kb.name.DnsLabel;
-import io.qonnect.kb.reading.ReadingParser;
+import io.qonnect.kb.reading.Reading;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -271,7 +271,7 @@ public final class Topics {
      * state.
      */
     private static Map<String, String> readings() {
-        Map<String, String> config = withRetention(Duration.ofDays(8), ReadingParser.MAX_BYTES);
+        Map<String, String> config = withRetention(Duration.ofDays(8), Reading.MAX_BYTES);
         config.put("retention.bytes", Integer.toString(1024 * MIB));
         return config;
     }

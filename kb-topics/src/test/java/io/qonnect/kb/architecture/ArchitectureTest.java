@@ -6,7 +6,6 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
-import io.qonnect.kb.fixture.ModuleRules;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
@@ -30,14 +29,8 @@ class ArchitectureTest {
                         "org.immutables.value..",
                         "inet.ipaddr..",
                         "javax.crypto..",
-                        "org.jose4j..",
-                        "org.snakeyaml.engine..")
+                        "org.jose4j..")
                 .check(CLASSES);
-    }
-
-    @Test
-    void onlyReaderUsesYaml() {
-        ModuleRules.isOnlyUsedIn("org.snakeyaml..", "io.qonnect.kb.reader").check(CLASSES);
     }
 
     @Test

@@ -51,6 +51,7 @@ import io.qonnect.kb.score.ScoreSheet;
 import io.qonnect.kb.score.ScoreTerm;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -259,13 +260,15 @@ final class GoldenRecords {
 
     private static DeadLetter deadLetter() {
         byte[] garbage = "garbage".getBytes(StandardCharsets.UTF_8);
-        return DeadLetterFactory.of(
+        return new DeadLetter(
                 "qonnect.specs.v1",
                 0,
                 41,
-                "bookinfo".getBytes(StandardCharsets.UTF_8),
-                garbage,
                 "TYPE",
-                List.of("line 1, column 1: the document is \"garbage\"; it must be an object."));
+                List.of("line 1, column 1: the document is \"garbage\"; it must be an object."),
+                "bookinfo",
+                garbage.length,
+                Sha256.hex(garbage),
+                Base64.getEncoder().encodeToString(garbage));
     }
 }

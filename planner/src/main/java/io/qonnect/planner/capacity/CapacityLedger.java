@@ -1,8 +1,8 @@
 package io.qonnect.planner.capacity;
 
 import io.qonnect.kb.cluster.ClusterRegistration;
+import io.qonnect.kb.cluster.ElasticCapacity;
 import io.qonnect.kb.cluster.Resources;
-import io.qonnect.kb.cluster.reading.NodeAutoscalingLimitsReader;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.report.ComponentReport;
@@ -40,8 +40,7 @@ public final class CapacityLedger {
     public boolean applyRegistration(String cluster, @Nullable ClusterRegistration registration) {
         ClusterCapacity clusterCapacity = capacityOf(cluster);
         FreeCapacity before = clusterCapacity.free();
-        clusterCapacity.setMaxCapacity(
-                NodeAutoscalingLimitsReader.maxCapacity(registration).orElse(null));
+        clusterCapacity.setMaxCapacity(ElasticCapacity.declaredBy(registration).orElse(null));
         return clusterCapacity.free().isMoreThan(before);
     }
 

@@ -5,12 +5,12 @@ import static io.qonnect.kb.fixture.ShopObjects.spec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.admission.document.StrictDocumentParser;
 import io.qonnect.kb.application.Dependency;
 import io.qonnect.kb.application.ExternalEndpoint;
 import io.qonnect.kb.cluster.ServedApi;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.decision.Copy;
-import io.qonnect.kb.reader.StrictDocumentParser;
 import io.qonnect.kb.report.BuiltImage;
 import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;

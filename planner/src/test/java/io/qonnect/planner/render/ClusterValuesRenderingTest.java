@@ -3,6 +3,7 @@ package io.qonnect.planner.render;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.admission.document.StrictDocumentParser;
 import io.qonnect.kb.application.ClusterAffinity;
 import io.qonnect.kb.application.ClusterPlaceholders;
 import io.qonnect.kb.application.ComponentSpec;
@@ -13,7 +14,6 @@ import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.ProviderBinding;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.Stamp;
-import io.qonnect.kb.reader.StrictDocumentParser;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package io.qonnect.qos.charge;
 
+import io.qonnect.demand.nodes.NodeNeeds;
+import io.qonnect.demand.nodes.NodeNeedsReader;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.RankingAlgorithm;
-import io.qonnect.kb.application.nodes.NodeNeeds;
-import io.qonnect.kb.application.nodes.NodeNeedsReader;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.qos.pool.NodePoolView;

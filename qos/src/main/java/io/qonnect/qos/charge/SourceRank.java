@@ -1,7 +1,7 @@
 package io.qonnect.qos.charge;
 
 import io.qonnect.kb.cluster.Fact;
-import io.qonnect.kb.cluster.reading.FactConverter;
+import io.qonnect.kb.reading.FactConverter;
 import java.util.Arrays;
 
 /** Decides between two ways to state the same thing, such as the price of a node and the prices of its cores and memory. */

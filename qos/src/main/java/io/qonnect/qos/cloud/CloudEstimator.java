@@ -7,7 +7,7 @@ import io.qonnect.kb.cluster.Fact;
 import io.qonnect.kb.cluster.Metric;
 import io.qonnect.kb.cluster.NodeLabels;
 import io.qonnect.kb.cluster.NodePool;
-import io.qonnect.kb.reader.SafeText;
+import io.qonnect.kb.problem.SafeText;
 import io.qonnect.qos.pool.LastResortFacts;
 import java.util.HashMap;
 import java.util.List;

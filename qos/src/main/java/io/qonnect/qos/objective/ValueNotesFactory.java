@@ -3,7 +3,7 @@ package io.qonnect.qos.objective;
 import io.qonnect.kb.cluster.CarbonKind;
 import io.qonnect.kb.cluster.Fact;
 import io.qonnect.kb.cluster.Metric;
-import io.qonnect.kb.reader.SafeText;
+import io.qonnect.kb.problem.SafeText;
 import io.qonnect.kb.score.ValueNotes;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;

@@ -1,10 +1,10 @@
 package io.qonnect.qos.pool;
 
-import io.qonnect.kb.application.nodes.NodeNeeds;
+import io.qonnect.demand.nodes.NodeNeeds;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.Fact;
 import io.qonnect.kb.cluster.NodePool;
-import io.qonnect.kb.cluster.reading.FactConverter;
+import io.qonnect.kb.reading.FactConverter;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -1,6 +1,6 @@
 package io.qonnect.qos.pool;
 
-import io.qonnect.kb.application.nodes.NodeNeeds;
+import io.qonnect.demand.nodes.NodeNeeds;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.Fact;
 import io.qonnect.kb.cluster.FactBuilder;

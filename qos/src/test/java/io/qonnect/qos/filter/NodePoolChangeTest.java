@@ -2,11 +2,11 @@ package io.qonnect.qos.filter;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.qonnect.demand.nodes.NodeNeeds;
+import io.qonnect.demand.nodes.PodNodeNeeds;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.Objective;
-import io.qonnect.kb.application.nodes.NodeNeeds;
-import io.qonnect.kb.application.nodes.PodNodeNeeds;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.Fact;
 import io.qonnect.kb.cluster.FactState;

@@ -2,10 +2,10 @@ package io.qonnect.qos.reading;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.qonnect.admission.reading.ReadingParser;
 import io.qonnect.kb.cluster.CarbonKind;
-import io.qonnect.kb.reader.ReadResult;
+import io.qonnect.kb.problem.ReadResult;
 import io.qonnect.kb.reading.Reading;
-import io.qonnect.kb.reading.ReadingParser;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.record.UnreadableRecordException;
 import java.nio.charset.StandardCharsets;

@@ -6,7 +6,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.qonnect.admission.application.ApplicationReader;
 import io.qonnect.kb.event.Event;
 import io.qonnect.kb.reading.Reading;
-import io.qonnect.kb.reading.ReadingParser;
+import io.qonnect.admission.reading.ReadingParser;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.testbed.kafka.Broker;

@@ -1,8 +1,8 @@
 package io.qonnect.routes.kafka;
 
+import io.qonnect.admission.cluster.ClusterReader;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.cluster.ClusterProfile;
-import io.qonnect.kb.cluster.reading.ClusterReader;
 import io.qonnect.kb.command.QuotaPolicy;
 import io.qonnect.kb.decision.Pause;
 import io.qonnect.kb.link.Links;

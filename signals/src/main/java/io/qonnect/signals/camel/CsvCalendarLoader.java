@@ -1,11 +1,11 @@
 package io.qonnect.signals.camel;
 
+import io.qonnect.admission.series.CsvFile;
+import io.qonnect.admission.series.CsvOptions;
+import io.qonnect.admission.series.CsvSeriesReader;
+import io.qonnect.admission.series.InvalidSeriesException;
 import io.qonnect.kb.quantity.DurationParser;
 import io.qonnect.kb.reading.Reading;
-import io.qonnect.kb.series.CsvFile;
-import io.qonnect.kb.series.CsvOptions;
-import io.qonnect.kb.series.CsvSeriesReader;
-import io.qonnect.kb.series.InvalidSeriesException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package io.qonnect.signals.config;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.qonnect.kb.reader.StrictDocumentParser;
+import io.qonnect.admission.document.StrictDocumentParser;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

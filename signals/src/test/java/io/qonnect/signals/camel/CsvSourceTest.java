@@ -6,9 +6,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.qonnect.admission.reading.ReadingParser;
 import io.qonnect.kb.reading.Reading;
 import io.qonnect.kb.reading.Reading.Interval;
-import io.qonnect.kb.reading.ReadingParser;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;

@@ -3,9 +3,9 @@ package io.qonnect.signals.camel;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.qonnect.kb.reader.ReadResult;
+import io.qonnect.admission.reading.ReadingParser;
+import io.qonnect.kb.problem.ReadResult;
 import io.qonnect.kb.reading.Reading;
-import io.qonnect.kb.reading.ReadingParser;
 import io.qonnect.signals.config.MetricSource;
 import io.qonnect.signals.config.MetricSourceFileReader;
 import java.io.IOException;

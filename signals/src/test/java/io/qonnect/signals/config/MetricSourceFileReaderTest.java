@@ -2,8 +2,8 @@ package io.qonnect.signals.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.qonnect.kb.reader.Problem;
-import io.qonnect.kb.reader.ReadResult;
+import io.qonnect.kb.problem.Problem;
+import io.qonnect.kb.problem.ReadResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,15 +1,15 @@
 package io.qonnect.streams.assess;
 
+import io.qonnect.admission.cluster.ClusterReader;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.Fact;
 import io.qonnect.kb.cluster.FactState;
-import io.qonnect.kb.cluster.reading.ClusterReader;
 import io.qonnect.kb.event.Event.Severity;
 import io.qonnect.kb.event.EventReasons;
 import io.qonnect.kb.name.DnsLabel;
-import io.qonnect.kb.reader.ErrorCodes;
-import io.qonnect.kb.reader.ReadResult;
+import io.qonnect.kb.problem.ErrorCodes;
+import io.qonnect.kb.problem.ReadResult;
 import io.qonnect.kb.reading.ReadingSubject;
 import io.qonnect.kb.reading.ServiceReading;
 import io.qonnect.kb.record.Json;

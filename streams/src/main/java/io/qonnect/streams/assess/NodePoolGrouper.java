@@ -7,7 +7,7 @@ import io.qonnect.kb.cluster.NodeLabels;
 import io.qonnect.kb.cluster.NodePool;
 import io.qonnect.kb.cluster.NodeTaint;
 import io.qonnect.kb.cluster.Resources;
-import io.qonnect.kb.reader.SafeText;
+import io.qonnect.kb.problem.SafeText;
 import io.qonnect.kb.report.ClusterCapacityCalculator;
 import io.qonnect.kb.report.NodeReading;
 import io.qonnect.kb.report.NodeReport;

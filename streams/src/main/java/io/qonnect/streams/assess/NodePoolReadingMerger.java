@@ -1,11 +1,11 @@
 package io.qonnect.streams.assess;
 
-import io.qonnect.kb.application.nodes.NodeNeeds;
+import io.qonnect.demand.nodes.NodeNeeds;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.Fact;
 import io.qonnect.kb.cluster.Metric;
 import io.qonnect.kb.cluster.NodePool;
-import io.qonnect.kb.cluster.reading.FactConverter;
+import io.qonnect.kb.reading.FactConverter;
 import io.qonnect.qos.pool.NodePoolView;
 import io.qonnect.qos.pool.PoolMix;
 import io.qonnect.qos.reading.ReadingSeries;

@@ -3,7 +3,7 @@ package io.qonnect.streams.assess;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.Fact;
 import io.qonnect.kb.cluster.Metric;
-import io.qonnect.kb.cluster.reading.FactConverter;
+import io.qonnect.kb.reading.FactConverter;
 import io.qonnect.qos.reading.ReadingSeries;
 import java.time.Instant;
 import java.util.Collection;

@@ -2,9 +2,9 @@ package io.qonnect.streams.assess;
 
 import io.qonnect.kb.cluster.Metric;
 import io.qonnect.kb.cluster.ValueTrend;
-import io.qonnect.kb.cluster.reading.FactConverter;
 import io.qonnect.kb.event.Event.Severity;
 import io.qonnect.kb.event.EventReasons;
+import io.qonnect.kb.reading.FactConverter;
 import io.qonnect.kb.reading.Reading;
 import io.qonnect.kb.reading.ReadingSubject;
 import io.qonnect.kb.record.Json;

@@ -1,8 +1,8 @@
 package io.qonnect.streams.assess;
 
-import io.qonnect.kb.reader.ReadResult;
+import io.qonnect.admission.reading.ReadingParser;
+import io.qonnect.kb.problem.ReadResult;
 import io.qonnect.kb.reading.Reading;
-import io.qonnect.kb.reading.ReadingParser;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.HashMap;

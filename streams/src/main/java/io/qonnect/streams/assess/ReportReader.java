@@ -2,7 +2,7 @@ package io.qonnect.streams.assess;
 
 import io.qonnect.kb.cluster.GpuResources;
 import io.qonnect.kb.cluster.Resources;
-import io.qonnect.kb.reader.SafeText;
+import io.qonnect.kb.problem.SafeText;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.record.UnreadableRecordException;
 import io.qonnect.kb.report.NodeReport;

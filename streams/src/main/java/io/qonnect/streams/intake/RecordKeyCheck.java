@@ -2,9 +2,9 @@ package io.qonnect.streams.intake;
 
 import io.qonnect.admission.change.ChangeRequest;
 import io.qonnect.kb.name.AppKey;
-import io.qonnect.kb.reader.ErrorCodes;
-import io.qonnect.kb.reader.Problem;
-import io.qonnect.kb.reader.SafeText;
+import io.qonnect.kb.problem.ErrorCodes;
+import io.qonnect.kb.problem.Problem;
+import io.qonnect.kb.problem.SafeText;
 import io.qonnect.streams.core.IncomingRecord;
 import java.util.Optional;
 

@@ -1,10 +1,10 @@
 package io.qonnect.streams.intake;
 
+import io.qonnect.admission.document.DeadLetterFactory;
 import io.qonnect.kb.event.Event.Severity;
 import io.qonnect.kb.event.EventReasons;
 import io.qonnect.kb.name.AppKey;
-import io.qonnect.kb.reader.Problem;
-import io.qonnect.kb.record.DeadLetterFactory;
+import io.qonnect.kb.problem.Problem;
 import io.qonnect.streams.core.IncomingRecord;
 import io.qonnect.streams.core.StreamEffect;
 import java.util.List;

@@ -7,7 +7,7 @@ import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.event.Event.Severity;
 import io.qonnect.kb.event.EventReasons;
 import io.qonnect.kb.name.AppKey;
-import io.qonnect.kb.reader.ReadResult;
+import io.qonnect.kb.problem.ReadResult;
 import io.qonnect.kb.record.Json;
 import io.qonnect.streams.core.StreamEffect;
 import java.time.Duration;

@@ -5,7 +5,7 @@ import io.qonnect.admission.seal.VersionSealer;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.ApplicationSpecHasher;
 import io.qonnect.kb.application.Wish;
-import io.qonnect.kb.reader.ReadResult;
+import io.qonnect.kb.problem.ReadResult;
 import io.qonnect.kb.seal.Keyring;
 import java.util.Optional;
 

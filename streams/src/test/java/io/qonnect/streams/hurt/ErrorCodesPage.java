@@ -1,6 +1,6 @@
 package io.qonnect.streams.hurt;
 
-import io.qonnect.kb.reader.ErrorCodes;
+import io.qonnect.kb.problem.ErrorCodes;
 import java.lang.reflect.Field;
 import java.util.Comparator;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.qonnect.streams.intake;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.qonnect.kb.reader.ErrorCodes;
+import io.qonnect.kb.problem.ErrorCodes;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.streams.core.IncomingRecord;
 import io.qonnect.streams.core.StreamEffect;

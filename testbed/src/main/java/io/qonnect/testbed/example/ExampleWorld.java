@@ -1,8 +1,8 @@
 package io.qonnect.testbed.example;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.qonnect.kb.reader.LocatedValue;
-import io.qonnect.kb.reader.StrictDocumentParser;
+import io.qonnect.admission.document.LocatedValue;
+import io.qonnect.admission.document.StrictDocumentParser;
 import io.qonnect.kb.record.Json;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,7 +1,7 @@
 package io.qonnect.testbed.federation;
 
+import io.qonnect.admission.document.StrictDocumentParser;
 import io.qonnect.gateway.hub.ChangeAuthor;
-import io.qonnect.kb.reader.StrictDocumentParser;
 import io.qonnect.kb.record.Json;
 import io.qonnect.testbed.access.CertificateAuthority;
 import io.qonnect.testbed.kubernetes.ApiErrorResponseException;

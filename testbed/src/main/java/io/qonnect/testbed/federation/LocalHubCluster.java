@@ -1,8 +1,8 @@
 package io.qonnect.testbed.federation;
 
 import io.qonnect.admission.application.ApplicationReader;
+import io.qonnect.admission.document.StrictDocumentParser;
 import io.qonnect.gateway.hub.HubSettings;
-import io.qonnect.kb.reader.StrictDocumentParser;
 import io.qonnect.testbed.NodeSpec;
 import io.qonnect.testbed.ProgressListener;
 import io.qonnect.testbed.etcd.Etcd;

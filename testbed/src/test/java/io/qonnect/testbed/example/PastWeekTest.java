@@ -2,6 +2,7 @@ package io.qonnect.testbed.example;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.qonnect.admission.reading.ReadingParser;
 import io.qonnect.client.history.Savings;
 import io.qonnect.client.history.SavingsAggregator;
 import io.qonnect.client.view.AppState;
@@ -9,7 +10,6 @@ import io.qonnect.client.view.AppStatus;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.kb.decision.MoveCause;
 import io.qonnect.kb.history.EstimatedConsumption;
-import io.qonnect.kb.reading.ReadingParser;
 import io.qonnect.kb.topic.Topics;
 import java.time.Duration;
 import java.time.Instant;

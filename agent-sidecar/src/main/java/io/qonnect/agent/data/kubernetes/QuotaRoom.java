@@ -2,7 +2,7 @@ package io.qonnect.agent.data.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.qonnect.agent.observe.PodResourceCalculator;
+import io.qonnect.demand.PodRequestCalculator;
 import io.qonnect.kb.application.LabelSelectorMatcher;
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.quantity.KubernetesQuantityParser;
@@ -49,7 +49,7 @@ record QuotaRoom(List<JsonNode> quotas, List<JsonNode> pods) {
                 }
             }
         }
-        Resources sum = PodResourceCalculator.of(counted);
+        Resources sum = PodRequestCalculator.of(counted);
         return amount.equals("pods") ? sum.pods() : amount.endsWith("cpu") ? sum.cpuMillis() : sum.memoryBytes();
     }
 

@@ -3,7 +3,7 @@ package io.qonnect.agent.kubernetes.views;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.agent.observe.HealthIssue;
 import io.qonnect.kb.application.manifest.SecretValueRedactor;
-import io.qonnect.kb.reader.SafeText;
+import io.qonnect.kb.problem.SafeText;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;

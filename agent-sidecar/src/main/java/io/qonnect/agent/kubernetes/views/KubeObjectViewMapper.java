@@ -6,12 +6,12 @@ import io.qonnect.agent.kinds.OperatorManagedKinds;
 import io.qonnect.agent.observe.HealthIssue;
 import io.qonnect.agent.observe.NodeView;
 import io.qonnect.agent.observe.ObjectOwner;
-import io.qonnect.agent.observe.PodResourceCalculator;
 import io.qonnect.agent.observe.PodView;
 import io.qonnect.agent.observe.ReplicaSetView;
 import io.qonnect.agent.observe.WorkloadView;
 import io.qonnect.agent.operators.OperatorManagedKind;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
+import io.qonnect.demand.PodRequestCalculator;
 import io.qonnect.kb.cluster.GpuResources;
 import io.qonnect.kb.cluster.NodeLabels;
 import io.qonnect.kb.cluster.NodeTaint;
@@ -54,7 +54,7 @@ public final class KubeObjectViewMapper {
                 pod.path("spec").path("nodeName").asText(),
                 controller(pod),
                 revision,
-                PodResourceCalculator.of(pod),
+                PodRequestCalculator.of(pod),
                 phase.equals("Succeeded") || phase.equals("Failed"),
                 pod.path("metadata").has("deletionTimestamp"),
                 hasCondition(pod, "Ready", "True"),
@@ -198,7 +198,7 @@ public final class KubeObjectViewMapper {
                 name(node),
                 hasCondition(node, "Ready", "True"),
                 taints.isEmpty(),
-                PodResourceCalculator.amounts(allocatable),
+                PodRequestCalculator.amounts(allocatable),
                 NodeLabels.normalise(
                         labels, node.path("spec").path("providerID").asText()),
                 Math.max(GpuResources.count(allocatable), NodeLabels.marksGpu(labels) ? 1 : 0),

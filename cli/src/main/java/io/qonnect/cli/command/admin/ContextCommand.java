@@ -13,7 +13,7 @@ import io.qonnect.cli.render.Table;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.context.FederationContext;
 import io.qonnect.client.text.DisplayFormatter;
-import io.qonnect.kb.reader.SafeText;
+import io.qonnect.kb.problem.SafeText;
 import io.qonnect.kb.record.Json;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,6 +1,7 @@
 package io.qonnect.cli.command.admin;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.admission.document.StrictDocumentParser;
 import io.qonnect.admission.tenant.TenantDocumentCodec;
 import io.qonnect.admission.tenant.TenantOwnershipCheck;
 import io.qonnect.admission.tenant.TenantWarningCheck;
@@ -12,9 +13,8 @@ import io.qonnect.client.change.TenantRefusal;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.OperationProgress;
 import io.qonnect.client.view.TenantLimitPredictor;
-import io.qonnect.kb.reader.ReadResult;
-import io.qonnect.kb.reader.SafeText;
-import io.qonnect.kb.reader.StrictDocumentParser;
+import io.qonnect.kb.problem.ReadResult;
+import io.qonnect.kb.problem.SafeText;
 import io.qonnect.kb.record.ChangeHeaders;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.tenant.Tenant;

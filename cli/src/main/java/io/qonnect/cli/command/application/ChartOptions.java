@@ -7,7 +7,7 @@ import io.qonnect.client.RequestFailed;
 import io.qonnect.client.SuggestedCommandFormatter;
 import io.qonnect.client.publish.helm.HelmTargetCluster;
 import io.qonnect.kb.application.manifest.SecretValueRedactor;
-import io.qonnect.kb.reader.SafeText;
+import io.qonnect.kb.problem.SafeText;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

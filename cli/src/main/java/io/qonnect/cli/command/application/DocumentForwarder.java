@@ -6,7 +6,7 @@ import io.qonnect.cli.remote.GatewayQueries;
 import io.qonnect.client.publish.ApplicationFileReader.PreparedApplication;
 import io.qonnect.client.seal.DocumentSealer;
 import io.qonnect.kb.name.AppKey;
-import io.qonnect.kb.reader.ReadResult;
+import io.qonnect.kb.problem.ReadResult;
 import io.qonnect.kb.seal.SealingStatus;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -1,12 +1,12 @@
 package io.qonnect.cli.command.application;
 
 import io.qonnect.admission.application.ApplicationReader;
+import io.qonnect.admission.document.StrictDocumentParser;
 import io.qonnect.client.SuggestedCommandFormatter;
 import io.qonnect.client.publish.ApplicationFileReader;
 import io.qonnect.client.publish.ApplicationFileReader.PreparedApplication;
 import io.qonnect.client.publish.generated.GeneratedValueEditor;
-import io.qonnect.kb.reader.ReadResult;
-import io.qonnect.kb.reader.StrictDocumentParser;
+import io.qonnect.kb.problem.ReadResult;
 import io.qonnect.kb.record.Json;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,7 +1,7 @@
 package io.qonnect.cli.command.application;
 
 import io.qonnect.client.RequestFailed;
-import io.qonnect.kb.reader.SafeText;
+import io.qonnect.kb.problem.SafeText;
 import io.qonnect.kb.record.ExpectedGeneration;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;

@@ -6,7 +6,7 @@ import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.command.options.NamespaceOption;
 import io.qonnect.cli.console.ExitCode;
 import io.qonnect.cli.page.VersionHistoryFormatter;
-import io.qonnect.client.publish.UnknownFieldCheck;
+import io.qonnect.client.publish.StoredSpecReader;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.versions.HistoryEntry;
 import io.qonnect.client.versions.SecretValueMasker;
@@ -65,7 +65,7 @@ public class HistoryCommand extends BaseCommand {
         VersionHistory versions = named.history();
         if (generation != null) {
             Object document =
-                    SecretValueMasker.of(key, UnknownFieldCheck.completeSpec(versions.wish(versions.at(generation))));
+                    SecretValueMasker.of(key, StoredSpecReader.completeSpec(versions.wish(versions.at(generation))));
             console().raw(output == Output.json ? DisplayFormatter.json(document) : DisplayFormatter.yaml(document));
             return ExitCode.OK;
         }

@@ -10,8 +10,8 @@ import io.qonnect.cli.console.ExitCode;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.change.ApplicationChange;
 import io.qonnect.client.change.MoveByHand;
-import io.qonnect.client.publish.ApplicationExporter;
 import io.qonnect.client.publish.NewestSpecFinder;
+import io.qonnect.client.publish.StoredSpecReader;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.ComponentDataStatus;
 import io.qonnect.client.view.DryRunResult;
@@ -22,7 +22,7 @@ import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.EntrySplitter;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.name.AppKey;
-import io.qonnect.kb.reader.ErrorCodes;
+import io.qonnect.kb.problem.ErrorCodes;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -88,8 +88,8 @@ public final class MoveCommand extends BaseCommand {
         ApplicationName.Target target = typed.toChange(view);
         AppKey key = target.application();
         NewestSpecFinder.NewestSpec base = connection.newest(view, key);
-        ApplicationSpec before = ApplicationExporter.written(
-                view, base.existing().orElseThrow(() -> ApplicationName.notFound(view, key)));
+        ApplicationSpec before =
+                StoredSpecReader.written(view, base.existing().orElseThrow(() -> ApplicationName.notFound(view, key)));
         MoveByHand move = new MoveByHand(
                 key, target.component() == null ? onlyComponent(key, before) : target.component(), cluster);
         ApplicationSpec after = move.applyTo(before);

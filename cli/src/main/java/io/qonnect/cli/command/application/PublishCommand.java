@@ -18,7 +18,7 @@ import io.qonnect.client.view.PublishWarnings;
 import io.qonnect.client.view.QualifiedNames;
 import io.qonnect.client.view.UnroutedCallDetector;
 import io.qonnect.kb.application.FormatConversion;
-import io.qonnect.kb.reader.Problem;
+import io.qonnect.kb.problem.Problem;
 import io.qonnect.kb.record.ExpectedGeneration;
 import io.qonnect.kb.topic.Topics;
 import java.io.IOException;

@@ -7,7 +7,7 @@ import io.qonnect.client.RequestFailed;
 import io.qonnect.client.seal.SecretsFileSet;
 import io.qonnect.client.seal.SecretsFileSet.Member;
 import io.qonnect.kb.name.DnsLabel;
-import io.qonnect.kb.reader.SafeText;
+import io.qonnect.kb.problem.SafeText;
 import io.qonnect.kb.seal.PublicSealingKey;
 import io.qonnect.kb.seal.SealException;
 import io.qonnect.kb.seal.SealingStatus;

@@ -6,8 +6,8 @@ import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.command.options.NamespaceOption;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.change.ApplicationChange;
-import io.qonnect.client.publish.ApplicationExporter;
 import io.qonnect.client.publish.NewestSpecFinder;
+import io.qonnect.client.publish.StoredSpecReader;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.whatif.PlacementChange;
 import io.qonnect.kb.application.Wish;
@@ -79,7 +79,7 @@ public final class SetPlacementCommand extends BaseCommand {
         Wish newest = base.existing().orElseThrow(() -> RequestFailed.notAccepted(ArgumentParser.noApplication(name)));
         ApplicationChange change = CommandLineChanges.require(ApplicationChange.republishing(
                 key,
-                placement.applyTo(ApplicationExporter.written(view, newest)),
+                placement.applyTo(StoredSpecReader.written(view, newest)),
                 options.takeOver.headers().expecting(base.expected())));
         return options.publishOrPreview(connection, console(), view, change);
     }

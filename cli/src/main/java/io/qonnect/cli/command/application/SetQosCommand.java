@@ -6,8 +6,8 @@ import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.command.options.NamespaceOption;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.change.ApplicationChange;
-import io.qonnect.client.publish.ApplicationExporter;
 import io.qonnect.client.publish.NewestSpecFinder;
+import io.qonnect.client.publish.StoredSpecReader;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.application.Wish;
@@ -76,7 +76,7 @@ public final class SetQosCommand extends BaseCommand {
         Wish newest = base.existing().orElseThrow(() -> ApplicationName.notFound(view, key));
         ApplicationChange change = CommandLineChanges.require(ApplicationChange.republishing(
                 key,
-                ApplicationExporter.written(view, newest),
+                StoredSpecReader.written(view, newest),
                 wanted,
                 options.takeOver.headers().expecting(base.expected())));
         return options.publishOrPreview(connection, console(), view, change);

@@ -7,7 +7,7 @@ import io.qonnect.connections.kafka.KafkaClientConfigReader;
 import io.qonnect.connections.kafka.KeyStoreInliner;
 import io.qonnect.kb.invite.InvitationToken;
 import io.qonnect.kb.name.HostAndPort;
-import io.qonnect.kb.reader.SafeText;
+import io.qonnect.kb.problem.SafeText;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

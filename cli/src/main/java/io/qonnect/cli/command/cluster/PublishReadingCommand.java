@@ -1,6 +1,7 @@
 package io.qonnect.cli.command.cluster;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.admission.reading.ReadingParser;
 import io.qonnect.cli.command.base.BaseCommand;
 import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.console.ExitCode;
@@ -9,9 +10,8 @@ import io.qonnect.client.kafka.RecordSender;
 import io.qonnect.client.publish.MetricReadingWarnings;
 import io.qonnect.client.reason.Warning;
 import io.qonnect.kb.cluster.CarbonKind;
-import io.qonnect.kb.reader.ReadResult;
+import io.qonnect.kb.problem.ReadResult;
 import io.qonnect.kb.reading.Reading;
-import io.qonnect.kb.reading.ReadingParser;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.topic.Topics;
 import java.time.Instant;

@@ -1,5 +1,6 @@
 package io.qonnect.cli.command.inspect;
 
+import io.qonnect.admission.series.ZoneCalendar;
 import io.qonnect.cli.command.base.BaseCommand;
 import io.qonnect.cli.command.options.ArgumentParser;
 import io.qonnect.cli.console.ExitCode;
@@ -12,11 +13,10 @@ import io.qonnect.client.backtest.MetricSeries;
 import io.qonnect.client.backtest.MetricSeriesAssembler;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.kb.cluster.Metric;
+import io.qonnect.kb.problem.SafeText;
 import io.qonnect.kb.quantity.Amount;
 import io.qonnect.kb.quantity.ParsedQuantity;
-import io.qonnect.kb.reader.SafeText;
 import io.qonnect.kb.reading.LenientMetricValueParser;
-import io.qonnect.kb.series.ZoneCalendar;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Optional;

@@ -1,6 +1,7 @@
 package io.qonnect.cli.command.inspect;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.admission.application.ApplicationExporter;
 import io.qonnect.cli.command.options.ClusterNameConverter;
 import io.qonnect.cli.command.options.ConnectionOptions.ViewTopic;
 import io.qonnect.cli.command.options.EtcdOption;
@@ -15,7 +16,7 @@ import io.qonnect.client.SuggestedCommandFormatter;
 import io.qonnect.client.doctor.DiagnosisInput;
 import io.qonnect.client.pods.CopyContents;
 import io.qonnect.client.pods.PodStatus;
-import io.qonnect.client.publish.ApplicationExporter;
+import io.qonnect.client.publish.StoredSpecReader;
 import io.qonnect.client.source.LatestReadings;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.AppStatus;
@@ -313,7 +314,7 @@ public final class GetCommand extends ListingCommand {
         AppKey key = app.application();
         ObjectNode document = Optional.ofNullable(view.wishes().get(key))
                 .filter(wish -> !wish.deleted())
-                .map(wish -> ApplicationExporter.document(key, ApplicationExporter.written(view, wish)))
+                .map(wish -> ApplicationExporter.document(key, StoredSpecReader.written(view, wish)))
                 .orElseGet(() -> ApplicationExporter.head(key));
         return document.set("status", Json.mapper().valueToTree(app));
     }

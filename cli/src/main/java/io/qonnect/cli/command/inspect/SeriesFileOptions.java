@@ -1,14 +1,14 @@
 package io.qonnect.cli.command.inspect;
 
+import io.qonnect.admission.series.CsvFile;
+import io.qonnect.admission.series.CsvOptions;
+import io.qonnect.admission.series.CsvSeriesReader;
+import io.qonnect.admission.series.InvalidSeriesException;
+import io.qonnect.admission.series.SeriesText;
+import io.qonnect.admission.series.ZoneCalendar;
 import io.qonnect.cli.command.options.ArgumentParser;
 import io.qonnect.client.RequestFailed;
-import io.qonnect.kb.reader.SafeText;
-import io.qonnect.kb.series.CsvFile;
-import io.qonnect.kb.series.CsvOptions;
-import io.qonnect.kb.series.CsvSeriesReader;
-import io.qonnect.kb.series.InvalidSeriesException;
-import io.qonnect.kb.series.SeriesText;
-import io.qonnect.kb.series.ZoneCalendar;
+import io.qonnect.kb.problem.SafeText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

@@ -6,7 +6,7 @@ import io.qonnect.cli.command.options.ClusterNameConverter;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.whatif.PlacementChange;
 import io.qonnect.client.whatif.WhatIfQuestion;
-import io.qonnect.kb.reader.SafeText;
+import io.qonnect.kb.problem.SafeText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -5,7 +5,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.qonnect.cli.remote.GatewayHttpClient;
 import io.qonnect.cli.remote.GatewayReply;
 import io.qonnect.client.RequestFailed;
-import io.qonnect.kb.reader.SafeText;
+import io.qonnect.kb.problem.SafeText;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

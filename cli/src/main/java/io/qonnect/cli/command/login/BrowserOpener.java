@@ -1,7 +1,7 @@
 package io.qonnect.cli.command.login;
 
 import io.qonnect.cli.console.Console;
-import io.qonnect.kb.reader.SafeText;
+import io.qonnect.kb.problem.SafeText;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;

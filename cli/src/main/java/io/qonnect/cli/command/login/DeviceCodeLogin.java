@@ -4,7 +4,7 @@ import io.qonnect.cli.console.Console;
 import io.qonnect.cli.remote.GatewayHttpClient;
 import io.qonnect.cli.remote.GatewayReply;
 import io.qonnect.client.RequestFailed;
-import io.qonnect.kb.reader.SafeText;
+import io.qonnect.kb.problem.SafeText;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;

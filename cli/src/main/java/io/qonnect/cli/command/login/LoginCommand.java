@@ -12,7 +12,7 @@ import io.qonnect.cli.remote.LoginStore;
 import io.qonnect.cli.remote.SavedLogin;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.context.FederationContext;
-import io.qonnect.kb.reader.SafeText;
+import io.qonnect.kb.problem.SafeText;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;

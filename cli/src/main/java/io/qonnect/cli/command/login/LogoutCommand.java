@@ -6,7 +6,7 @@ import io.qonnect.cli.remote.GatewayReply;
 import io.qonnect.cli.remote.LoginStore;
 import io.qonnect.cli.remote.SavedLogin;
 import io.qonnect.client.RequestFailed;
-import io.qonnect.kb.reader.SafeText;
+import io.qonnect.kb.problem.SafeText;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

@@ -3,10 +3,10 @@ package io.qonnect.cli.command.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.qonnect.admission.cluster.ClusterReader;
 import io.qonnect.client.doctor.ConnectivityHints;
 import io.qonnect.client.publish.ClusterRegistrationEditor;
 import io.qonnect.kb.cluster.ClusterRegistration;
-import io.qonnect.kb.cluster.reading.ClusterReader;
 import io.qonnect.kb.link.LoadBalancerSettings;
 import io.qonnect.kb.record.Json;
 import java.nio.charset.StandardCharsets;

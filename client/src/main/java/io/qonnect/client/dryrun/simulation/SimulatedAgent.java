@@ -1,8 +1,8 @@
 package io.qonnect.client.dryrun.simulation;
 
 import io.qonnect.kb.cluster.Capacity;
+import io.qonnect.kb.cluster.ElasticCapacity;
 import io.qonnect.kb.cluster.ServedApi;
-import io.qonnect.kb.cluster.reading.NodeAutoscalingLimitsReader;
 import io.qonnect.kb.data.DataReport;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
@@ -66,7 +66,7 @@ final class SimulatedAgent {
                         .flatMap(report -> Stream.ofNullable(report.node()))
                         .filter(NodeReport::present)
                         .toList(),
-                NodeAutoscalingLimitsReader.maxCapacity(cluster.registration()).orElse(null));
+                ElasticCapacity.declaredBy(cluster.registration()).orElse(null));
         heard = (cluster.profile() != null && cluster.profile().ready())
                 || lastHeard.isAfter(now.minus(SimulatedClockLead.USUALLY_LOST_AFTER));
     }

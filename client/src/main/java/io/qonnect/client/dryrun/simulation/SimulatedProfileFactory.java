@@ -6,7 +6,6 @@ import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.ElasticCapacity;
 import io.qonnect.kb.cluster.Fact;
 import io.qonnect.kb.cluster.ValueTrend;
-import io.qonnect.kb.cluster.reading.NodeAutoscalingLimitsReader;
 import io.qonnect.qos.filter.ClusterAttributes;
 import java.time.Instant;
 import java.util.List;
@@ -27,7 +26,7 @@ final class SimulatedProfileFactory {
         }
         labels.putAll(next.labels());
         Capacity previousCapacity = original.capacity();
-        ElasticCapacity growth = NodeAutoscalingLimitsReader.maxCapacity(next)
+        ElasticCapacity growth = ElasticCapacity.declaredBy(next)
                 .map(maxCapacity -> maxCapacity.minus(previousCapacity.allocatable()))
                 .orElse(null);
         return new ClusterProfile(

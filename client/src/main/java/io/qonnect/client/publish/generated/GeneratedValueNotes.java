@@ -10,7 +10,7 @@ import io.qonnect.admission.generated.ObjectField;
 import io.qonnect.client.SuggestedCommandFormatter;
 import io.qonnect.client.reason.Warning;
 import io.qonnect.client.reason.WarningCode;
-import io.qonnect.kb.reader.SafeText;
+import io.qonnect.kb.problem.SafeText;
 import io.qonnect.kb.text.Phrases;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,6 +1,8 @@
 package io.qonnect.client.publish.helm;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.admission.document.SopsDetector;
+import io.qonnect.admission.document.StrictDocumentParser;
 import io.qonnect.admission.generated.ObjectField;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.SuggestedCommandFormatter;
@@ -9,9 +11,7 @@ import io.qonnect.client.publish.rendering.InstalledProgram;
 import io.qonnect.client.publish.rendering.ManifestObjects;
 import io.qonnect.client.publish.rendering.RenderedManifests;
 import io.qonnect.kb.name.AppKey;
-import io.qonnect.kb.reader.SafeText;
-import io.qonnect.kb.reader.SopsDetector;
-import io.qonnect.kb.reader.StrictDocumentParser;
+import io.qonnect.kb.problem.SafeText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

@@ -1,12 +1,12 @@
 package io.qonnect.client.publish.helm;
 
+import io.qonnect.admission.document.LocatedValue;
 import io.qonnect.client.publish.rendering.ManifestObjects;
 import io.qonnect.kb.application.manifest.ToolMarks;
 import io.qonnect.kb.application.manifest.ToolMarks.Effect;
 import io.qonnect.kb.application.manifest.ToolMarks.Mark;
-import io.qonnect.kb.reader.ErrorCodes;
-import io.qonnect.kb.reader.LocatedValue;
-import io.qonnect.kb.reader.Problem;
+import io.qonnect.kb.problem.ErrorCodes;
+import io.qonnect.kb.problem.Problem;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

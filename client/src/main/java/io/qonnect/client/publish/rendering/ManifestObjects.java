@@ -1,8 +1,8 @@
 package io.qonnect.client.publish.rendering;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.qonnect.kb.reader.LocatedValue;
-import io.qonnect.kb.reader.StrictDocumentParser;
+import io.qonnect.admission.document.LocatedValue;
+import io.qonnect.admission.document.StrictDocumentParser;
 import java.util.List;
 import java.util.stream.Stream;
 

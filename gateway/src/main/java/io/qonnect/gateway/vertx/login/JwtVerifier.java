@@ -2,7 +2,7 @@ package io.qonnect.gateway.vertx.login;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import io.qonnect.kb.reader.SafeText;
+import io.qonnect.kb.problem.SafeText;
 import io.qonnect.kb.record.Json;
 import io.vertx.core.Future;
 import java.time.Duration;

@@ -2,7 +2,7 @@ package io.qonnect.gateway.vertx.login;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import io.qonnect.kb.reader.SafeText;
+import io.qonnect.kb.problem.SafeText;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.Instant;

@@ -3,7 +3,7 @@ package io.qonnect.gateway.vertx.login;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.qonnect.gateway.access.Rights;
 import io.qonnect.gateway.access.User;
-import io.qonnect.kb.reader.SafeText;
+import io.qonnect.kb.problem.SafeText;
 import io.qonnect.kb.record.Json;
 import java.time.Duration;
 import java.time.Instant;

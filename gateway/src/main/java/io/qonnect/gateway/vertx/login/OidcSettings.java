@@ -2,7 +2,7 @@ package io.qonnect.gateway.vertx.login;
 
 import io.qonnect.gateway.access.Grants;
 import io.qonnect.gateway.access.Rights;
-import io.qonnect.kb.reader.ReadResult;
+import io.qonnect.kb.problem.ReadResult;
 import io.vertx.core.http.HttpClientOptions;
 import java.net.URI;
 import java.util.Arrays;

@@ -1,7 +1,7 @@
 package io.qonnect.gateway.vertx.login;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.qonnect.kb.reader.SafeText;
+import io.qonnect.kb.problem.SafeText;
 import io.vertx.core.Future;
 import java.net.URI;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.qonnect.gateway.vertx.login;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.qonnect.kb.reader.SafeText;
+import io.qonnect.kb.problem.SafeText;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

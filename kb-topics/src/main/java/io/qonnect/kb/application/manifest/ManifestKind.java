@@ -2,9 +2,7 @@ package io.qonnect.kb.application.manifest;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import io.qonnect.kb.reader.LocatedValue;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -191,15 +189,8 @@ public enum ManifestKind {
                 .orElse(MissingNode.getInstance());
     }
 
-    /** The pod template of an object of this kind. */
-    public Optional<LocatedValue> template(LocatedValue object) {
-        if (templatePath.isEmpty()) {
-            return Optional.empty();
-        }
-        Optional<LocatedValue> at = Optional.of(object);
-        for (String step : List.of(templatePath.split("/", -1))) {
-            at = at.flatMap(o -> o.field(step));
-        }
-        return at;
+    /** Returns the fields that lead to the pod template of an object of this kind; empty = the kind has none. */
+    public Optional<String[]> templatePath() {
+        return templatePath.isEmpty() ? Optional.empty() : Optional.of(templatePath.split("/", -1));
     }
 }

@@ -1,7 +1,7 @@
 package io.qonnect.kb.application.manifest;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.qonnect.kb.reader.SafeText;
+import io.qonnect.kb.problem.SafeText;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.seal.SecretSealer;
 import java.nio.charset.StandardCharsets;

@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.kb.application.EntrySplitter;
-import io.qonnect.kb.reader.StrictDocumentParser;
-import java.nio.charset.StandardCharsets;
+import io.qonnect.kb.record.Json;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.yaml.snakeyaml.Yaml;
 
 class EntryObjectFinderTest {
     @ParameterizedTest
@@ -101,8 +101,6 @@ class EntryObjectFinderTest {
     private static ObjectNode object(String version, String kind, String name, String spec) {
         String yaml = "{apiVersion: %s, kind: %s, metadata: {name: %s, namespace: shop}, spec: %s}"
                 .formatted(version, kind, name, spec);
-        return (ObjectNode) StrictDocumentParser.read(("# YAML\n" + yaml).getBytes(StandardCharsets.UTF_8))
-                .orElseThrow()
-                .value();
+        return Json.mapper().valueToTree(new Yaml().load(yaml));
     }
 }

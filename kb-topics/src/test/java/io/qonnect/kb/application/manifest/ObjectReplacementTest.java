@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.kb.application.manifest.ObjectReplacement.Strategy;
-import io.qonnect.kb.reader.StrictDocumentParser;
-import java.nio.charset.StandardCharsets;
+import io.qonnect.kb.record.Json;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.yaml.snakeyaml.Yaml;
 
 class ObjectReplacementTest {
     private static final String PODS = "template: {metadata: {labels: {app: web, tier: front}}}";
@@ -92,8 +92,6 @@ class ObjectReplacementTest {
     }
 
     private static JsonNode yaml(String text) {
-        return StrictDocumentParser.read(text.getBytes(StandardCharsets.UTF_8))
-                .orElseThrow()
-                .value();
+        return Json.mapper().valueToTree(new Yaml().load(text));
     }
 }

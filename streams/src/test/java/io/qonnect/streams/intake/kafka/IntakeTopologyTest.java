@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.qonnect.connections.KeyringFile;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.event.Event;
-import io.qonnect.kb.reader.ErrorCodes;
+import io.qonnect.kb.problem.ErrorCodes;
 import io.qonnect.kb.record.ChangeHeaders;
 import io.qonnect.kb.record.DeadLetter;
 import io.qonnect.kb.record.ExpectedGeneration;

@@ -2,11 +2,11 @@ package io.qonnect.testbed.bench.moves;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.admission.document.StrictDocumentParser;
 import io.qonnect.client.kafka.RecordSender;
 import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import io.qonnect.kb.application.EntrySpec;
 import io.qonnect.kb.name.AppKey;
-import io.qonnect.kb.reader.StrictDocumentParser;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.testbed.bench.BenchmarkTarget;

@@ -1,8 +1,8 @@
 package io.qonnect.testbed.bench.whatif;
 
+import io.qonnect.admission.application.ApplicationExporter;
 import io.qonnect.admission.application.ApplicationReader;
 import io.qonnect.client.dryrun.DryRunSnapshot;
-import io.qonnect.client.publish.ApplicationExporter;
 import io.qonnect.client.publish.ClusterRegistrationEditor;
 import io.qonnect.client.view.ClusterDrainStatus;
 import io.qonnect.client.view.PublishWarnings;

@@ -1,10 +1,10 @@
 package io.qonnect.testbed.command.demo;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.admission.application.ApplicationExporter;
 import io.qonnect.client.history.SavingsAggregator;
 import io.qonnect.client.kafka.RecordSender;
 import io.qonnect.client.kafka.TopicFollower;
-import io.qonnect.client.publish.ApplicationExporter;
 import io.qonnect.client.publish.ClusterRegistrationEditor;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.connections.kafka.KafkaConnectionSettings;

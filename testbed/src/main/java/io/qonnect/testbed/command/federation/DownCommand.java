@@ -7,7 +7,7 @@ import io.qonnect.cli.console.Spinner;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.context.FederationContext;
 import io.qonnect.kb.name.DnsLabel;
-import io.qonnect.kb.reader.SafeText;
+import io.qonnect.kb.problem.SafeText;
 import io.qonnect.testbed.federation.RealMemberClusters;
 import io.qonnect.testbed.process.Folders;
 import java.io.IOException;

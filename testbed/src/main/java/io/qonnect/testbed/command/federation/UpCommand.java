@@ -15,7 +15,7 @@ import io.qonnect.client.SuggestedCommandFormatter;
 import io.qonnect.client.context.FederationContext;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.kb.name.DnsLabel;
-import io.qonnect.kb.reader.SafeText;
+import io.qonnect.kb.problem.SafeText;
 import io.qonnect.signals.config.MetricSourceFileReader;
 import io.qonnect.testbed.TestbedException;
 import io.qonnect.testbed.example.ExampleWorld;

@@ -1,8 +1,9 @@
 package io.qonnect.testbed.sim.control;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.demand.PodRequestCalculator;
 import io.qonnect.kb.cluster.GpuResources;
-import io.qonnect.kb.quantity.KubernetesQuantityParser;
+import io.qonnect.kb.cluster.Resources;
 import io.qonnect.testbed.sim.store.KindRegistry;
 import io.qonnect.testbed.sim.store.ObjectChange;
 import io.qonnect.testbed.sim.store.Store;
@@ -46,8 +47,9 @@ final class NodeUsageTracker {
             return;
         }
         long[] used = usedByNode.computeIfAbsent(node, n -> new long[GPUS + 1]);
+        long[] requested = inOrder(PodRequestCalculator.ofSpec(pod.object().path("spec")));
         for (int i = 0; i < RESOURCES.length; i++) {
-            used[i] += sign * requested(pod.object().path("spec"), RESOURCES[i]);
+            used[i] += sign * requested[i];
         }
         used[PODS] += sign;
         used[GPUS] += sign * gpus(pod.object().path("spec"));
@@ -58,15 +60,15 @@ final class NodeUsageTracker {
         JsonNode allocatable = node.object().at("/status/allocatable");
         long[] used = store.transaction(
                 () -> usedByNode.getOrDefault(node.name(), new long[GPUS + 1]).clone());
+        long[] wanted = inOrder(PodRequestCalculator.ofSpec(podSpec));
+        long[] offered = inOrder(PodRequestCalculator.amounts(allocatable));
         List<String> lacking = new ArrayList<>();
         for (int i = 0; i < RESOURCES.length; i++) {
-            String resource = RESOURCES[i];
-            long wanted = requested(podSpec, resource);
-            if (wanted > 0 && used[i] + wanted > amount(allocatable.path(resource), resource)) {
-                lacking.add("Insufficient " + resource);
+            if (wanted[i] > 0 && used[i] + wanted[i] > offered[i]) {
+                lacking.add("Insufficient " + RESOURCES[i]);
             }
         }
-        if (used[PODS] >= amount(allocatable.path("pods"), "pods")) {
+        if (used[PODS] >= offered[PODS]) {
             lacking.add("Too many pods");
         }
         long gpus = gpus(podSpec);
@@ -77,38 +79,10 @@ final class NodeUsageTracker {
     }
 
     private static long gpus(JsonNode podSpec) {
-        long sum = 0;
-        for (JsonNode container : podSpec.path("containers")) {
-            sum += GpuResources.count(container.at("/resources/limits"));
-        }
-        return sum;
+        return PodRequestCalculator.peak(podSpec, container -> GpuResources.count(container.at("/resources/limits")));
     }
 
-    private static long requested(JsonNode podSpec, String resource) {
-        long running = 0;
-        for (JsonNode container : podSpec.path("containers")) {
-            running += request(container, resource);
-        }
-        long sidecars = 0;
-        long starting = 0;
-        for (JsonNode container : podSpec.path("initContainers")) {
-            long own = request(container, resource);
-            boolean sidecar = container.path("restartPolicy").asText().equals("Always");
-            starting = Math.max(starting, sidecars + own);
-            sidecars += sidecar ? own : 0;
-        }
-        return Math.max(running + sidecars, starting)
-                + amount(podSpec.path("overhead").path(resource), resource);
-    }
-
-    private static long request(JsonNode container, String resource) {
-        return amount(container.path("resources").path("requests").path(resource), resource);
-    }
-
-    private static long amount(JsonNode quantity, String resource) {
-        String text = quantity.asText();
-        return (resource.equals("cpu") ? KubernetesQuantityParser.millis(text) : KubernetesQuantityParser.units(text))
-                .value()
-                .orElse(0L);
+    private static long[] inOrder(Resources amounts) {
+        return new long[] {amounts.cpuMillis(), amounts.memoryBytes(), amounts.storageBytes(), amounts.pods()};
     }
 }

@@ -1,5 +1,0 @@
-/** Computes what the objects of an application request: one pod, and the most that they can ask for at a time. */
-@NullMarked
-package io.qonnect.kb.demand;
-
-import org.jspecify.annotations.NullMarked;
